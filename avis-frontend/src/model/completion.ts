@@ -9,6 +9,8 @@ export interface Schema {
   properties?: Record<string, Schema>;
   additionalProperties?: boolean | Schema;
   items?: Schema;
+  /** The value itself, and `${value:name}` in its place. */
+  anyOf?: Schema[];
   $ref?: string;
   $defs?: Record<string, Schema>;
 }
@@ -108,7 +110,7 @@ function inserted(key: string, schema: Schema, column: number): string {
 
 /** The values that a person would write. The schema also has all other spellings of yes and no. */
 function valuesOf(schema: Schema | undefined): string[] {
-  const all = schema?.enum ?? [];
+  const all = (schema?.anyOf?.[0] ?? schema)?.enum ?? [];
   if (all.includes(true)) return ["yes", "no"];
   if (all.length > 0) return all.filter((value) => typeof value === "string");
   return schema?.default === undefined ? [] : [`${schema.default as string | number}`];

@@ -102,6 +102,9 @@ def services_keys(project: Path) -> Iterator[str]:
     def below(node: dict[str, object], path: str) -> Iterator[str]:
         if "$ref" in node:
             yield from below(schema["$defs"][str(node["$ref"]).rsplit("/", 1)[1]], path)
+        choices = node.get("anyOf")
+        for choice in choices if isinstance(choices, list) else ():
+            yield from below(choice, path)
         values = node.get("enum")
         if isinstance(values, list) and True not in values:
             yield from (f"{path}: {value}" for value in values if value is not None)

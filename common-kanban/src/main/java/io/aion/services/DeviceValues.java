@@ -12,11 +12,11 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 final class DeviceValues {
 
     private static final String START = "${value";
-    private static final Pattern REFERENCE = Pattern.compile("\\$\\{value:([A-Za-z0-9._-]+)}");
+    static final Pattern REFERENCE = Pattern.compile("\\$\\{value:([A-Za-z0-9._-]+)\\}");
     private static final Pattern SECRET = Pattern.compile("\\$\\{secret:([A-Za-z0-9._-]+)}");
 
     /** The shape of the pipeline is the same on all devices. */
-    private static final Set<String> FIXED = Set.of(Placement.TARGET_NODE, "nextService");
+    static final Set<String> FIXED = Set.of(Placement.TARGET_NODE, "nextService");
 
     private final Node root;
     private final String device;

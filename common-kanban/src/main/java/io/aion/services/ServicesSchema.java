@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.PrettyPrinter;
@@ -33,6 +34,15 @@ public final class ServicesSchema {
     private static final String ID = "urn:aion:services.yml";
 
     private static final Map<Group, String> NAMES = names();
+    /** Names the definition of a text with <code>${value:name}</code>. */
+    private static final String DEVICE_VALUE = "device-value";
+    /** A microservice and the groups below it, in which a device's value may stand for any single value. */
+    private static final Set<Group> WITH_VALUES = Set.of(
+            ServicesKeys.MICROSERVICE,
+            ServicesKeys.PORTS,
+            ServicesKeys.RESOURCES,
+            ServicesKeys.AMOUNTS,
+            ServicesKeys.PERSONAL_DATA);
     /** YAML 1.2, which editors speak, reads {@code yes} as a text. */
     private static final List<String> BOOLEANS = List.of(
             "True", "TRUE", "False", "FALSE", "yes", "Yes", "YES", "no", "No", "NO", "on", "On", "ON", "off", "Off",
@@ -58,18 +68,22 @@ public final class ServicesSchema {
         json.writeStringProperty("$schema", "https://json-schema.org/draft/2020-12/schema");
         json.writeStringProperty("$id", ID);
         json.writeStringProperty("title", "services.yml of AION");
-        group(ServicesKeys.FILE);
+        group(ServicesKeys.FILE, false);
         json.writeObjectPropertyStart("$defs");
         NAMES.forEach((group, name) -> {
             json.writeObjectPropertyStart(name);
-            group(group);
+            group(group, WITH_VALUES.contains(group));
             json.writeEndObject();
         });
+        json.writeObjectPropertyStart(DEVICE_VALUE);
+        types(List.of("string"));
+        json.writeStringProperty("pattern", DeviceValues.REFERENCE.pattern());
+        json.writeEndObject();
         json.writeEndObject();
         json.writeEndObject();
     }
 
-    private void group(Group group) {
+    private void group(Group group, boolean withValues) {
         boolean required = group.keys().stream().anyMatch(Key::required);
         types(required ? List.of("object") : List.of("object", "null"));
         json.writeObjectPropertyStart("properties");
@@ -77,7 +91,7 @@ public final class ServicesSchema {
             json.writeObjectPropertyStart(key.name());
             json.writeStringProperty("description", key.meaning() + " (" + key.defaultText() + ")");
             defaultOf(key);
-            shape(key.shape(), key.required());
+            value(key.shape(), key.required(), withValues && !DeviceValues.FIXED.contains(key.name()));
             json.writeEndObject();
         }
         json.writeEndObject();
@@ -89,7 +103,22 @@ public final class ServicesSchema {
         json.writeBooleanProperty("additionalProperties", false);
     }
 
-    private void shape(Shape shape, boolean required) {
+    private void value(Shape shape, boolean required, boolean withValues) {
+        if (!withValues || shape instanceof ListOf || shape instanceof MapOf || shape instanceof Group) {
+            shape(shape, required, withValues);
+            return;
+        }
+        json.writeArrayPropertyStart("anyOf");
+        json.writeStartObject();
+        shape(shape, required, false);
+        json.writeEndObject();
+        json.writeStartObject();
+        json.writeStringProperty("$ref", "#/$defs/" + DEVICE_VALUE);
+        json.writeEndObject();
+        json.writeEndArray();
+    }
+
+    private void shape(Shape shape, boolean required, boolean withValues) {
         switch (shape) {
             case Bool bool -> {
                 json.writeArrayPropertyStart("enum");
@@ -113,7 +142,7 @@ public final class ServicesSchema {
                 types(List.of("array", "null"));
                 json.writeNumberProperty("maxItems", list.max());
                 json.writeObjectPropertyStart("items");
-                shape(list.item(), true);
+                value(list.item(), true, withValues);
                 json.writeEndObject();
             }
             case MapOf map -> {
@@ -123,12 +152,12 @@ public final class ServicesSchema {
                 pattern(map.names());
                 json.writeEndObject();
                 json.writeObjectPropertyStart("additionalProperties");
-                shape(map.value(), false);
+                value(map.value(), false, withValues);
                 json.writeEndObject();
             }
             case Group group
             when NAMES.containsKey(group) -> json.writeStringProperty("$ref", "#/$defs/" + NAMES.get(group));
-            case Group group -> group(group);
+            case Group group -> group(group, withValues);
         }
     }
 

@@ -89,8 +89,30 @@ class ServicesSchemaTest {
                         sample.name(), () -> assertThat(errors(sample)).isNotEmpty()));
     }
 
+    @Test
+    void aValueOfTheDeviceMayStandWhereAionFillsItIn() {
+        assertThat(errors("""
+                        microservices:
+                          press:
+                            targetNode: press-*
+                            scale: ${value:copies}
+                            always: ${value:always}
+                            ports: [{name: web, port: "${value:port}"}]
+                            resources: {limits: {memory: "${value:megabytes}Mi"}}
+                        """)).isEmpty();
+        assertThat(List.of(
+                        "microservices: {press: {scale: '${value:}'}}",
+                        "microservices: {press: {targetNode: '${value:node}'}}",
+                        "microservices: {press: {nextService: {default: [{name: '${value:next}'}]}}}",
+                        "devices: {press-1: {aionPort: '${value:port}'}}"))
+                .allSatisfy(text -> assertThat(errors(text)).isNotEmpty());
+    }
+
     private static List<String> errors(Sample sample) {
-        String text = new String(sample.content(), StandardCharsets.UTF_8).replace("\uFEFF", "");
+        return errors(new String(sample.content(), StandardCharsets.UTF_8).replace("\uFEFF", ""));
+    }
+
+    private static List<String> errors(String text) {
         return SCHEMA.validate(text, InputFormat.YAML).stream()
                 .map(Object::toString)
                 .toList();
