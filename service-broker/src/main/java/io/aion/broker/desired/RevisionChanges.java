@@ -5,6 +5,7 @@ import io.aion.services.SplitFile;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What a revision of services.yml changed. */
 public final class RevisionChanges {
@@ -23,8 +24,14 @@ public final class RevisionChanges {
         }
         Optional<SplitFile> after = parsed(file, id);
         return parsed(file, ids.get(place + 1))
-                .flatMap(before -> after.map(
-                        next -> Applied.between(before, next, true, List.of()).changes()));
+                .flatMap(before ->
+                        after.map(next -> withThoseOfWorkers(Applied.between(before, next, true, List.of()))));
+    }
+
+    /** What changes on workers comes first, and only once for all workers that change alike. */
+    private static List<Change> withThoseOfWorkers(Applied applied) {
+        Stream<Change> onWorkers = applied.workers().stream().flatMap(worker -> worker.changes().stream());
+        return Stream.concat(onWorkers, applied.changes().stream()).distinct().toList();
     }
 
     private static Optional<SplitFile> parsed(DesiredFile file, String id) throws IOException {

@@ -72,6 +72,18 @@ class WorkerPartsTest {
         assertThat(others.current().devices()).containsOnlyKeys("press-1", "press-2", "press-3");
     }
 
+    @Test
+    void aRevisionSaysOnceWhatItChangedOnAllWorkers() throws Exception {
+        connect("press-1");
+        connect("press-2");
+        apply(FILE);
+        apply(FILE.replace("env: {", "env: {MODEL: new, "));
+
+        assertThat(RevisionChanges.of(file, file.revisions().getFirst().id()).orElseThrow())
+                .extracting(change -> change.name() + " " + change.key())
+                .containsExactly("press env.MODEL", "press-1 part", "press-2 part");
+    }
+
     /** As after a kill between the file and its revision. */
     @Test
     void aBrokerThatStartsKnowsItsWorkersAndFinishesAnApply() throws Exception {
