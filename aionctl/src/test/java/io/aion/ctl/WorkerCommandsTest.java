@@ -42,6 +42,30 @@ class WorkerCommandsTest extends CommandTest {
     }
 
     @Test
+    void aNewDeviceGetsItsNameBeforeItJoins() {
+        aion.on("GET /api/services", 200, "[]")
+                .on("PUT /api/file", 200, "{\"changed\":true}")
+                .on("POST /api/trust", 200, "{\"name\":\"office\",\"manages\":true}");
+
+        assertThat(run("device", "join", "CODE", "--manage", "--name", "press-1")
+                        .code())
+                .isZero();
+
+        assertThat(aion.calls().get(1)).isEqualTo("PUT /api/file deviceName: \"press-1\"\nmicroservices: {}\n");
+        assertThat(aion.calls().get(2)).startsWith("POST /api/trust ");
+    }
+
+    @Test
+    void aNameDoesNotReplaceAFileWithMicroservices() {
+        aion.on("GET /api/services", 200, "[{\"name\":\"press\"}]");
+
+        CommandResult run = run("device", "join", "CODE", "--name", "press-1");
+
+        assertThat(run.err()).contains("Write deviceName into it");
+        assertThat(aion.calls()).containsExactly("GET /api/services");
+    }
+
+    @Test
     void anOlderAionCanNotBeAWorker() {
         aion.on("PUT /api/trust/office", 200, "{\"name\":\"office\",\"allowed\":[]}");
 

@@ -2,6 +2,7 @@ package io.aion.ctl.command;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.api.ApiService;
 import io.aion.ctl.json.Json;
@@ -9,6 +10,7 @@ import io.aion.ctl.json.JsonWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,12 +35,21 @@ final class DeviceJoinCommand extends AionCommand {
                     "Makes this device a worker: the other one may replace services.yml here, and so run any program.")
     private boolean manage;
 
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "Gives this device its deviceName first. Only for a device that runs no microservice yet.")
+    private String name = "";
+
     DeviceJoinCommand(Env env) {
         super(env);
     }
 
     @Override
     protected ExitCode run(AionApi api) {
+        if (!name.isEmpty()) {
+            giveName(api);
+        }
         Map<String, Json> body = allowed.body();
         body.put("code", Json.of(String.join("", code)));
         if (manage) {
@@ -53,5 +64,21 @@ final class DeviceJoinCommand extends AionCommand {
             env().say(AllowOption.describe(device));
         }
         return ExitCode.OK;
+    }
+
+    private void giveName(AionApi api) {
+        if (!api.get(ApiService.BROKER, "/api/services").items().isEmpty()) {
+            throw new Failure(
+                    ExitCode.REFUSED,
+                    "this device runs microservices, so --name leaves its services.yml alone. Write deviceName into it,"
+                            + " and join without --name");
+        }
+        String file = "deviceName: " + JsonWriter.line(Json.of(name)) + "\nmicroservices: {}\n";
+        FileAnswer answer = new FileChange(env(), new OutputOption(), "--name", file, Optional.empty())
+                .answer(api, "PUT", "/api/file");
+        if (answer.wrong()) {
+            answer.sayFaults(env());
+            throw new Failure(ExitCode.USAGE, "that can't be the name of a device; nothing was changed");
+        }
     }
 }
