@@ -16,17 +16,11 @@ restarts() { w get pods -o 'jsonpath={range .items[*]}{.metadata.name} {.status.
 confirmed_all_handled() { [ -z "$(on worker sh -c "sort -u $data/source_1/confirmed >/tmp/c; cut -d' ' -f1 $data/sink_1/handled | sort -u >/tmp/h; comm -23 /tmp/c /tmp/h")" ]; }
 
 pods_cut() {
-  local part pods began killed back count first before after lost
+  local pods began killed back count first before after lost
   quietly aion delete-master
   quietly on worker "$here/k8s" directories --host worker
-  quietly "$cluster/load" -n worker "$images"/aion-*.tar "$images/host-sensor.tar"
-  "$here/build" system-tests
-  on worker mkdir -p /var/lib/aion/parts
-  tar -C "$project/system-tests/target/test-classes" -c io/aion/system/parts | on worker tar -C /var/lib/aion/parts -x
-  tar -C "$project/benchmarks/target/runtime" -c . | on worker tar -C /var/lib/aion/parts -x
-  for part in source middle sink; do
-    quietly on worker ctr -n k8s.io images tag --force "docker.io/latonaio/host-sensor:$(tag)" "docker.io/latonaio/$part:$(tag)"
-  done
+  quietly "$cluster/load" -n worker "$images"/aion-*.tar
+  parts_onto worker source middle sink
   on worker sh -c 'cat >/var/lib/aion/worker/config/services.yml' <<Y
 deviceName: worker
 microservices:
@@ -70,5 +64,18 @@ Y
   echo "| of $(lines source_1/confirmed) confirmed in all: lost | $lost |"
   echo "| handled twice | $(on worker sh -c "cut -d' ' -f1 $data/sink_1/handled | sort | uniq -d | wc -l") |"
   [ "$lost" = 0 ] || bad "$lost were lost"
+}
+
+# parts_onto NODE MICROSERVICE...: the programs of the system tests, and an image with Java under each of these names.
+parts_onto() {
+  local name
+  "$here/build" system-tests
+  quietly "$cluster/load" -n "$1" "$images/host-sensor.tar"
+  on "$1" mkdir -p /var/lib/aion/parts
+  tar -C "$project/system-tests/target/test-classes" -c io/aion/system/parts | on "$1" tar -C /var/lib/aion/parts -x
+  tar -C "$project/benchmarks/target/runtime" -c . | on "$1" tar -C /var/lib/aion/parts -x
+  for name in "${@:2}"; do
+    quietly on "$1" ctr -n k8s.io images tag --force "docker.io/latonaio/host-sensor:$(tag)" "docker.io/latonaio/$name:$(tag)"
+  done
 }
 part() { echo "tag: $(tag), command: [java, -Xmx32m, -XX:+UseSerialGC, -XX:TieredStopAtLevel=1, -cp, '/parts:/parts/*', io.aion.system.parts.$1], volumeMountPathList: ['/parts:/var/lib/aion/parts']"; }
