@@ -44,6 +44,7 @@ join_steps() {
   # targetNode means the node until the master has listed the worker.
   if until_true 60 reports_to_master >/dev/null; then
     good "$host has joined the master. Its services.yml there may now say  targetNode: $host"
+    say "  If $host reboots while the master is away, Kubernetes starts nothing there. A device with the package does: docs/workers.md"
   else
     say "  $host has joined the master, but is not connected to it yet: $(json_text masterFault)"
   fi
