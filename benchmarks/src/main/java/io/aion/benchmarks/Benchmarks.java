@@ -198,13 +198,9 @@ public final class Benchmarks {
     private void rate() throws Exception {
         System.out.printf(
                 "| sustained rate, %d rounds | AION | bare | ratio, round by round |%n|---|---|---|---|%n", ROUNDS);
-        for (int inFlight : new int[] {IN_FLIGHT, 1_000}) {
-            for (int bytes : new int[] {256, 4_096}) {
-                try (Pair aion = AionPair.between(broker, "bench-a", "bench-b", inFlight);
-                        Pair bare = new BarePair(factory(), "rate", inFlight, BARE_PREFETCH, true)) {
-                    compareRates(aion, bare, inFlight, bytes);
-                }
-            }
+        try (Pair aion = AionPair.between(broker, "bench-a", "bench-b", IN_FLIGHT);
+                Pair bare = new BarePair(factory(), "rate", IN_FLIGHT, BARE_PREFETCH, true)) {
+            compareRates(aion, bare, IN_FLIGHT, 256);
         }
     }
 
@@ -233,7 +229,7 @@ public final class Benchmarks {
     }
 
     private static void compareRates(Pair aion, Pair bare, int inFlight, int bytes) throws Exception {
-        int count = bytes > 1_000 ? 10_000 : 20_000;
+        int count = 20_000;
         RateRun first = new RateRun();
         RateRun second = new RateRun();
         first.attach(aion);
