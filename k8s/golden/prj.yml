@@ -879,6 +879,8 @@ spec:
           value: aion-sendanything
         - name: AION_SEND_ANYTHING_BROKER_URL
           value: http://aion-servicebroker:11080
+        - name: AION_SEND_ANYTHING_API_URL
+          value: http://aion-avis:11085
         envFrom:
         - configMapRef:
             name: aion-settings

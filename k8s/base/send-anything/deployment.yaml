@@ -16,6 +16,7 @@ spec:
           env:
             - {name: AION_API_ALLOWED_HOSTS, value: aion-sendanything}
             - {name: AION_SEND_ANYTHING_BROKER_URL, value: "http://aion-servicebroker:11080"}
+            - {name: AION_SEND_ANYTHING_API_URL, value: "http://aion-avis:11085"}
           resources:
             requests: {cpu: 50m, memory: 160Mi}
             limits: {memory: 320Mi}

@@ -28,3 +28,4 @@ aion:
   service-broker.kanban-url: http://localhost:${server.port}
   # Parts of services.yml travel between send-anything and the broker that runs here.
   send-anything.broker-url: http://localhost:${server.port}
+  send-anything.api-url: http://localhost:${server.port}

@@ -11,6 +11,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +35,7 @@ class WorkersApartTest {
             deviceName: office
             microservices:
               orders: {nextService: {default: [{name: press}]}}
-              press: {targetNode: press-1, env: {NOTE: %s}}
+              press: {targetNode: press-1, env: {NOTE: %s, PASSWORD: sesame}}
             """;
 
     @TempDir
@@ -77,6 +79,11 @@ class WorkersApartTest {
         // The master has no address of the worker, and sends kanban over the connection that the part makes it open.
         await(() -> call(masterLink, "GET", "/api/transfers", ""), "\"state\":\"idle\"");
 
+        // Only the broker stands behind api-url here, so the health says that it is not complete.
+        await(() -> call(master, "GET", "/api/workers", ""), "\"services\":[{\"name\":\"press\"");
+        assertThat(call(master, "GET", "/api/workers", "")).contains("\"complete\":false");
+        theMasterCallsItsWorkerWithTheCallersRights(masterLink, workerLink);
+
         Path copy = folder.resolve("copy");
         Files.createDirectories(copy.resolve("devices"));
         for (String file : List.of("token", "devices/key", "devices/trusted", "devices/master")) {
@@ -89,6 +96,33 @@ class WorkersApartTest {
         call(masterLink, "DELETE", "/api/trust/press-1", "");
         await(() -> call(master, "GET", "/api/workers", ""), "\"state\":\"removed\"");
         await(() -> call(workerLink, "GET", "/api/trust", ""), "one has removed the other");
+    }
+
+    private void theMasterCallsItsWorkerWithTheCallersRights(Service master, Service worker) throws Exception {
+        String file = "/api/workers/press-1/api/file";
+        assertThat(call(master, "GET", file, "")).contains("sesame");
+        assertThat(asViewer(master, "GET", file).body()).contains("NOTE: short").doesNotContain("sesame");
+        assertThat(asViewer(master, "PUT", file).statusCode()).isEqualTo(401);
+        assertThat(call(master, "PUT", file + "?dryRun=true", "microservices: {oven: {}}"))
+                .contains("\"name\":\"oven\"");
+        assertThat(call(master, "GET", "/api/workers/*/api/services/press", ""))
+                .contains("{\"device\":\"office\",\"status\":404", "{\"device\":\"press-1\",\"status\":200");
+        assertThat(asViewer(master, "GET", "/api/workers/press-9/api/file").body())
+                .contains("there is no worker 'press-9'");
+        assertThat(asViewer(master, "GET", "/api/workers/*/api/workers/*/api/file")
+                        .statusCode())
+                .isEqualTo(400);
+
+        call(worker, "PUT", "/api/trust/office", "{\"manage\":false}");
+        assertThat(asViewer(master, "GET", file).statusCode()).isEqualTo(403);
+    }
+
+    private HttpResponse<String> asViewer(Service service, String method, String path) throws Exception {
+        return http.send(
+                HttpRequest.newBuilder(URI.create(service.url() + path))
+                        .method(method, BodyPublishers.noBody())
+                        .build(),
+                BodyHandlers.ofString());
     }
 
     private TestVirtualHost host() {
@@ -117,6 +151,7 @@ class WorkersApartTest {
                 home,
                 host,
                 "--aion.send-anything.broker-url=" + broker.url(),
+                "--aion.send-anything.api-url=" + broker.url(),
                 "--aion.send-anything.file-every=100ms",
                 "--aion.send-anything.longest-pause=500ms",
                 "--aion.send-anything.device.address=127.0.0.1",
@@ -145,7 +180,7 @@ class WorkersApartTest {
         String token = Files.readString(service.home().resolve("token")).strip();
         HttpRequest request = HttpRequest.newBuilder(URI.create(service.url() + path))
                 .header("Authorization", "Bearer " + token)
-                .header("Content-Type", path.equals("/api/file") ? "application/yaml" : "application/json")
+                .header("Content-Type", path.contains("/api/file") ? "application/yaml" : "application/json")
                 .method(method, BodyPublishers.ofString(body))
                 .build();
         var answer = http.send(request, BodyHandlers.ofString());
@@ -153,13 +188,10 @@ class WorkersApartTest {
         return answer.body();
     }
 
-    private static void await(Callable<String> answer, String part) throws Exception {
-        long end = System.nanoTime() + Duration.ofSeconds(90).toNanos();
-        String now = answer.call();
-        while (!now.contains(part) && end - System.nanoTime() > 0) {
-            Thread.sleep(50);
-            now = answer.call();
-        }
-        assertThat(now).contains(part);
+    private static void await(Callable<String> answer, String part) {
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(90))
+                .pollInterval(Duration.ofMillis(50))
+                .untilAsserted(() -> assertThat(answer.call()).contains(part));
     }
 }

@@ -94,6 +94,15 @@ public final class ApiGuard extends OncePerRequestFilter {
                 && token.matches(authorization.substring(BEARER.length()));
     }
 
+    /** Whether a request reads, and shows the token as {@link ApiToken#viewerAuthorization} does. */
+    public boolean showsTokenAsViewer(HttpServletRequest request) {
+        @Nullable String authorization = request.getHeader("Authorization");
+        return isReading(request)
+                && authorization != null
+                && authorization.startsWith(ApiToken.VIEWER)
+                && token.matches(authorization.substring(ApiToken.VIEWER.length()));
+    }
+
     /** Whether no token is asked for a path as it was sent. An ambiguous one is not open, whatever server and Spring make of it. */
     public boolean isOpen(String path) {
         return open.stream().anyMatch(one -> one.has(path)) && !isAmbiguous(path);

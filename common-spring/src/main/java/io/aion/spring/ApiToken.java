@@ -16,6 +16,8 @@ import javax.crypto.spec.SecretKeySpec;
 /** The secret in {@code AION_HOME/token}: whoever can read that file may change what runs here. */
 public final class ApiToken {
 
+    static final String VIEWER = "Viewer ";
+
     private static final int BYTES = 32;
     private static final String HMAC = "HmacSHA256";
 
@@ -45,6 +47,11 @@ public final class ApiToken {
     /** The header {@code Authorization} with which a service of this AION calls another one. */
     public String authorization() {
         return "Bearer " + new String(secret, StandardCharsets.UTF_8);
+    }
+
+    /** The same for a call on behalf of a viewer. It gets past the sign-in, but changes nothing and sees no secrets. */
+    public String viewerAuthorization() {
+        return VIEWER + new String(secret, StandardCharsets.UTF_8);
     }
 
     /** What only a service of this AION can make of a text. */

@@ -4,6 +4,7 @@ import io.aion.services.Worker.MasterAddress;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a worker tells its master about itself. send-anything carries it from the worker's service broker to the master's.
@@ -14,15 +15,27 @@ import java.util.Set;
  * @param obeys whether it takes a part now
  * @param refusedVersion of the part that it could not apply last; empty if none
  * @param refusal why not, for a person
+ * @param health how its pipeline does; null if it has not looked in the last seconds
  */
 public record WorkerReport(
-        long processId, MasterAddress master, FileStatus file, boolean obeys, String refusedVersion, String refusal) {
+        long processId,
+        MasterAddress master,
+        FileStatus file,
+        boolean obeys,
+        String refusedVersion,
+        String refusal,
+        @Nullable WorkerHealth health) {
 
     public WorkerReport {
         Objects.requireNonNull(master);
         Objects.requireNonNull(file);
         Objects.requireNonNull(refusedVersion);
         Objects.requireNonNull(refusal);
+    }
+
+    /** What decides whether it gets a part. The health changes all the time. */
+    public WorkerReport withoutHealth() {
+        return new WorkerReport(processId, master, file, obeys, refusedVersion, refusal, null);
     }
 
     /**

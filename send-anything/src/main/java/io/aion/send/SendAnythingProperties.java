@@ -22,6 +22,8 @@ import org.springframework.util.unit.DataSize;
  * @param fileEvery how often send-anything checks services.yml for a change. 1 s: it only reads the time of the last
  *     change
  * @param brokerUrl HTTP address of this device's service-broker. Masters and workers need it; empty for neither
+ * @param apiUrl HTTP address at which all calls of this device are answered: that of avis-backend. A worker asks there for its
+ *     health and for its master
  * @param device the port for other devices
  * @param original the port for devices that run the original AION
  */
@@ -35,6 +37,7 @@ public record SendAnythingProperties(
         @DefaultValue("5s") Duration longestPause,
         @DefaultValue("1s") Duration fileEvery,
         @DefaultValue("http://127.0.0.1:11080") String brokerUrl,
+        @DefaultValue("http://127.0.0.1:11085") String apiUrl,
         @DefaultValue Device device,
         @DefaultValue Original original) {
 
@@ -49,6 +52,9 @@ public record SendAnythingProperties(
         }
         if (!brokerUrl.matches("|https?://[^\\s/]+/*")) {
             throw new IllegalArgumentException("aion.send-anything.broker-url must be like http://127.0.0.1:11080");
+        }
+        if (!apiUrl.matches("https?://[^\\s/]+/*")) {
+            throw new IllegalArgumentException("aion.send-anything.api-url must be like http://127.0.0.1:11085");
         }
         positive("window-bytes", windowBytes.toBytes());
         positive("connect-within", connectWithin.toMillis());

@@ -1,11 +1,15 @@
 package io.aion.send;
 
+import io.aion.send.api.WorkerCallController;
 import io.aion.send.incoming.RefusalDelay;
 import io.aion.send.trust.TrustedSockets;
 import io.aion.send.workers.BrokerClient;
+import io.aion.send.workers.DeviceApi;
+import io.aion.send.workers.DeviceCalls;
 import io.aion.send.workers.LinkSettings;
 import io.aion.send.workers.MasterLink;
 import io.aion.send.workers.WorkerLinks;
+import io.aion.spring.ApiGuard;
 import io.aion.spring.ApiToken;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
@@ -22,18 +26,30 @@ class WorkerLinkConfiguration {
     }
 
     @Bean
+    DeviceApi deviceApi(SendAnythingProperties properties, ApiToken token) {
+        return new DeviceApi(properties.apiUrl(), token);
+    }
+
+    @Bean
+    WorkerCallController workerCallController(
+            WorkerLinks links, BrokerClient broker, DeviceApi api, LocalDeviceView device, ApiGuard guard) {
+        return new WorkerCallController(new DeviceCalls(links, broker, api, device::name), guard);
+    }
+
+    @Bean
     LinkSettings linkSettings(SendAnythingProperties properties) {
         return new LinkSettings(properties.connectWithin(), properties.silence(), properties.longestPause());
     }
 
     @Bean
-    MasterLink masterLink(TrustedSockets sockets, BrokerClient broker, LocalDeviceView device, LinkSettings settings) {
-        return new MasterLink(sockets, broker, device.view()::current, settings);
+    MasterLink masterLink(
+            TrustedSockets sockets, BrokerClient broker, DeviceApi api, LocalDeviceView device, LinkSettings settings) {
+        return new MasterLink(sockets, broker, api, device.view()::current, settings);
     }
 
     @Bean
-    WorkerLinks workerLinks(TrustedSockets sockets, BrokerClient broker, LinkSettings settings) {
-        WorkerLinks links = new WorkerLinks(sockets.devices(), broker, settings);
+    WorkerLinks workerLinks(TrustedSockets sockets, BrokerClient broker, DeviceApi api, LinkSettings settings) {
+        WorkerLinks links = new WorkerLinks(sockets.devices(), broker, api, settings);
         sockets.onWorker(links::serve);
         return links;
     }

@@ -25,6 +25,8 @@ final class Routes {
             new Route("/api/output", BROKER),
             new Route("/api/queues", BROKER),
             new Route("/api/topology", BROKER),
+            new Route("/api/workers/*/api", SENDER),
+            new Route("/api/workers/trace", SENDER),
             new Route("/api/workers", BROKER),
             new Route("/api/board", STATUS),
             new Route("/api/static", STATUS),

@@ -11,6 +11,7 @@ import io.aion.avis.logs.output.BrokerLocation;
 import io.aion.avis.logs.output.OutputFeed;
 import io.aion.avis.logs.queue.LogQueue;
 import io.aion.avis.logs.queue.QueueSettings;
+import io.aion.avis.logs.search.ErrorLineController;
 import io.aion.avis.logs.search.LineErasureController;
 import io.aion.avis.logs.search.LiveLines;
 import io.aion.avis.logs.search.LogController;
@@ -47,6 +48,11 @@ public class LogsConfiguration {
     @Bean
     LiveLines liveLines() {
         return new LiveLines();
+    }
+
+    @Bean
+    ErrorLineController errorLineController() {
+        return new ErrorLineController();
     }
 
     @Bean(initMethod = "start")

@@ -77,6 +77,7 @@ public final class SignInFilter extends OncePerRequestFilter {
             return false;
         }
         return guard.showsToken(request)
+                || guard.showsTokenAsViewer(request)
                 || path.equals(SignInController.SIGN_IN)
                 || ApiGuard.isReading(request)
                         && !ApiGuard.isAmbiguous(path)

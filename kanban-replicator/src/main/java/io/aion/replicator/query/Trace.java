@@ -18,6 +18,7 @@ public record Trace(String flow, List<Hop> hops, boolean complete) {
      * One kanban on that way.
      *
      * @param toDevice the other device that it named itself and left for; empty where it went as the file says
+     * @param toService the microservice that it went to directly, by hand or from another device; empty where it went as the file says
      * @param hopMs from the last sending of its (last sent) parent, also one by hand, to the handler that made this one being entered;
      *     {@code null} where one of the two is not known
      * @param workMs from the handler being entered to it being done
@@ -31,6 +32,7 @@ public record Trace(String flow, List<Hop> hops, boolean complete) {
             int number,
             String key,
             String toDevice,
+            String toService,
             @Nullable String sent,
             @Nullable String entered,
             @Nullable String left,
@@ -65,6 +67,7 @@ public record Trace(String flow, List<Hop> hops, boolean complete) {
                 kanban.number(),
                 kanban.key(),
                 kanban.toDevice(),
+                kanban.toService(),
                 Times.text(kanban.sent()),
                 Times.text(kanban.entered()),
                 Times.text(kanban.left()),

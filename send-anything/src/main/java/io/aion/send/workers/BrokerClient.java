@@ -49,6 +49,11 @@ public final class BrokerClient implements AutoCloseable {
                 .PUT(BodyPublishers.ofString(part)));
     }
 
+    /** The answer to {@code GET /api/workers}; none without a broker. */
+    JsonNode workers() throws IOException, InterruptedException {
+        return url.isEmpty() ? JsonMapper.shared().createArrayNode() : call(request("/api/workers"));
+    }
+
     /** @return the part for each worker that lacks it */
     Map<String, Assignment> update(Roster roster) throws IOException, InterruptedException {
         JsonNode answer = call(request("/api/workers")

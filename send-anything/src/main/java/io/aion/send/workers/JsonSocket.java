@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Messages between a worker and its master: four bytes of length, then JSON. One thread sends, one receives. */
+/** Messages between a worker and its master: four bytes of length, then JSON. Any thread sends, one receives. */
 final class JsonSocket implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(JsonSocket.class);
@@ -26,7 +26,7 @@ final class JsonSocket implements AutoCloseable {
         in = new DataInputStream(socket.getInputStream());
     }
 
-    void send(Object message) throws IOException {
+    synchronized void send(Object message) throws IOException {
         byte[] json = JsonMapper.shared().writeValueAsBytes(message);
         socket.getOutputStream()
                 .write(ByteBuffer.allocate(Integer.BYTES + json.length)

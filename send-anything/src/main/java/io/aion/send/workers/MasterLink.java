@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A worker's side: keeps a connection to the master, reports what runs here, and hands each part to the service broker. */
+/** A worker's side: keeps a connection to the master, reports what runs here, hands each part to the service broker, and answers its calls. */
 public final class MasterLink implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MasterLink.class);
@@ -40,22 +40,32 @@ public final class MasterLink implements AutoCloseable {
     private final TrustedSockets sockets;
     private final MasterChoice choice;
     private final BrokerClient broker;
+    private final DeviceApi api;
+    private final HealthWatch health;
     private final Supplier<ServicesFile> file;
     private final LinkSettings settings;
     private final Backoff pauses;
     private final long processId = new SecureRandom().nextLong();
     private final Semaphore wake = new Semaphore(0);
     private final Thread thread = Thread.ofVirtual().name("master-link").unstarted(this::run);
+    private volatile @Nullable LinkCalls calls;
     private volatile boolean closed;
     private volatile String fault = NO_ANSWER;
     private String refusedVersion = "";
     private String refusal = "";
 
     /** @param file of this device, as it is now */
-    public MasterLink(TrustedSockets sockets, BrokerClient broker, Supplier<ServicesFile> file, LinkSettings settings) {
+    public MasterLink(
+            TrustedSockets sockets,
+            BrokerClient broker,
+            DeviceApi api,
+            Supplier<ServicesFile> file,
+            LinkSettings settings) {
         this.sockets = sockets;
         choice = sockets.masterChoice();
         this.broker = broker;
+        this.api = api;
+        health = new HealthWatch(api, wake::release);
         this.file = file;
         this.settings = settings;
         pauses = new Backoff(FIRST_PAUSE, settings.longestPause(), 2);
@@ -69,6 +79,12 @@ public final class MasterLink implements AutoCloseable {
     /** Why the master does not know how this device stands, for a person; empty if it does. */
     public String fault() {
         return fault;
+    }
+
+    /** Calls the master, which answers only {@link WorkerLinks#OPEN_TO_WORKERS}. Without a connection, the answer has the status 503. */
+    public LinkAnswer call(LinkCall call, Duration within) throws InterruptedException {
+        LinkCalls now = calls;
+        return now == null ? LinkCalls.notConnected("the master") : now.call(call, within);
     }
 
     /**
@@ -150,8 +166,11 @@ public final class MasterLink implements AutoCloseable {
     private String follow(MasterAddress master, JsonSocket socket) throws InterruptedException {
         AtomicReference<@Nullable Assignment> part = new AtomicReference<>();
         AtomicReference<@Nullable String> end = new AtomicReference<>();
+        LinkCalls connected = new LinkCalls(socket, master.name(), call -> answer(master.name(), call));
         Thread reader = Thread.ofVirtual().name("master-reader").start(() -> {
-            end.set(read(master.name(), socket, part));
+            try (connected) {
+                end.set(read(master.name(), connected, part));
+            }
             wake.release();
         });
         try {
@@ -162,10 +181,16 @@ public final class MasterLink implements AutoCloseable {
                     apply(master.name(), next);
                 }
                 WorkerReport report = new WorkerReport(
-                        processId, master, broker.status(), choice.manager().isPresent(), refusedVersion, refusal);
+                        processId,
+                        master,
+                        broker.status(),
+                        choice.manager().isPresent(),
+                        refusedVersion,
+                        refusal,
+                        health.latest());
                 if (!report.equals(sent)
                         || System.nanoTime() - sentAt > settings.heartbeat().toNanos()) {
-                    socket.send(report);
+                    socket.send(LinkMessage.reporting(report));
                     sent = report;
                     sentAt = System.nanoTime();
                 }
@@ -183,14 +208,24 @@ public final class MasterLink implements AutoCloseable {
         return reason == null ? NO_ANSWER : reason;
     }
 
+    private LinkAnswer answer(String master, LinkCall call) {
+        return choice.manager().equals(Optional.of(master))
+                ? api.call(call, DeviceApi.WITHIN)
+                : LinkAnswer.failed(
+                        403,
+                        "it takes no calls from here. To allow them, run there: aionctl device allow " + master
+                                + " --manage");
+    }
+
     /** @return why the connection has ended */
-    private String read(String master, JsonSocket socket, AtomicReference<@Nullable Assignment> part) {
+    private String read(String master, LinkCalls connected, AtomicReference<@Nullable Assignment> part) {
         try {
             while (true) {
-                MasterMessage message = socket.receive(MasterMessage.class, MasterMessage.LARGEST);
+                LinkMessage message = connected.receive();
                 if (message.refusal() != null) {
                     return message.refusal();
                 }
+                calls = connected;
                 if (!fault.isEmpty()) {
                     fault = "";
                     pauses.reset();

@@ -4,12 +4,14 @@ import io.aion.send.protocol.DeviceSockets;
 import io.aion.send.protocol.DeviceSockets.AcceptedSocket;
 import io.aion.send.trust.TrustedDevice;
 import io.aion.send.trust.TrustedDevices;
+import io.aion.spring.CallerHeaders;
 import io.aion.spring.WorkerReport;
 import io.aion.spring.WorkerReport.Assignment;
 import io.aion.spring.WorkerReport.Roster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -31,11 +33,12 @@ public final class WorkerLinks implements AutoCloseable {
     /** How often the broker is asked while a worker is connected: so long a new part may wait. */
     private static final Duration ASK_EVERY = Duration.ofMillis(500);
 
-    /** Room for the names of some thousand secrets. */
-    private static final int LARGEST_REPORT = 64 * 1024;
+    /** A worker may read the master's paths that begin like this, and no others. */
+    static final List<String> OPEN_TO_WORKERS = List.of();
 
     private final TrustedDevices devices;
     private final BrokerClient broker;
+    private final DeviceApi api;
     private final LinkSettings settings;
     private final Map<String, Link> links = new HashMap<>();
     private final Map<String, Duplicate> duplicates = new HashMap<>();
@@ -48,13 +51,15 @@ public final class WorkerLinks implements AutoCloseable {
     /** One worker's connection. It has a writer of its own, so that a slow worker holds up no other. */
     private final class Link {
         private final JsonSocket socket;
-        private final BlockingQueue<MasterMessage> outbox = new LinkedBlockingQueue<>();
+        private final LinkCalls calls;
+        private final BlockingQueue<LinkMessage> outbox = new LinkedBlockingQueue<>();
         private volatile WorkerReport report;
         private @Nullable String offered;
         private long offeredAt;
 
-        private Link(JsonSocket socket, WorkerReport report) {
+        private Link(JsonSocket socket, LinkCalls calls, WorkerReport report) {
             this.socket = socket;
+            this.calls = calls;
             this.report = report;
         }
 
@@ -68,15 +73,15 @@ public final class WorkerLinks implements AutoCloseable {
                 offeredAt = System.nanoTime();
                 // Only the newest counts.
                 outbox.clear();
-                outbox.add(new MasterMessage(part, null));
+                outbox.add(LinkMessage.offering(part));
             }
         }
 
         private void write() {
             try {
                 while (true) {
-                    MasterMessage next = outbox.poll(settings.heartbeat().toMillis(), TimeUnit.MILLISECONDS);
-                    socket.send(next == null ? MasterMessage.ALIVE : next);
+                    LinkMessage next = outbox.poll(settings.heartbeat().toMillis(), TimeUnit.MILLISECONDS);
+                    socket.send(next == null ? LinkMessage.ALIVE : next);
                 }
             } catch (IOException e) {
                 socket.close();
@@ -87,9 +92,10 @@ public final class WorkerLinks implements AutoCloseable {
     }
 
     /** Does nothing before {@link #start}. */
-    public WorkerLinks(TrustedDevices devices, BrokerClient broker, LinkSettings settings) {
+    public WorkerLinks(TrustedDevices devices, BrokerClient broker, DeviceApi api, LinkSettings settings) {
         this.devices = devices;
         this.broker = broker;
+        this.api = api;
         this.settings = settings;
     }
 
@@ -103,22 +109,32 @@ public final class WorkerLinks implements AutoCloseable {
         return links.containsKey(device);
     }
 
+    /** Calls a worker. Without a connection, the answer has the status 503. */
+    LinkAnswer call(String worker, LinkCall call, Duration within) throws InterruptedException {
+        Link link;
+        synchronized (this) {
+            link = links.get(worker);
+        }
+        return link == null ? LinkCalls.notConnected(worker) : link.calls.call(call, within);
+    }
+
     /** Serves a connection that a worker has opened, until it ends. */
     public void serve(AcceptedSocket accepted) {
         String name = accepted.device();
-        try (JsonSocket socket = new JsonSocket(accepted.socket(), settings.silence())) {
+        try (JsonSocket socket = new JsonSocket(accepted.socket(), settings.silence());
+                LinkCalls calls = new LinkCalls(socket, name, call -> answer(name, call))) {
             // Read first: closing a socket with unread bytes may lose the reason.
-            Link link = new Link(socket, receive(socket));
+            Link link = new Link(socket, calls, report(socket.receive(LinkMessage.class, LinkMessage.LARGEST)));
             String refusal = accepted.refusal().isEmpty() ? add(name, link) : accepted.refusal();
             if (!refusal.isEmpty()) {
-                socket.send(new MasterMessage(null, refusal));
+                socket.send(LinkMessage.refusing(refusal));
                 return;
             }
             Thread writer = Thread.ofVirtual().name("worker-writer").start(link::write);
             try {
                 while (true) {
                     wake.release();
-                    link.report = changed(link.report, socket);
+                    follow(link);
                 }
             } finally {
                 writer.interrupt();
@@ -129,19 +145,26 @@ public final class WorkerLinks implements AutoCloseable {
         }
     }
 
-    /** Passes over those that only say that the worker is still there. */
-    private static WorkerReport changed(WorkerReport last, JsonSocket socket) throws IOException {
-        WorkerReport next;
+    /** Takes reports until one can't wait for the broker's next turn. A new health can. */
+    private static void follow(Link link) throws IOException {
+        WorkerReport last = link.report.withoutHealth();
         do {
-            next = receive(socket);
-        } while (next.equals(last));
-        return next;
+            link.report = report(link.calls.receive());
+        } while (link.report.withoutHealth().equals(last));
+    }
+
+    private LinkAnswer answer(String worker, LinkCall call) {
+        if (!call.method().equals("GET") || OPEN_TO_WORKERS.stream().noneMatch(call.path()::startsWith)) {
+            return LinkAnswer.failed(403, "the master does not answer this call of a worker");
+        }
+        Map<String, String> caller = Map.of(CallerHeaders.USER, CallerHeaders.encode(worker));
+        return api.call(new LinkCall("GET", call.path(), caller, new byte[0], false, call.limit()), DeviceApi.WITHIN);
     }
 
     /** The master's name and address go into the worker's part, where a wrong one would keep the whole file from being applied. */
-    private static WorkerReport receive(JsonSocket socket) throws IOException {
-        WorkerReport report = socket.receive(WorkerReport.class, LARGEST_REPORT);
-        if (!report.master().isValid()) {
+    private static WorkerReport report(LinkMessage message) throws IOException {
+        WorkerReport report = message.report();
+        if (report == null || !report.master().isValid()) {
             throw new IOException("its report has no valid name and address of this device");
         }
         return report;
@@ -222,7 +245,8 @@ public final class WorkerLinks implements AutoCloseable {
     private synchronized void deliver(Roster asked, Map<String, Assignment> parts) {
         links.forEach((name, link) -> {
             // The answer to an older report says nothing about this one.
-            if (link.report.equals(asked.connected().get(name))) {
+            if (asked.connected().get(name) instanceof WorkerReport told
+                    && told.withoutHealth().equals(link.report.withoutHealth())) {
                 link.offer(parts.get(name));
             }
         });

@@ -5,7 +5,10 @@ import io.aion.broker.dead.DeadLetters;
 import io.aion.broker.dead.Parked;
 import io.aion.spring.Problem;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -27,9 +30,35 @@ public final class DeadController {
         this.letters = letters;
     }
 
+    /**
+     * The oldest ones.
+     *
+     * @param queue {@code dead}, {@code unrouted}, or both with a comma between them
+     * @param flow only those of this flow; empty for all
+     */
     @GetMapping
-    public List<Parked> list(@RequestParam(defaultValue = "dead") String queue) throws IOException {
-        return letters.list(known(queue));
+    public List<Parked> list(
+            @RequestParam(defaultValue = "dead") String queue, @RequestParam(defaultValue = "") String flow)
+            throws IOException {
+        List<Parked> parked = new ArrayList<>();
+        for (String each : queue.split(",", 2)) {
+            parked.addAll(letters.list(known(each)));
+        }
+        parked.removeIf(one -> !flow.isEmpty() && !one.trail().flow().equals(flow));
+        return parked;
+    }
+
+    /** The same, counted by the microservice that gave them up, or that finished them without a next service. */
+    @GetMapping("/by/service")
+    public Map<String, ParkedCount> byService() throws IOException {
+        Map<String, ParkedCount> counts = new TreeMap<>();
+        for (Parked one : list("unrouted,dead", "")) {
+            counts.merge(
+                    one.service().isEmpty() ? one.trail().service() : one.service(),
+                    new ParkedCount(1, one.reason()),
+                    (earlier, later) -> new ParkedCount(earlier.count() + 1, later.reason()));
+        }
+        return counts;
     }
 
     /** The queue has no default: a call that lost its id on the way must not delete everything. */
@@ -71,6 +100,9 @@ public final class DeadController {
 
     /** A kanban that was sent again: its id here, and the queue, or exchange and key, it went to. */
     public record Resent(String id, String to) {}
+
+    /** How many kanban of a microservice are parked, and why the last one is. */
+    public record ParkedCount(int count, String reason) {}
 
     /** How many kanban were deleted. */
     public record Dropped(int count) {}

@@ -3,7 +3,9 @@ package io.aion.broker.desired;
 import io.aion.services.DevicePart;
 import io.aion.services.Fault;
 import io.aion.services.Worker;
+import io.aion.spring.WorkerHealth;
 import io.aion.spring.WorkerReport;
+import java.time.Duration;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -14,8 +16,20 @@ import org.jspecify.annotations.Nullable;
  * @param state {@code current}, {@code pending}, {@code away}, {@code refused}, {@code held}, {@code unused} or {@code removed}
  * @param why the reason or what to do, for a person; may be empty
  * @param microservices how many its part has
+ * @param ageMs of the health; null without one
+ * @param health the last one, also while it is away; null if none has come since this broker started
  */
-public record WorkerStatus(String name, String state, String why, int microservices) {
+public record WorkerStatus(
+        String name,
+        String state,
+        String why,
+        int microservices,
+        @Nullable Long ageMs,
+        @Nullable WorkerHealth health) {
+
+    WorkerStatus withHealth(WorkerHealth last, Duration age) {
+        return new WorkerStatus(name, state, why, microservices, age.toMillis(), last);
+    }
 
     enum State {
         CURRENT,
@@ -35,7 +49,9 @@ public record WorkerStatus(String name, String state, String why, int microservi
                     name,
                     state.name().toLowerCase(Locale.ROOT),
                     why.isEmpty() || note.isEmpty() ? why + note : why + "; " + note,
-                    microservices);
+                    microservices,
+                    null,
+                    null);
         }
     }
 

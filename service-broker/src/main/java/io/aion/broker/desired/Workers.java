@@ -3,6 +3,7 @@ package io.aion.broker.desired;
 import io.aion.broker.desired.WorkerStatus.Decision;
 import io.aion.services.DevicePart;
 import io.aion.services.Worker;
+import io.aion.spring.WorkerHealth;
 import io.aion.spring.WorkerReport;
 import io.aion.spring.WorkerReport.Assignment;
 import io.aion.spring.WorkerReport.Roster;
@@ -38,6 +39,8 @@ public final class Workers {
     /** What this broker has seen of one worker. */
     private static final class History {
         private @Nullable WorkerReport report;
+        private @Nullable WorkerHealth health;
+        private long healthAt;
         private @Nullable DevicePart part;
         private String version = "";
         private String assigned = "";
@@ -67,6 +70,10 @@ public final class Workers {
             if (report != null) {
                 noteChangeByHand(worker.name(), history, report);
                 history.report = report;
+                if (report.health() != null && !report.health().equals(history.health)) {
+                    history.health = report.health();
+                    history.healthAt = rosterAt;
+                }
             }
             Decision decision = decide(worker, history);
             if (decision.send() && history.part != null) {
@@ -87,7 +94,11 @@ public final class Workers {
                     int count = history.part == null
                             ? 0
                             : history.part.file().microservices().size();
-                    return decide(worker, history).status(worker.name(), count, note(worker.name(), history));
+                    WorkerStatus status =
+                            decide(worker, history).status(worker.name(), count, note(worker.name(), history));
+                    return history.health == null
+                            ? status
+                            : status.withHealth(history.health, Duration.ofNanos(System.nanoTime() - history.healthAt));
                 })
                 .toList();
     }

@@ -2,6 +2,7 @@ package io.aion.status.api;
 
 import io.aion.spring.EventStream;
 import io.aion.spring.Problem;
+import io.aion.status.board.BoardState;
 import io.aion.status.cycle.CycleState;
 import io.aion.status.watch.LiveBoard;
 import io.aion.topology.StuckQueue;
@@ -33,6 +34,12 @@ public final class BoardController {
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
     public byte[] board() {
         return feed.latest();
+    }
+
+    /** The board for somebody who asks all day. RabbitMQ is not asked more often for it, so what waits may be 10 s old. */
+    @GetMapping("/glance")
+    public BoardState glance() {
+        return board.glance();
     }
 
     /** Queues in which kanban wait while none is handled. The service broker asks, and tells it of the instances that run. */

@@ -128,8 +128,13 @@ public final class Board {
         if (record.entered() > 0) {
             queue(record.instance()).ifPresent(queue -> queue.activity().worked(record.left() - record.entered()));
         }
+        boolean first = false;
         for (String parent : record.parents()) {
-            arrived(record.instance(), line, parent, record.flow(), record.entered());
+            first |= arrived(record.instance(), line, parent, record.flow(), record.entered());
+        }
+        // All outputs of a handler tell the same time.
+        if (first && line != null && record.entered() > 0) {
+            line.worked(record.left() - record.entered());
         }
         if (!record.id().isEmpty()) {
             sent.put(record.id(), new Sent(record.sent(), record.flow()));
@@ -231,11 +236,13 @@ public final class Board {
                 cycles.states());
     }
 
-    private void arrived(Instance instance, @Nullable InstanceLine line, String parent, String flow, long entered) {
+    /** @return whether the instance has not had this kanban before */
+    private boolean arrived(Instance instance, @Nullable InstanceLine line, String parent, String flow, long entered) {
         Sent origin = sent.get(parent);
         queue(instance).ifPresent(queue -> queue.finished(parent));
+        boolean isNew = false;
         if (line != null) {
-            boolean isNew = line.in(parent, origin == null ? flow : origin.flow(), entered);
+            isNew = line.in(parent, origin == null ? flow : origin.flow(), entered);
             if (isNew && origin != null && origin.at() > 0 && entered >= origin.at()) {
                 line.hop(entered - origin.at());
                 hops.add(entered - origin.at());
@@ -244,6 +251,7 @@ public final class Board {
         if (known.contains(instance)) {
             expected.arrived(instance, parent);
         }
+        return isNew;
     }
 
     private void expect(Finished record, long now) {

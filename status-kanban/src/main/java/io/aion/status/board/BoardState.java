@@ -22,6 +22,7 @@ public record BoardState(String at, List<Line> services, Totals totals, List<Cyc
      *
      * @param in kanban it has handled since the board began to read
      * @param out kanban it has finished since then
+     * @param workMicros time in its handlers since then
      * @param inRate handled a second, over the last 5 s
      * @param outRate finished a second, over the last 5 s
      * @param lastIn the last one it was entered with
@@ -39,6 +40,7 @@ public record BoardState(String at, List<Line> services, Totals totals, List<Cyc
             int number,
             long in,
             long out,
+            long workMicros,
             double inRate,
             double outRate,
             @Nullable LastIn lastIn,

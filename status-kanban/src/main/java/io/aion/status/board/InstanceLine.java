@@ -23,6 +23,7 @@ final class InstanceLine {
     private final Hops hops = new Hops(HOPS);
     private long in;
     private long out;
+    private long workMicros;
     private long lastInAt;
     private long lastOutAt;
     private @Nullable LastIn lastIn;
@@ -58,6 +59,10 @@ final class InstanceLine {
         }
     }
 
+    void worked(long micros) {
+        workMicros += Math.max(0, micros);
+    }
+
     void hop(long micros) {
         hops.add(micros);
     }
@@ -74,6 +79,7 @@ final class InstanceLine {
                 instance.number(),
                 in,
                 out,
+                workMicros,
                 inRate.perSecond(now),
                 outRate.perSecond(now),
                 lastIn,

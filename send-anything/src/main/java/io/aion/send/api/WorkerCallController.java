@@ -1,0 +1,136 @@
+package io.aion.send.api;
+
+import io.aion.send.workers.DeviceApi;
+import io.aion.send.workers.DeviceCalls;
+import io.aion.send.workers.DeviceCalls.DeviceAnswer;
+import io.aion.send.workers.FlowAcrossDevices;
+import io.aion.send.workers.LinkAnswer;
+import io.aion.send.workers.LinkCall;
+import io.aion.spring.ApiGuard;
+import io.aion.spring.Problem;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RestController;
+import tools.jackson.databind.json.JsonMapper;
+
+/** On a master: the HTTP interface of its workers, over their links. */
+@RestController
+public final class WorkerCallController {
+
+    private static final String ON_DEVICE = "/api/workers/{name}/api/**";
+    private static final String ALL = "/api/workers/*/";
+
+    private final DeviceCalls devices;
+    private final ApiGuard guard;
+
+    public WorkerCallController(DeviceCalls devices, ApiGuard guard) {
+        this.devices = devices;
+        this.guard = guard;
+    }
+
+    /** Answers what that device answers. With {@code *} as the name: a list of all devices' answers. */
+    @GetMapping(ON_DEVICE)
+    void get(@PathVariable("name") String name, HttpServletRequest request, HttpServletResponse response)
+            throws IOException, InterruptedException {
+        if (request.getRequestURI().startsWith(request.getContextPath() + ALL)) {
+            List<DeviceAnswer> answers = devices.all(path(request));
+            response.setContentType("application/json");
+            JsonMapper.shared().writeValue(response.getOutputStream(), answers);
+        } else {
+            handOn(name, request, response);
+        }
+    }
+
+    @PostMapping(ON_DEVICE)
+    void post(@PathVariable("name") String name, HttpServletRequest request, HttpServletResponse response)
+            throws IOException, InterruptedException {
+        handOn(name, request, response);
+    }
+
+    @PutMapping(ON_DEVICE)
+    void put(@PathVariable("name") String name, HttpServletRequest request, HttpServletResponse response)
+            throws IOException, InterruptedException {
+        handOn(name, request, response);
+    }
+
+    @DeleteMapping(ON_DEVICE)
+    void delete(@PathVariable("name") String name, HttpServletRequest request, HttpServletResponse response)
+            throws IOException, InterruptedException {
+        handOn(name, request, response);
+    }
+
+    /** The way of a flow across the master and all workers. */
+    @GetMapping("/api/workers/trace/{flow}")
+    FlowAcrossDevices trace(@PathVariable("flow") String flow) throws InterruptedException, ExecutionException {
+        String escaped = URLEncoder.encode(flow, StandardCharsets.UTF_8).replace("+", "%20");
+        FutureTask<List<DeviceAnswer>> parked =
+                new FutureTask<>(() -> devices.all("/api/dead?queue=dead,unrouted&flow=" + escaped));
+        Thread.ofVirtual().name("parked-of-flow").start(parked);
+        List<DeviceAnswer> traces = devices.all("/api/trace/" + escaped);
+        if (traces.isEmpty()) {
+            throw Problem.notFound("this device has no workers; GET /api/trace/FLOW has the flow");
+        }
+        FlowAcrossDevices way = FlowAcrossDevices.of(flow, traces, parked.get());
+        if (way.hops().isEmpty() && way.missing().isEmpty()) {
+            throw Problem.notFound(traces.getFirst().problem());
+        }
+        return way;
+    }
+
+    private void handOn(String device, HttpServletRequest request, HttpServletResponse response)
+            throws IOException, InterruptedException {
+        Map<String, String> headers = new HashMap<>();
+        for (String name : DeviceApi.ASKED) {
+            if (request.getHeader(name) instanceof String value) {
+                headers.put(name, value);
+            }
+        }
+        byte[] body = ApiGuard.isReading(request)
+                ? new byte[0]
+                : request.getInputStream().readAllBytes();
+        LinkAnswer answer = devices.one(
+                device,
+                new LinkCall(
+                        request.getMethod(),
+                        path(request),
+                        headers,
+                        body,
+                        guard.showsToken(request),
+                        LinkCall.LARGEST));
+        response.setStatus(answer.status());
+        for (String name : DeviceApi.ANSWERED) {
+            if (answer.headers().get(name) instanceof String value) {
+                response.setHeader(name, value);
+            }
+        }
+        // Whatever a worker sends, a browser must not run it as a part of the master's page.
+        response.setHeader("Content-Security-Policy", "sandbox");
+        response.setHeader("X-Content-Type-Options", "nosniff");
+        response.getOutputStream().write(answer.body());
+    }
+
+    /** What follows {@code /api/workers/NAME}, as it was sent. */
+    private static String path(HttpServletRequest request) {
+        String path = request.getRequestURI()
+                .substring(request.getContextPath().length())
+                .replaceFirst("^(/[^/]*){3}", "");
+        if (URLDecoder.decode(path, StandardCharsets.UTF_8).matches("(?s)/+api/+workers/.+")) {
+            throw Problem.badRequest("a call goes to a worker, and not on from there");
+        }
+        return request.getQueryString() == null ? path : path + "?" + request.getQueryString();
+    }
+}

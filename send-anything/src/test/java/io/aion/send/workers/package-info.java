@@ -1,0 +1,4 @@
+@NullMarked
+package io.aion.send.workers;
+
+import org.jspecify.annotations.NullMarked;
