@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -13,6 +14,12 @@ class WorkerCommandsTest extends CommandTest {
     private static final String REFUSED = """
             [{"name":"press-1","state":"current","why":""},{"name":"press-2","state":"refused","why":"disk full"}]\
             """;
+
+    private static final String HEALTH = """
+            {"severity":"ok","headline":"well","waiting":3,"dead":2,"services":[{"name":"press","state":"running","waiting":3}]}\
+            """;
+
+    private static final String SERVICES = "[{\"name\":\"press\",\"instances\":[{\"number\":1,\"state\":\"failed\"}]}]";
 
     @Test
     void applyShowsEqualPlansOnceAndWaitsForTheWorkers(@TempDir Path folder) throws IOException {
@@ -37,7 +44,7 @@ class WorkerCommandsTest extends CommandTest {
         aion.on("GET /api/devices", 200, "[]").on("GET /api/workers", 200, REFUSED);
 
         assertThat(run("get", "devices").out())
-                .contains("DEVICE   PART", "press-1  current  connects by itself")
+                .containsPattern("press-1 +current +connects by itself")
                 .endsWith("\npress-2: refused (disk full)\n");
     }
 
@@ -63,6 +70,98 @@ class WorkerCommandsTest extends CommandTest {
 
         assertThat(run.err()).contains("Write deviceName into it");
         assertThat(aion.calls()).containsExactly("GET /api/services");
+    }
+
+    @Test
+    void devicesComeWorstFirstWithTheAgeOfTheirNews() {
+        aion.on("GET /api/devices", 200, "[]").on("GET /api/workers", 200, """
+                [{"name":"a","state":"current","ageMs":1200,"health":{"severity":"ok","headline":"well"}},
+                 {"name":"b","state":"away","ageMs":240000,"health":%s},
+                 {"name":"c","state":"current","ageMs":0,"health":{"severity":"bad","trouble":"gives-up","dead":7,
+                  "waiting":0,"headline":"press gives up kanban","reason":"too small","troubleMs":180000}}]\
+                """.formatted(HEALTH));
+
+        assertThat(squeezed(run("get", "devices")))
+                .containsSubsequence(
+                        "c press gives up kanban 0s 0 7 current",
+                        "b away; was: well 4m 3 2 away",
+                        "a well 1s current",
+                        "c: press gives up kanban (for 3m): too small");
+    }
+
+    @Test
+    void aWorkerThatIsAwayIsShownAsItWasLastKnown() {
+        aion.on("GET /api/workers/*/api/services", 200, answers("[]", SERVICES))
+                .on("GET /api/workers/*/api/dead?queue=dead,unrouted", 200, answers("[]", "[{\"id\":\"k1\"}]"))
+                .on(
+                        "GET /api/workers/*/api/services/press/explain",
+                        200,
+                        answers("{}", """
+                        {"name":"press","instances":[{"number":1,"state":"failed","causes":[{"todo":"mend it"}]}]}""").replaceFirst("200", "404"));
+
+        CommandResult services = run("get", "services");
+        CommandResult dead = run("dead", "list");
+        CommandResult explain = run("explain", "press");
+
+        assertThat(squeezed(services)).contains("press-1 0s press 1 failed", "press-2 4m press unknown 3 was running");
+        assertThat(squeezed(dead)).contains("press-1 k1");
+        assertThat(explain.out()).contains("press-001 on press-1  failed", "To do on press-1: mend it");
+        assertThat(List.of(services, dead, explain))
+                .allSatisfy(result -> assertThat(result.err())
+                        .isEqualTo("aionctl: press-2 is not connected; 4m ago: well, 3 waiting, 2 parked\n"));
+    }
+
+    @Test
+    void ifTheWorkersCanNotBeAskedOnlyAMasterSaysSo() {
+        aion.on("GET /api/services", 200, SERVICES)
+                .on("GET /api/workers/*/api/services", 503, "{\"detail\":\"send-anything does not answer\"}")
+                .on("GET /api/workers", 200, "[]")
+                .on("GET /api/workers", 200, REFUSED);
+
+        CommandResult alone = run("get", "services");
+        CommandResult master = run("get", "services");
+
+        assertThat(alone.err()).isEmpty();
+        assertThat(master.out()).isEqualTo(alone.out()).startsWith("SERVICE");
+        assertThat(master.err()).contains("the workers are not shown: send-anything does not answer");
+    }
+
+    @Test
+    void logsOfAllDevicesComeByTime() {
+        String line = "{\"id\":\"%s\",\"at\":\"%1$s\",\"service\":\"press\",\"number\":1,\"text\":\"%1$s\"}";
+        aion.on("GET /api/workers/*/api/services", 200, answers("[]", SERVICES))
+                .on(
+                        "GET /api/workers/*/api/logs?service=press&number=1&limit=100",
+                        200,
+                        answers(
+                                "{\"lines\":[" + line.formatted("2") + "]}",
+                                "{\"lines\":[" + line.formatted("3") + "," + line.formatted("1") + "]}"));
+
+        CommandResult logs = run("logs", "press-001");
+
+        assertThat(logs.out()).isEqualTo("press-1 press-1 | 1\noffice press-1 | 2\npress-1 press-1 | 3\n");
+        assertThat(logs.err()).contains("press-2 is not connected");
+    }
+
+    @Test
+    void aParkedKanbanIsSentAgainOnTheWorkerThatHasIt() {
+        aion.on("GET /api/workers/*/api/dead/k1", 200, answers("{}", "{}").replaceFirst("200", "404"))
+                .on("POST /api/workers/press-1/api/dead/k1/resend", 200, "{\"to\":\"there\"}");
+
+        assertThat(run("dead", "resend", "k1").out()).contains("there");
+        assertThat(run("dead", "resend", "k1", "--device", "press-3").code()).isEqualTo(5);
+    }
+
+    /** Of the master, of press-1, and of press-2, which is away. */
+    private static String answers(String own, String ofWorker) {
+        return """
+                [{"device":"office","status":200,"body":%s,"ageMs":0},{"device":"press-1","status":200,"body":%s,"ageMs":0},
+                 {"device":"press-2","status":503,"problem":"press-2 is not connected","ageMs":240000,"health":%s}]\
+                """.formatted(own, ofWorker, HEALTH);
+    }
+
+    private static String squeezed(CommandResult result) {
+        return result.out().replaceAll(" +", " ");
     }
 
     @Test

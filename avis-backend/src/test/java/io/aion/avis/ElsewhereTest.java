@@ -95,9 +95,11 @@ class ElsewhereTest {
                 .isEqualTo(200);
         // So send-anything calls on behalf of a viewer of the master.
         String asViewer = "Viewer " + service.token();
-        assertThat(send(far("/api/services").header("Authorization", asViewer)).statusCode()).isEqualTo(200);
+        assertThat(send(far("/api/services").header("Authorization", asViewer)).statusCode())
+                .isEqualTo(200);
         assertProblem(send(far("/api/services").header("Authorization", "Viewer guessed")), 401, "sign-in");
-        assertThat(send(far("/api/sweeps").header("Authorization", asViewer).POST(BodyPublishers.noBody())).statusCode())
+        assertThat(send(far("/api/sweeps").header("Authorization", asViewer).POST(BodyPublishers.noBody()))
+                        .statusCode())
                 .isIn(401, 403);
         assertThat(service.get("/api/services").statusCode()).isEqualTo(200);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home.resolve("web/users"))))

@@ -31,10 +31,11 @@ class WorkersTest {
               press-1: {values: {plc: 10.0.4.1}}
               press-2: {addr: 127.0.0.1, aionPort: %d, values: {plc: 10.0.4.2}}
             microservices:
-              orders: {command: %s, always: yes, nextService: {default: [{name: press}]}}
+              orders: {command: %s, always: yes, nextService: {default: [{name: press}, {name: check}]}}
               press: {command: %2$s, always: yes, targetNode: press-*, nextService: {default: [{name: pack}]}}
               pack: {command: %2$s, always: yes, targetNode: press-2, nextService: {default: [{name: sink}]}}
               sink: {command: %s, always: yes}
+              check: {command: %s, always: yes, targetNode: press-1}
               gauge: {targetNode: press-*, env: {PLC: "${value:plc}", PASSWORD: "${secret:plc}"}}
             """;
 
@@ -47,7 +48,7 @@ class WorkersTest {
     @Test
     void oneFileRunsOnThreeDevices() throws Exception {
         int portOfTwo = FreePorts.next();
-        String file = FILE.formatted(portOfTwo, Programs.part("Middle"), Programs.part("Sink"));
+        String file = FILE.formatted(portOfTwo, Programs.part("Middle"), Programs.part("Sink"), Programs.part("Moody"));
         try (Device master = device("master", FreePorts.next());
                 Device one = device("press-1", FreePorts.next());
                 Device two = device("press-2", portOfTwo)) {
@@ -63,6 +64,7 @@ class WorkersTest {
             assertThat(apply(master, file).exits(0).out())
                     .contains("on this device:", "on press-1:", "on press-2:", "  + microservice pack");
             eachPressAnswersAnOrder(master);
+            theMasterShowsAllDevices(master);
             String changed = file.replace("10.0.4.2", "10.0.4.9");
             aChangeReachesOnlyItsWorker(master, one, two, changed);
             aChangeByHandIsUndone(master, one);
@@ -83,13 +85,45 @@ class WorkersTest {
 
     private static void eachPressAnswersAnOrder(Device master) {
         awaitStates(master, "press-1 current, press-2 current");
-        soon().until(() -> master.aionctl().run("send", "orders").exit() == 0);
+        // What is parked before a worker's first count is not new.
+        soon().until(() -> master.get("/api/workers").at("/0/health/complete").asBoolean(false));
+        soon().until(() -> master.aionctl()
+                        .run("send", "orders", "-m", "{\"do\":\"give-up\"}")
+                        .exit()
+                == 0);
         Path handled = master.data().resolve("sink_1/handled");
         soon().until(() -> Files.exists(handled)
                 && Files.readAllLines(handled).stream()
                                 .filter(line -> line.contains(" first "))
                                 .count()
                         >= 2);
+    }
+
+    private static void theMasterShowsAllDevices(Device master) {
+        soon().untilAsserted(() -> {
+            JsonNode health = master.get("/api/workers").at("/0/health");
+            assertThat(health.path("headline").asString(""))
+                    .as(health.toString())
+                    .isEqualTo("check gives up kanban");
+            assertThat(health.path("reason").asString()).contains("it is no good");
+            assertThat(health.at("/services/0/errorLines").asLong()).isPositive();
+            assertThat(health.path("services"))
+                    .anyMatch(service -> service.path("handled").asLong() > 0
+                            && service.path("workMicros").asLong() > 0);
+        });
+        String flow =
+                master.get("/api/workers/press-1/api/dead").at("/0/trail/flow").asString();
+        soon().untilAsserted(() -> {
+            Aionctl.Result trace = master.aionctl().run("trace", flow, PATIENCE);
+            assertThat(trace.out()).as(trace.err()).contains("Given up by check on press-1");
+            assertThat(trace.out().lines().map(line -> line.replaceFirst("^(\\S+) +(\\S+) .*", "$1 $2")))
+                    .containsSubsequence("master orders", "press-1 press", "press-2 pack", "master sink")
+                    .containsOnlyOnce("press-1 press", "press-2 press")
+                    .doesNotContain("press-1 orders", "press-2 orders", "master pack");
+        });
+        soon().untilAsserted(() -> assertThat(
+                        master.aionctl().run("logs", "check", PATIENCE).out())
+                .contains("press-1 check-1 | ERROR this one is no good"));
     }
 
     private void aChangeReachesOnlyItsWorker(Device master, Device one, Device two, String file) throws IOException {
@@ -118,6 +152,8 @@ class WorkersTest {
         one.allInOne().kill();
         awaitStates(master, "press-1 away, press-2 current");
         assertThat(apply(master, file).exits(0).err()).contains("press-1: away");
+        assertThat(master.aionctl().run("get", "services", PATIENCE).exits(0).out())
+                .containsPattern("press-1 +\\d+[sm] +check +unknown");
 
         one.allInOne().start();
         one.awaitReady();

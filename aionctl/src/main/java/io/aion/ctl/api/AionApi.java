@@ -52,6 +52,12 @@ public final class AionApi {
         this.timeoutMillis = timeoutMillis;
     }
 
+    /** One of the devices of this master, reached through it. Nothing can be streamed from there. */
+    public AionApi on(String device) {
+        String there = addresses.broker() + "/api/workers/" + escaped(device).replace("*", "%2A");
+        return new AionApi(new ApiAddresses(there, there, there), token, timeoutMillis);
+    }
+
     /** Reads. */
     public Json get(ApiService part, String path) {
         return json(call(part, "GET", path, null, ""));

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -25,11 +26,14 @@ abstract class DeadChangeCommand extends AionCommand {
     @Parameters(arity = "0..*", paramLabel = "ID", description = "Ids of the kanban.")
     private List<String> ids = new ArrayList<>();
 
-    @Option(names = "--all", description = "All parked kanban. Goes on after one that is refused.")
+    @Option(names = "--all", description = "All parked kanban of one device. Goes on after one that is refused.")
     private boolean all;
 
     @Option(names = "--queue", paramLabel = "QUEUE", description = "With --all: only those in 'dead' or 'unrouted'.")
     private @Nullable DeadQueue queue;
+
+    @Mixin
+    private final DeviceOption device = new DeviceOption();
 
     DeadChangeCommand(Env env) {
         super(env);
@@ -44,9 +48,17 @@ abstract class DeadChangeCommand extends AionCommand {
             throw new Failure(ExitCode.USAGE, "give either ids or --all");
         }
         if (all) {
-            return changeAll(api);
+            if (device.name().isEmpty() && DeviceAnswers.hasWorkers(api)) {
+                env().say(
+                                "aionctl: --all is only for the master's own kanban; for those of a worker, add --device NAME");
+            }
+            return changeAll(device.of(api));
         }
-        ids.forEach(id -> change(api, id));
+        for (String id : ids) {
+            env().out()
+                    .println(id + " "
+                            + DeviceAnswers.whereParked(api, device, path(id), there -> changed(there, path(id))));
+        }
         return ExitCode.OK;
     }
 
@@ -57,7 +69,7 @@ abstract class DeadChangeCommand extends AionCommand {
         for (List<String> next = unseen(api, seen); !next.isEmpty(); next = unseen(api, seen)) {
             for (String id : next) {
                 try {
-                    change(api, id);
+                    env().out().println(id + " " + changed(api, path(id)));
                 } catch (Failure failure) {
                     if (failure.exit() != ExitCode.REFUSED || failure.isDenied()) {
                         throw failure;
@@ -83,8 +95,8 @@ abstract class DeadChangeCommand extends AionCommand {
                 .toList();
     }
 
-    private void change(AionApi api, String id) {
-        env().out().println(id + " " + changed(api, "/api/dead/" + AionApi.escaped(id)));
+    private static String path(String id) {
+        return "/api/dead/" + AionApi.escaped(id);
     }
 
     final Json call(AionApi api, String method, String path) {

@@ -8,10 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Lists them. */
-@Command(name = "list", description = "Lists parked kanban, without changing them.")
+@Command(
+        name = "list",
+        description = "Lists parked kanban, without changing them. On a master also those of its workers.")
 final class DeadListCommand extends ShowCommand {
 
     /** Columns for both ids, the time, and something of the rest. */
@@ -20,13 +23,30 @@ final class DeadListCommand extends ShowCommand {
     @Option(names = "--queue", paramLabel = "QUEUE", description = "Only those in 'dead' or 'unrouted'.")
     private @Nullable DeadQueue queue;
 
+    @Mixin
+    private final DeviceOption device = new DeviceOption();
+
+    private DeviceAnswers devices = DeviceAnswers.NONE;
+
     DeadListCommand(Env env) {
         super(env);
     }
 
     @Override
     Json ask(AionApi api) {
-        return new Json.Arr(DeadQueue.letters(api, queue));
+        devices = device.askAll(api, "/api/dead?queue=" + (queue == null ? "dead,unrouted" : queue));
+        return new Json.Arr(
+                devices.isEmpty()
+                        ? DeadQueue.letters(device.of(api), queue)
+                        : devices.found()
+                                .flatMap(answer -> answer.at("body").items().stream()
+                                        .map(letter -> letter.with("device", answer.at("device"))))
+                                .toList());
+    }
+
+    @Override
+    String warning(AionApi api) {
+        return devices.warning();
     }
 
     @Override
@@ -37,7 +57,7 @@ final class DeadListCommand extends ShowCommand {
         return width < WIDE ? narrow(answer).lines(width) : wide(answer).lines(width);
     }
 
-    private static Table wide(Json answer) {
+    private Table wide(Json answer) {
         Table table = new Table("ID!", "HOST", "QUEUE", "SERVICE", "NO>", "AT", "FLOW!", "REASON");
         for (Json letter : answer.items()) {
             table.row(
@@ -50,11 +70,11 @@ final class DeadListCommand extends ShowCommand {
                     letter.at("trail", "flow").text(),
                     letter.at("reason").text());
         }
-        return table;
+        return withDevices(table, answer);
     }
 
     /** The id leads to all else: `dead show`. */
-    private static Table narrow(Json answer) {
+    private Table narrow(Json answer) {
         Table table = new Table("ID!", "QUEUE", "SERVICE", "REASON");
         for (Json letter : answer.items()) {
             table.row(
@@ -63,6 +83,16 @@ final class DeadListCommand extends ShowCommand {
                     letter.at("service").text(),
                     letter.at("reason").text());
         }
-        return table;
+        return withDevices(table, answer);
+    }
+
+    private Table withDevices(Table table, Json answer) {
+        return devices.isEmpty()
+                ? table
+                : table.withFirst(
+                        "DEVICE",
+                        answer.items().stream()
+                                .map(letter -> letter.at("device").text())
+                                .toList());
     }
 }

@@ -7,6 +7,7 @@ import io.aion.ctl.json.Json;
 import io.aion.ctl.json.YamlWriter;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Shows one. */
@@ -17,13 +18,17 @@ final class DeadShowCommand extends ShowCommand {
     @SuppressWarnings("NullAway.Init") // required
     private String id;
 
+    @Mixin
+    private final DeviceOption device = new DeviceOption();
+
     DeadShowCommand(Env env) {
         super(env);
     }
 
     @Override
     Json ask(AionApi api) {
-        return api.get(ApiService.BROKER, "/api/dead/" + AionApi.escaped(id));
+        String path = "/api/dead/" + AionApi.escaped(id);
+        return DeviceAnswers.whereParked(api, device, path, there -> there.get(ApiService.BROKER, path));
     }
 
     @Override

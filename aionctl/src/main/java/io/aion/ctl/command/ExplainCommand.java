@@ -7,18 +7,28 @@ import io.aion.ctl.json.Json;
 import io.aion.ctl.output.CycleText;
 import io.aion.ctl.output.Table;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Why a microservice does not run. */
-@Command(name = "explain", description = "Shows for each instance why it does not run or work, and what to do.")
+@Command(
+        name = "explain",
+        description =
+                "Shows for each instance why it does not run or work, and what to do. On a master also on its workers.")
 final class ExplainCommand extends ShowCommand {
 
     @Parameters(index = "0", paramLabel = "SERVICE", description = "Name of the microservice.")
     @SuppressWarnings("NullAway.Init") // required
     private String name;
+
+    @Mixin
+    private final DeviceOption device = new DeviceOption();
+
+    private DeviceAnswers devices = DeviceAnswers.NONE;
 
     ExplainCommand(Env env) {
         super(env);
@@ -26,9 +36,31 @@ final class ExplainCommand extends ShowCommand {
 
     @Override
     Json ask(AionApi api) {
-        Json answer = api.get(
-                ApiService.BROKER, "/api/services/" + AionApi.escaped(CommandAliases.service(name)) + "/explain");
-        return InstanceCycles.ask(api).addTo(answer);
+        String path = "/api/services/" + AionApi.escaped(CommandAliases.service(name)) + "/explain";
+        devices = device.askAll(api, path);
+        if (devices.isEmpty()) {
+            Json answer = device.of(api).get(ApiService.BROKER, path);
+            return InstanceCycles.ask(device.of(api)).addTo(answer);
+        }
+        Json first = devices.found().findFirst().orElseThrow(devices::notFound);
+        DeviceAnswers cycles = DeviceAnswers.ask(api, "/api/board/cycles");
+        List<Json> instances = devices.found()
+                .flatMap(answer ->
+                        InstanceCycles.of(cycles, answer.at("device"))
+                                .addTo(answer.at("body"))
+                                .at("instances")
+                                .items()
+                                .stream()
+                                .map(instance -> instance.with("device", answer.at("device"))))
+                .sorted(Comparator.comparing(
+                        instance -> instance.at("causes").items().isEmpty()))
+                .toList();
+        return first.at("body").with("instances", new Json.Arr(instances));
+    }
+
+    @Override
+    String warning(AionApi api) {
+        return devices.warning();
     }
 
     @Override
@@ -39,7 +71,9 @@ final class ExplainCommand extends ShowCommand {
         }
         for (Json instance : answer.at("instances").items()) {
             List<Json> causes = instance.at("causes").items();
-            lines.add(Table.printable(id(answer.at("name").text(), instance)) + "  "
+            String where =
+                    devices.isEmpty() ? "" : " on " + instance.at("device").text();
+            lines.add(Table.printable(id(answer.at("name").text(), instance) + where) + "  "
                     + instance.at("state").text()
                     + (causes.isEmpty()
                             ? ""
@@ -51,7 +85,8 @@ final class ExplainCommand extends ShowCommand {
             }
             for (Json cause : causes) {
                 lines.add("  " + Table.printable(cause.at("what").text()));
-                lines.add("  To do: " + Table.printable(cause.at("todo").text()));
+                lines.add("  To do" + Table.printable(where) + ": "
+                        + Table.printable(cause.at("todo").text()));
             }
             CycleText.details(instance.at("cycle")).forEach(line -> lines.add("  " + line));
         }

@@ -6,8 +6,10 @@ import io.aion.ctl.api.ApiService;
 import io.aion.ctl.api.HttpAnswer;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Ages;
+import io.aion.ctl.output.HealthText;
 import io.aion.ctl.output.Table;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +25,7 @@ import picocli.CommandLine.Mixin;
         name = "devices",
         description =
                 "Lists the other devices in services.yml and those that have joined, with what they may send to"
-                        + " here, and when they were last connected. For a worker it shows whether it has its part of services.yml.")
+                        + " here, and when they were last connected. For a worker it shows its health and whether it has its part of services.yml, the worst first.")
 final class GetDevicesCommand extends ShowCommand {
 
     private static final int OK = 200;
@@ -98,7 +100,10 @@ final class GetDevicesCommand extends ShowCommand {
                 .forEach(worker -> all.computeIfAbsent(
                                 worker.at("name").text(), _ -> new LinkedHashMap<>(Map.of("name", worker.at("name"))))
                         .put("worker", worker));
-        return new Json.Arr(all.values().stream().<Json>map(Json.Obj::new).toList());
+        return new Json.Arr(all.values().stream()
+                .<Json>map(Json.Obj::new)
+                .sorted(Comparator.comparingInt(device -> HealthText.rank(device.at("worker"))))
+                .toList());
     }
 
     private static Json merged(Json listed, Json trusted) {
@@ -131,7 +136,9 @@ final class GetDevicesCommand extends ShowCommand {
         boolean workers =
                 answer.items().stream().anyMatch(device -> !device.at("worker").isNull());
         if (workers) {
-            heads.add(1, "PART");
+            // The columns for SSH make room.
+            heads.subList(5, 8).clear();
+            heads.addAll(1, List.of("HEALTH!", "AGE>", "WAITING>", "PARKED>", "PART"));
         }
         Table table = new Table(heads.toArray(String[]::new));
         for (Json device : answer.items()) {
@@ -149,7 +156,16 @@ final class GetDevicesCommand extends ShowCommand {
                         List.of(device.at("sending").text(), device.at("why").text()));
             }
             if (workers) {
-                cells.add(1, device.at("worker", "state").text());
+                Json worker = device.at("worker");
+                cells.subList(5, 8).clear();
+                cells.addAll(
+                        1,
+                        List.of(
+                                HealthText.headline(worker),
+                                HealthText.age(worker),
+                                worker.at("health", "waiting").text(),
+                                worker.at("health", "dead").text(),
+                                worker.at("state").text()));
             }
             table.row(cells.toArray(String[]::new));
         }
@@ -165,7 +181,9 @@ final class GetDevicesCommand extends ShowCommand {
     private static Stream<String> reasons(Json device) {
         String name = device.at("name").text();
         String fault = device.at("masterFault").text();
+        String trouble = HealthText.trouble(device.at("worker"));
         return Stream.of(
+                        trouble.isEmpty() ? "" : name + ": " + trouble,
                         device.at("worker", "why").text().isEmpty()
                                 ? ""
                                 : name + ": " + PartDelivery.outcome(device.at("worker")),

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Finished kanban out of the log. */
@@ -49,6 +50,9 @@ final class GetKanbanCommand extends ShowCommand {
             description = "Largest number of kanban. Default: ${DEFAULT-VALUE}.")
     private int limit = 50;
 
+    @Mixin
+    private final DeviceOption device = new DeviceOption();
+
     GetKanbanCommand(Env env) {
         super(env);
     }
@@ -63,7 +67,7 @@ final class GetKanbanCommand extends ShowCommand {
         meta.forEach((path, value) -> query.put("meta." + path, value));
         query.put("limit", Integer.toString(limit));
         return LogLagNote.get(
-                api,
+                device.of(api),
                 query.entrySet().stream()
                         .map(entry -> AionApi.escaped(entry.getKey()) + "=" + AionApi.escaped(entry.getValue()))
                         .collect(Collectors.joining("&", "/api/kanban?", "")));
@@ -71,7 +75,7 @@ final class GetKanbanCommand extends ShowCommand {
 
     @Override
     String warning(AionApi api) {
-        return LogLagNote.ask(api);
+        return LogLagNote.ask(device.of(api));
     }
 
     @Override

@@ -6,18 +6,28 @@ import io.aion.ctl.api.ApiService;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Ages;
 import io.aion.ctl.output.CycleText;
+import io.aion.ctl.output.HealthText;
 import io.aion.ctl.output.Table;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** The microservices with their instances. */
-@Command(name = "services", description = "Lists the instances of all microservices with state and reason.")
+@Command(
+        name = "services",
+        description =
+                "Lists the instances of all microservices with state and reason. On a master also those of its workers.")
 final class GetServicesCommand extends ShowCommand {
 
     @Mixin
     private final NamedEntries named = new NamedEntries();
+
+    @Mixin
+    private final DeviceOption device = new DeviceOption();
+
+    private DeviceAnswers devices = DeviceAnswers.NONE;
 
     GetServicesCommand(Env env) {
         super(env);
@@ -25,15 +35,42 @@ final class GetServicesCommand extends ShowCommand {
 
     @Override
     Json ask(AionApi api) {
-        Json services = api.get(ApiService.BROKER, "/api/services");
-        InstanceCycles cycles = InstanceCycles.ask(api);
+        devices = device.askAll(api, "/api/services");
+        if (!devices.isEmpty()) {
+            DeviceAnswers cycles = DeviceAnswers.ask(api, "/api/board/cycles");
+            return named.of(
+                    new Json.Arr(devices.all().stream()
+                            .flatMap(answer -> services(answer, InstanceCycles.of(cycles, answer.at("device"))))
+                            .toList()),
+                    "name",
+                    "get services");
+        }
+        Json services = device.of(api).get(ApiService.BROKER, "/api/services");
+        InstanceCycles cycles = InstanceCycles.ask(device.of(api));
         return named.of(
                 new Json.Arr(services.items().stream().map(cycles::addTo).toList()), "name", "get services");
     }
 
+    /** Those of one device; from its last health if it has not answered. */
+    private static Stream<Json> services(Json answer, InstanceCycles cycles) {
+        return Stream.concat(
+                        answer.at("body").items().stream().map(cycles::addTo),
+                        answer.at("health", "services").items().stream().map(GetServicesCommand::lastKnown))
+                .map(service -> service.with("device", answer.at("device")).with("ageMs", answer.at("ageMs")));
+    }
+
+    private static Json lastKnown(Json service) {
+        String reason = service.at("reason").text();
+        Json instance = Json.NULL
+                .with("state", Json.of("unknown"))
+                .with("reason", Json.of("was " + service.at("state").text() + (reason.isEmpty() ? "" : ": " + reason)))
+                .with("waiting", service.at("waiting"));
+        return Json.NULL.with("name", service.at("name")).with("instances", new Json.Arr(List.of(instance)));
+    }
+
     @Override
     String warning(AionApi api) {
-        return FileFaultsNote.ask(api);
+        return devices.warning(FileFaultsNote.ask(device.of(api)));
     }
 
     @Override
@@ -45,6 +82,9 @@ final class GetServicesCommand extends ShowCommand {
                 List.of("SERVICE", "NO>", "MODE", "STATE", "SINCE>", "RESTARTS>", "WAITING>", "REASON"));
         if (cycles) {
             heads.add(heads.size() - 1, "ON TIME>");
+        }
+        if (!devices.isEmpty()) {
+            heads.addAll(0, List.of("DEVICE", "AGE>"));
         }
         Table table = new Table(heads.toArray(String[]::new));
         for (Json service : answer.items()) {
@@ -62,6 +102,9 @@ final class GetServicesCommand extends ShowCommand {
                         reason.isEmpty() && !cycle.isNull() ? CycleText.verdict(cycle) : reason));
                 if (cycles) {
                     cells.add(cells.size() - 1, CycleText.share(cycle));
+                }
+                if (!devices.isEmpty()) {
+                    cells.addAll(0, List.of(service.at("device").text(), HealthText.age(service)));
                 }
                 table.row(cells.toArray(String[]::new));
             }

@@ -4,9 +4,7 @@ import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.api.ApiService;
 import io.aion.ctl.json.Json;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Adds the board's cycles to the broker's answer about a microservice. */
 final class InstanceCycles {
@@ -27,6 +25,14 @@ final class InstanceCycles {
         }
     }
 
+    /** Those of one device, from all devices' answers to {@code GET /api/board/cycles}. */
+    static InstanceCycles of(DeviceAnswers cycles, Json device) {
+        return new InstanceCycles(cycles.found()
+                .filter(answer -> answer.at("device").equals(device))
+                .flatMap(answer -> answer.at("body").items().stream())
+                .toList());
+    }
+
     /** The same answer, in which each instance that has a cycle has it as {@code cycle}. */
     Json addTo(Json service) {
         List<Json> own = cycles.stream()
@@ -39,15 +45,9 @@ final class InstanceCycles {
                 .map(instance -> own.stream()
                         .filter(cycle -> cycle.at("number").equals(instance.at("number")))
                         .findFirst()
-                        .map(cycle -> with(instance, "cycle", cycle))
+                        .map(cycle -> instance.with("cycle", cycle))
                         .orElse(instance))
                 .toList();
-        return with(service, "instances", new Json.Arr(instances));
-    }
-
-    private static Json with(Json object, String key, Json value) {
-        Map<String, Json> fields = new LinkedHashMap<>(object.fields());
-        fields.put(key, value);
-        return new Json.Obj(fields);
+        return service.with("instances", new Json.Arr(instances));
     }
 }

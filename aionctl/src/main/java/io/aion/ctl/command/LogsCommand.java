@@ -11,15 +11,20 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** What a microservice has printed. */
-@Command(name = "logs", description = "Prints the output of a microservice, from all instances or one.")
+@Command(
+        name = "logs",
+        description =
+                "Prints the output of a microservice, from all instances or one. On a master also from its workers.")
 final class LogsCommand extends AionCommand {
 
     /** AION's own limit. */
@@ -61,6 +66,9 @@ final class LogsCommand extends AionCommand {
                     "Continues with new lines, until Ctrl-C. Connects again when AION restarts or has ended the output, without the lines from between.")
     private boolean follow;
 
+    @Mixin
+    private final DeviceOption device = new DeviceOption();
+
     private String name = "";
     /** Why AION does not answer; empty while it does. */
     private String said = "";
@@ -70,11 +78,15 @@ final class LogsCommand extends AionCommand {
     }
 
     @Override
-    protected ExitCode run(AionApi api) {
+    protected ExitCode run(AionApi master) {
+        AionApi api = device.of(master);
         name = CommandAliases.service(service);
         boolean withNumber = number != null;
         InterleavedOutput printed = new InterleavedOutput(env().out());
         try {
+            if (printedOfWorkers(master, printed)) {
+                return ExitCode.OK;
+            }
             if (since == null) {
                 print(api, numbers(api), printed);
             } else {
@@ -89,6 +101,39 @@ final class LogsCommand extends AionCommand {
             printed.end();
         }
         return ExitCode.OK;
+    }
+
+    /** @return false if one device's own output is wanted */
+    private boolean printedOfWorkers(AionApi master, InterleavedOutput printed) {
+        DeviceAnswers devices = device.askAll(master, "/api/services");
+        Set<String> here = WorkerLogs.services(devices.all().stream().limit(1));
+        Set<String> there = WorkerLogs.services(devices.all().stream().skip(1));
+        Matcher instance = INSTANCE.matcher(name);
+        if (device.name().isPresent() && follow) {
+            // Fails if the device does not have it, and reads a number in the name.
+            numbers(device.of(master));
+        } else if (number == null
+                && !here.contains(name)
+                && !there.contains(name)
+                && instance.matches()
+                && there.contains(instance.group(1))) {
+            name = instance.group(1);
+            number = Integer.valueOf(instance.group(2));
+        } else if (!there.contains(name)) {
+            if (!devices.warning().isEmpty()) {
+                env().say(devices.warning());
+            }
+            return false;
+        }
+        WorkerLogs logs =
+                new WorkerLogs(env(), master, device, StoredLogs.query(name, number == null ? 0 : number), printed);
+        int usual = since == null ? USUAL_LINES : MOST_LINES;
+        logs.printLast(
+                since == null ? "" : StoredLogs.checked(since), lines == null ? usual : lines < 0 ? MOST_LINES : lines);
+        if (follow) {
+            logs.follow();
+        }
+        return true;
     }
 
     private void printSince(AionApi api, String from, InterleavedOutput printed) {

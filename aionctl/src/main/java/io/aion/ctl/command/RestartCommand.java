@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -38,12 +39,16 @@ final class RestartCommand extends AionCommand {
             description = "Only this instance. Default: all.")
     private @Nullable Integer number;
 
+    @Mixin
+    private final DeviceOption device = new DeviceOption();
+
     RestartCommand(Env env) {
         super(env);
     }
 
     @Override
-    protected ExitCode run(AionApi api) {
+    protected ExitCode run(AionApi master) {
+        AionApi api = device.of(master);
         String path = "/api/services/" + AionApi.escaped(CommandAliases.service(name));
         Json service = api.send(
                 ApiService.BROKER, "POST", path + "/restart" + (number == null ? "" : "?number=" + number), "", "");

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 final class StoredLogs {
 
     /** AION's limit for one answer. */
-    private static final int PAGE = 1_000;
+    static final int PAGE = 1_000;
 
     /** AION checks it exactly, but its answer speaks of the parameters of a URL. */
     private static final Pattern TIME = Pattern.compile("[0-9]+[smhd]|[0-9-]+T[0-9:.]+(Z|[+-][0-9:]+)");
@@ -27,13 +27,7 @@ final class StoredLogs {
      * @param from as {@code GET /api/logs} takes it
      */
     static List<Json> since(AionApi api, String service, int number, String from, int most) {
-        if (!TIME.matcher(from).matches()) {
-            throw new Failure(
-                    ExitCode.USAGE,
-                    "--since must be 90s, 15m, 2h, 7d or a time such as 2026-01-31T10:20:30Z, not '" + from + "'");
-        }
-        String query = "/api/logs?service=" + AionApi.escaped(service) + (number == 0 ? "" : "&number=" + number)
-                + "&from=" + AionApi.escaped(from);
+        String query = query(service, number) + "&from=" + AionApi.escaped(checked(from));
         List<Json> lines = new ArrayList<>();
         String page = "";
         while (lines.size() < most) {
@@ -45,5 +39,20 @@ final class StoredLogs {
             page = "&page=" + AionApi.escaped(answer.at("next").text());
         }
         return lines.reversed();
+    }
+
+    /** @param number of the instance; 0 for all */
+    static String query(String service, int number) {
+        return "/api/logs?service=" + AionApi.escaped(service) + (number == 0 ? "" : "&number=" + number);
+    }
+
+    /** The value of {@code --since}, if it is a time. */
+    static String checked(String from) {
+        if (!TIME.matcher(from).matches()) {
+            throw new Failure(
+                    ExitCode.USAGE,
+                    "--since must be 90s, 15m, 2h, 7d or a time such as 2026-01-31T10:20:30Z, not '" + from + "'");
+        }
+        return from;
     }
 }

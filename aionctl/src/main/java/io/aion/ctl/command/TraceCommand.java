@@ -4,6 +4,7 @@ import io.aion.ctl.Env;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.api.ApiService;
+import io.aion.ctl.api.HttpAnswer;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Ages;
 import io.aion.ctl.output.Keys;
@@ -17,27 +18,51 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** The way of one flow. */
 @Command(
         name = "trace",
-        description = "Shows every hop of a flow with its times, and which of its kanban were given up.")
+        description =
+                "Shows every hop of a flow with its times, and which of its kanban were given up. On a master across all workers.")
 final class TraceCommand extends ShowCommand {
 
     /** Columns for the time, the id and something of the rest. */
     private static final int WIDE = 130;
 
+    private static final int OK = 200;
+
     @Parameters(paramLabel = "FLOW", description = "Id of the flow, from 'get kanban' or 'describe'.")
     @SuppressWarnings("NullAway.Init") // required
     private String flow;
+
+    @Mixin
+    private final DeviceOption device = new DeviceOption();
+
+    private DeviceAnswers devices = DeviceAnswers.NONE;
 
     TraceCommand(Env env) {
         super(env);
     }
 
     @Override
-    Json ask(AionApi api) {
+    Json ask(AionApi master) {
+        devices = DeviceAnswers.NONE;
+        if (device.name().isEmpty() && DeviceAnswers.hasWorkers(master)) {
+            HttpAnswer answer =
+                    master.exchange(ApiService.BROKER, "GET", "/api/workers/trace/" + AionApi.escaped(flow), "", "");
+            if (answer.status() == OK) {
+                Json way = master.json(answer);
+                devices = new DeviceAnswers(way.at("missing").items(), "");
+                if (way.at("hops").items().isEmpty()) {
+                    throw devices.notFound();
+                }
+                return way;
+            }
+            devices = new DeviceAnswers(List.of(), answer.problem());
+        }
+        AionApi api = device.of(master);
         Json trace = LogLagNote.get(api, "/api/trace/" + AionApi.escaped(flow));
         Map<String, Json> all = new LinkedHashMap<>(trace.fields());
         all.put("parked", parked(api, trace));
@@ -63,7 +88,7 @@ final class TraceCommand extends ShowCommand {
 
     @Override
     String warning(AionApi api) {
-        return LogLagNote.ask(api);
+        return devices.warning(LogLagNote.ask(device.of(api)));
     }
 
     @Override
@@ -107,18 +132,24 @@ final class TraceCommand extends ShowCommand {
                 table.row(service, number, Keys.way(hop), Ages.timeOfDay(sent), hopMs, workMs, metadata);
             }
         }
-        List<String> lines = new ArrayList<>(table.lines(width));
+        List<String> where = answer.at("hops").items().stream()
+                .map(hop -> hop.at("device").text())
+                .toList();
+        boolean across = where.stream().anyMatch(name -> !name.isEmpty());
+        List<String> lines = new ArrayList<>((across ? table.withFirst("DEVICE", where) : table).lines(width));
         for (Json parked : answer.at("parked").items()) {
             boolean dead = parked.at("queue").text().equals("dead");
             String by = parked.at(parked.at("service").text().isEmpty() ? "from" : "service")
                     .text();
             String at = parked.at("at").text();
+            String on = device.name().orElse(parked.at("device").text());
             lines.add("");
             lines.add(Table.printable((dead ? "Given up by " : "No next service after ") + by
+                    + (on.isEmpty() ? "" : " on " + on)
                     + (at.isEmpty() ? "" : " at " + Ages.timeOfDay(at)) + ": "
                     + parked.at("reason").text()));
-            lines.add(Table.printable(
-                    "  To send it again: aionctl dead resend " + parked.at("id").text()));
+            lines.add(Table.printable("  To send it again: aionctl dead resend "
+                    + parked.at("id").text() + (on.isEmpty() ? "" : " --device " + on)));
         }
         return lines;
     }

@@ -65,6 +65,13 @@ public sealed interface Json {
         return this instanceof Obj obj ? obj.fields() : Map.of();
     }
 
+    /** The same object with one more key, or another value of it. */
+    default Json with(String key, Json value) {
+        Map<String, Json> fields = new LinkedHashMap<>(fields());
+        fields.put(key, value);
+        return new Obj(fields);
+    }
+
     /** A single value as text; empty for null, JSON for the others. */
     default String text() {
         return switch (this) {

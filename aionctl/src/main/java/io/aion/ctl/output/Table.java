@@ -2,6 +2,7 @@ package io.aion.ctl.output;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Columns that line up. Where a width is given the last column is cut to it, then the widest; numbers stand to the right.
@@ -25,6 +26,16 @@ public final class Table {
             throw new IllegalArgumentException(cells.length + " cells for " + heads.size() + " columns");
         }
         rows.add(List.of(cells).stream().map(Table::printable).toList());
+    }
+
+    /** The same table behind one more column, with a cell for each row. */
+    public Table withFirst(String head, List<String> cells) {
+        Table table = new Table(Stream.concat(Stream.of(head), heads.stream()).toArray(String[]::new));
+        for (int i = 0; i < rows.size(); i++) {
+            table.row(
+                    Stream.concat(Stream.of(cells.get(i)), rows.get(i).stream()).toArray(String[]::new));
+        }
+        return table;
     }
 
     /** The lines, head first. */

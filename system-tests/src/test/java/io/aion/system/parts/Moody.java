@@ -1,13 +1,14 @@
 package io.aion.system.parts;
 
 import io.aion.client.MicroserviceClient;
+import io.aion.messaging.GiveUp;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
 /**
  * Writes down the id of every kanban, but does what the metadata says under {@code do}: {@code die} ends the process,
- * {@code throw} throws. Once the file {@code mended} is in its data folder it does that no more.
+ * {@code throw} throws, {@code give-up} logs an error and gives the kanban up. Once the file {@code mended} is in its data folder it does that no more.
  */
 public final class Moody {
 
@@ -25,6 +26,10 @@ public final class Moody {
                     if (mood.equals("die")) {
                         System.out.println("dies of " + work.trail().id());
                         Runtime.getRuntime().halt(9);
+                    }
+                    if (mood.equals("give-up")) {
+                        System.out.println("ERROR this one is no good");
+                        throw new GiveUp("it is no good");
                     }
                     if (mood.equals("throw")) {
                         throw new IllegalStateException("does not like it");
