@@ -23,20 +23,22 @@ HOME = Path(os.environ["AION_HOME"])
 SECONDS, BASE = float(sys.argv[1]), int(sys.argv[2])
 PORTS = {name: BASE + 30 + n for n, name in enumerate(("mqtt", "modbus", "s7", "opcua", "webhook", "browser", "unused"))}
 HOST = "127.0.0.1"
+UNUSED = f"{HOST}:{PORTS['unused']}"
 VALUES = 500  # of the type REAL, in each kanban and message
 EVERY = 48  # milliseconds; a little more than 10,000 values a second
 PATIENCE = 120.0  # seconds
 REST = 3.0  # seconds between the start of the last instance and the look at its memory
 MQTT = {"url": f"mqtt://{HOST}:{PORTS['mqtt']}", "publish": "press"}
 ADDRESSES: dict[str, Callable[[int], str]] = {"modbus": lambda n: f"holding {2 * n} REAL", "s7": lambda n: f"DB1.DBD{4 * n} REAL"}
-# Settings with which each waits for work. `mail`, `odata` and `sql` connect only for a kanban.
+# Settings with which each waits for work. `mail`, `odata` and `sql` connect only for a kanban, and `azure-iot-hub` waits for its hub.
 AT_REST: dict[str, dict[str, Any]] = {
+    "azure-iot-hub": {"connectionString": f"HostName={HOST};DeviceId=press;SharedAccessKey={'A' * 44}", "url": f"mqtts://{UNUSED}"},
     "browser": {"listen": PORTS["browser"], "camera": "back"},
     "folder": {"path": "inbox"},
     "mail": {"host": HOST, "port": PORTS["unused"], "from": "a@localhost", "to": ["b@localhost"]},
     "modbus": {"host": HOST, "port": PORTS["modbus"], "read": {"speed": "40005"}, "onlyChanges": True},
     "mqtt": MQTT,
-    "odata": {"url": f"http://{HOST}:{PORTS['unused']}/orders", "read": "Orders"},
+    "odata": {"url": f"http://{UNUSED}/orders", "read": "Orders"},
     "opcua": {"url": f"opc.tcp://{HOST}:{PORTS['opcua']}", "read": {"speed": "ns=2;s=Speed"}, "onlyChanges": True},
     "s7": {"host": HOST, "port": PORTS["s7"], "read": {"speed": "DB1.DBW8"}, "onlyChanges": True},
     "sparkplug": {"url": MQTT["url"], "group": "plant", "node": "line-1", "metrics": [{"name": "load"}]},
@@ -94,7 +96,7 @@ def resident(service: str) -> float:
 
 
 def mqtt_client() -> paho.Client:
-    client = paho.Client(paho.CallbackAPIVersion.VERSION2)
+    client = paho.Client(paho.CallbackAPIVersion.VERSION2, protocol=paho.MQTTv5)
     client.connect(HOST, PORTS["mqtt"])
     client.loop_start()
     return client
@@ -171,10 +173,11 @@ def memory() -> None:
         print(f"| `{name}` | {resident(name):.1f} | {110 if name == 'opcua' else 45} |")
     others = sorted({file.parent.name for file in PROJECT.glob("microservices/*/settings.json")} - AT_REST.keys())
     if others:
-        print(f"\nLeft out, because they need a foreign service or a model: {', '.join(others)}.")
+        print(f"\nLeft out, because its memory depends on its model: {', '.join(others)}.")
 
 
-with server("mqtt"), server("modbus"), server("s7"):
-    rates()
-    with server("opcua"):
-        memory()
+if __name__ == "__main__":
+    with server("mqtt"), server("modbus"), server("s7"):
+        rates()
+        with server("opcua"):
+            memory()
