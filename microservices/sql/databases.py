@@ -18,6 +18,8 @@ class Fault(Enum):
     NO_TABLE = auto()
     NULL = auto()
     """A column that needs a value has none."""
+    CHECK = auto()
+    """The row breaks a CHECK constraint, which the text names."""
     ROW = auto()
     """The table will never take this row."""
     OTHER = auto()
@@ -31,6 +33,8 @@ class Database(ABC):
     quote = '"'
     types: dict[type, str]
     """Column types of a table that AION creates."""
+    retype = ""
+    """The clause of ALTER TABLE that gives a column of nulls another type. Empty if a column needs no type."""
 
     @abstractmethod
     def connect(self) -> Any:
@@ -97,6 +101,8 @@ class Server(Database):
 
 
 class Postgresql(Server):
+    retype = "ALTER COLUMN {} TYPE {} USING NULL"
+
     def __init__(self, settings: Settings) -> None:
         super().__init__(settings, 5432)
         self.types = {float: "DOUBLE PRECISION", bool: "BOOLEAN", datetime: "TIMESTAMPTZ", str: "TEXT"}
@@ -115,11 +121,12 @@ class Postgresql(Server):
         state, text = fields.get("C", ""), fields.get("M", str(error))
         # SQLSTATE: 22 data exception, 23 constraint, 54 program limit, P0001 raised by a trigger.
         row = state.startswith(("22", "23", "54", "P0001"))
-        return {"42P01": Fault.NO_TABLE, "23502": Fault.NULL}.get(state, Fault.ROW if row else Fault.OTHER), text
+        return {"42P01": Fault.NO_TABLE, "23502": Fault.NULL, "23514": Fault.CHECK}.get(state, Fault.ROW if row else Fault.OTHER), text
 
 
 class Mariadb(Server):
     quote = "`"
+    retype = "MODIFY {} {}"
 
     def __init__(self, settings: Settings) -> None:
         super().__init__(settings, 3306)
@@ -135,9 +142,9 @@ class Mariadb(Server):
 
     def judge(self, error: Exception) -> tuple[Fault, str]:
         code, text = error.args if len(error.args) == 2 else (0, str(error))
-        # Beside the states of all SQL: 1265 data truncated, 1644 signalled by a trigger.
+        # Beside the states of all SQL: 1265 data truncated, 1644 signalled by a trigger. 3819 is MySQL's 4025.
         row = (getattr(error, "sqlstate", None) or "").startswith(("22", "23")) or code in (1265, 1644)
-        return {1146: Fault.NO_TABLE, 1048: Fault.NULL}.get(code, Fault.ROW if row else Fault.OTHER), text
+        return {1146: Fault.NO_TABLE, 1048: Fault.NULL, 4025: Fault.CHECK, 3819: Fault.CHECK}.get(code, Fault.ROW if row else Fault.OTHER), text
 
 
 def of(settings: Settings, data_path: Path) -> Database:

@@ -1,7 +1,8 @@
 """Writes a row for each kanban into a table of SQLite, PostgreSQL or MariaDB."""
 
 import contextlib
-from datetime import datetime
+import zlib
+from datetime import UTC, datetime
 from typing import Any
 
 import aion
@@ -52,8 +53,14 @@ class Table:
             self._execute(f"INSERT INTO {self._table} ({columns}) VALUES ({parameters})", *row.values())
         except Exception as error:
             fault, text = database.judge(error)
+            for column, value in row.items():
+                if fault is Fault.CHECK and self._untyped(column) in text:
+                    retype = database.retype.format(database.identifier(column), database.types[kind_of(value)])
+                    self._execute(f"ALTER TABLE {self._table} DROP CONSTRAINT {self._untyped(column)}, {retype}")
+                    self._insert(row, id)
+                    return
             # If the row has no null, then the table needs a column that the settings lack.
-            if not (fault is Fault.ROW or (fault is Fault.NULL and None in row.values())):
+            if not (fault in (Fault.ROW, Fault.CHECK) or (fault is Fault.NULL and None in row.values())):
                 raise
             # The row of an earlier attempt, whose answer was lost.
             if ID in row and self._execute(f"SELECT 1 FROM {self._table} WHERE {ID} = {database.parameter}", id).fetchall():
@@ -68,11 +75,20 @@ class Table:
         except Exception as error:
             if self._database.judge(error)[0] is not Fault.NO_TABLE:
                 raise
-        kinds = {TIME: datetime} | {column: kind_of(value) for column, value in row.items() if column != ID}
-        quoted = {self._database.identifier(column): self._database.types[kind] for column, kind in kinds.items()}
-        columns = ", ".join(f"{column} {definition.format(column)}" for column, definition in quoted.items())
+        columns = ", ".join(self._definition(column, value) for column, value in ({TIME: datetime.now(UTC)} | row).items() if column != ID)
         self._execute(f"CREATE TABLE {self._table} ({ID} VARCHAR(255) PRIMARY KEY, {columns})")
         return {ID, TIME}
+
+    def _definition(self, column: str, value: Any) -> str:
+        """Null has no type. On a server, a constraint then refuses the column's first value, and `_insert` sets the type."""
+        database, name = self._database, self._database.identifier(column)
+        if value is not None:
+            return f"{name} {database.types[kind_of(value)].format(name)}"
+        return f"{name} {database.types[str]}, CONSTRAINT {self._untyped(column)} CHECK ({name} IS NULL)" if database.retype else name
+
+    def _untyped(self, column: str) -> str:
+        """The name of that constraint. MySQL needs one that no other table has."""
+        return f"aion_untyped_{zlib.crc32(f'{self._name}.{column}'.encode()):08x}"
 
     def _execute(self, statement: str, *values: Any) -> Any:
         cursor = self._connection.cursor()

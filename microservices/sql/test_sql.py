@@ -108,6 +108,16 @@ def test_it_creates_the_table_text_stays_text_and_a_wrong_value_goes_to_dead(dev
     assert id == wrong and "refuses its row" in reason
 
 
+def test_a_column_that_begins_with_null_gets_the_type_of_its_first_value(device, database):
+    settings = database.settings | {"columns": {"n": "{n}", "温度": "{t?}", "note": "{note?}"}}
+    device.start("sql", settings)
+    device.handled(device.put({"n": 1}))
+    device.stop()
+    device.start("sql", settings)
+    device.handled([device.put({"n": 2, "t": 100, "note": "007"}), device.put({"n": 3, "t": 20.5})][-1])
+    assert database.run("SELECT 温度, note FROM $TABLE ORDER BY n") == [(None, None), (100, "007"), (20.5, None)]
+
+
 def test_kanban_wait_while_the_table_has_other_columns(device, database):
     database.run("CREATE TABLE $TABLE (needed INTEGER NOT NULL, kanban_id VARCHAR(99) UNIQUE)")
     device.start("sql", database.settings | {"columns": {"amount": "{n?}"}})
