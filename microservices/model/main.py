@@ -1,6 +1,7 @@
 """Runs an ONNX model on the picture, the sound or the text of each kanban, and hands the kanban on with the result."""
 
 import base64
+import contextlib
 import logging
 import os
 from collections.abc import Iterator
@@ -53,6 +54,7 @@ class Inference:
 
     def handle(self, work: aion.Work) -> None:
         """One output for each input of the kanban."""
+        ask_for_next_frame(work)
         if self._too_old(work):
             return
         for result, file_list in self._results(work):
@@ -83,6 +85,15 @@ class Inference:
                 work.progress(0, f"has heard {seconds:.0f} s")
             yield piece
             seconds += len(piece) / media.RATE
+
+
+def ask_for_next_frame(work: aion.Work) -> None:
+    """The camera of examples/camera-watch sends a frame only when the id of its last one is in this file, so that none gets old."""
+    folder = Path(work.kanban.data_path).resolve()
+    if "camera" in work.kanban.metadata and folder.parent == work.here.data_path.parent.resolve():
+        with contextlib.suppress(OSError):
+            folder.mkdir(parents=True, exist_ok=True)
+            (folder / "taken").write_text(work.id)
 
 
 def inputs(work: aion.Work, payload: str | None) -> Iterator[tuple[bytes, tuple[str, ...]]]:

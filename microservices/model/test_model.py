@@ -94,8 +94,9 @@ def test_it_detects_in_the_frames_of_a_camera_and_skips_old_ones(device, tmp_pat
     device.put({"aion-payloads": {"frame": payload(device, picture("red"))}}, id="0191e0a0-0000-7000-8000-000000000000")
     frames = [{"camera": "gate", "aion-payloads": {"frame": payload(device, picture(colour))}} for colour in ("lime", "blue")]
     for frame, boxes in zip(frames, ([{"label": "car", "score": 1, "box": [0.25, 0.7, 0.75, 1]}], []), strict=True):
-        device.put(frame)
+        id = device.put(frame, dataPath=str(device.data.with_name("gate_1")))
         assert device.take()["metadata"] == frame | {"boxes": boxes}
+        assert (device.data.with_name("gate_1") / "taken").read_text() == id
     two = device.put({"aion-payloads": {"left": payload(device, b"1"), "right": payload(device, b"2")}})
     assert device.dead() == (two, "it has the payloads left, right; set 'payload' to the name of the one for the model")
 
