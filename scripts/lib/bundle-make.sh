@@ -55,7 +55,7 @@ tool() {
 }
 
 build() {
-  "$here/images" --if-needed --platform "$platforms"
+  "$here/images" --if-needed --platform "$platforms" --ready-made "$ready_made"
   "$here/build" --run aionctl
 }
 
@@ -85,6 +85,7 @@ own_images() {
     [ -f "$from/$image.tar" ] && [ -f "$from/$image.json" ] || fail "The image $image for linux/$2 is not built." "  make images PLATFORM=linux/$2"
     cp "$from/$image.tar" "$from/$image.json" "$1/k8s/generated/images/$2/"
   done
+  [ -z "$ready_made" ] || cp "$from/aion-ready-made.tar" "$1/k8s/generated/images/$2/"
 }
 
 # other_images: of the overlays' servers and of the parts, one instead of another where a part says so.

@@ -142,7 +142,7 @@ def make_targets(project: Path) -> Iterator[str]:
         for name in re.findall(r"\$\((?:if \$\()?(\w+)\)", text):
             if name in variables:
                 yield from settings(variables[name])
-            elif name.isupper() and name.isalpha():
+            elif name.isupper() and name != "MAKEFILE_LIST":
                 yield name
 
     for target, recipe in re.findall(r"^([a-z-]+):.*\n((?:\t.*\n?)*)", makefile, re.MULTILINE):

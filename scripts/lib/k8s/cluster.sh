@@ -74,7 +74,7 @@ ready() {
   until_true "$ready_limit" settled || true
   [ -n "$unready" ] || {
     good "AION is ready in namespace $namespace on node $node"
-    say "  Ready-made microservices need an image of their own. To build it in a clone:  microservices/image"
+    say "  Ready-made microservices need an image of their own. To build it in a clone:  make images READY_MADE=all"
     return 0
   }
   local workload

@@ -45,7 +45,7 @@ final class ImageCauses {
     private static final Pattern SECRETS = Pattern.compile("image pull secrets \\(([^)]+)\\)");
 
     private static final String READY_MADE =
-            "No public registry has the image of the ready-made microservices: microservices/image builds it. ";
+            "No public registry has the image of the ready-made microservices: `make images READY_MADE=all` builds it. ";
 
     private ImageCauses() {}
 

@@ -78,9 +78,9 @@ class PodCausesTest {
     @Test
     void aMissingImageOfTheReadyMadesNamesTheScriptThatBuildsIt() throws IOException {
         PodFacts facts = Recorded.facts("image-missing");
-        assertThat(PodCauses.of(facts).getFirst().todo()).doesNotContain("microservices/image");
+        assertThat(PodCauses.of(facts).getFirst().todo()).doesNotContain("READY_MADE");
         facts.pods().getFirst().getSpec().getContainers().getFirst().setImage("latonaio/aion-ready-made:latest");
-        assertThat(PodCauses.of(facts).getFirst().todo()).contains("microservices/image builds it");
+        assertThat(PodCauses.of(facts).getFirst().todo()).contains("`make images READY_MADE=all` builds it");
     }
 
     /** Kubernetes forgets events after an hour. */
