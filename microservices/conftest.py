@@ -203,6 +203,10 @@ class Device:
         """The metadata of the next kanban that meets the condition."""
         return until(lambda: condition(metadata := self.take()["metadata"]) and metadata)
 
+    def reports_outage(self, words):
+        """Waits for a report with these words. Without words, for one that ends the outage."""
+        until(lambda: (report := self.take("progress"))["parent"] == "outage" and (words in report["text"] if words else not report["text"]))
+
     def dead(self):
         """Id and reason of the next kanban that it has given up."""
         properties = self._next("dead")[1]

@@ -118,7 +118,7 @@ def test_the_twin_gives_all_desired_properties_and_takes_reported_ones(device, h
 def test_a_wrong_key_has_one_sentence_and_loses_nothing(device, hub, start):
     device.put({"n": 1})
     start(connectionString=WITH_KEY.replace(KEY, KEY.replace("A", "B")))
-    assert "check the key" in device.take("progress")["text"]
+    device.reports_outage("check the key")
     until(lambda: len(hub.refused) >= 12)
     device.stop()
     assert device.log.count("refuses the device 'press-7'") == 1 and KEY[10:20] not in device.log

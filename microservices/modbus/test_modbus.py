@@ -95,11 +95,13 @@ def test_only_changes_and_a_machine_that_is_away(device, plc, proxy):
     proxy.away = True
     proxy.cut()
     device.logs("trying again with growing pauses")
+    device.reports_outage("can't be reached")
     plc.write_register(10, 7)
     proxy.away = False
     metadata = device.take()["metadata"]
     assert (metadata["a"], metadata["b"]) == (7, 0)
     device.logs("works again")
+    device.reports_outage("")
     device.stop()
 
 
@@ -153,8 +155,7 @@ def test_a_write_survives_a_closed_connection_but_is_never_repeated(device, plc,
     assert proxy.cuts == 1
     proxy.away = True
     redelivered = device.put({"a": 4})
-    while redelivered not in json.dumps(device.take("progress")):
-        pass
+    device.reports_outage("can't be reached")
     device.kill()
     proxy.away = False
     start(device, proxy, **settings)

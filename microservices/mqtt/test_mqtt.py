@@ -179,7 +179,7 @@ def test_wrong_settings_keep_the_kanban_until_they_are_corrected(device, broker)
     settings = {"url": broker.url, "publish": "in/forbidden", "username": "press", "password": "wrong"}
     device.put({"n": 1})
     device.start("mqtt", settings)
-    assert "check 'username'" in device.take("progress")["text"]
+    device.reports_outage("check 'username'")
     device.stop()
     assert device.log.count("check 'username'") == 1
     device.start("mqtt", settings | {"password": 'se"same'})

@@ -4,13 +4,11 @@ import logging
 import threading
 import time
 from collections.abc import Callable
-
-import aion
+from typing import ClassVar
 
 FIRST_PAUSE = 0.1  # seconds; a connection that was only cut is back at once
 LONGEST_PAUSE = 60.0  # seconds; a counterpart that is back after a week waits no longer than this
 LONGEST_ASKED = 3600.0  # seconds; limits the pause that a counterpart asks for
-PROGRESS_EVERY = 15.0  # seconds; the web page calls an instance hung after 60 s without a sign of work
 TIMEOUT = 30.0  # seconds for one answer of a counterpart
 MAX_REASON = 300  # characters of a counterpart's own words
 
@@ -35,6 +33,12 @@ class Backoff:
     """Pauses that double, and one sentence in the log for an outage."""
 
     _last_logged = ""  # by any of them: a delivery and its connection meet the same outage
+    _outages: ClassVar[dict["Backoff", tuple[str, float]]] = {}  # the reason of each that fails, and until when it counts
+
+    @staticmethod
+    def outage() -> str:
+        """The reason of the oldest outage in this process, or an empty text."""
+        return next((reason for reason, end in Backoff._outages.copy().values() if time.monotonic() < end), "")
 
     def __init__(self, what: str, stopping: threading.Event) -> None:
         """`what` fails and recovers, such as "the delivery"."""
@@ -54,7 +58,10 @@ class Backoff:
                 log.warning("%s; trying again with growing pauses", reason)
             self._told, self._told_at = reason, now
         pause, self._pause = self._pause, min(self._pause * 2, LONGEST_PAUSE)
-        return max(pause, min(failure.seconds, LONGEST_ASKED))
+        pause = max(pause, min(failure.seconds, LONGEST_ASKED))
+        # Not each outage ends with `succeeded`: a kanban may be given up, and an attempt that listens never returns.
+        Backoff._outages[self] = reason, now + pause + 2 * TIMEOUT
+        return pause
 
     def succeeded(self) -> None:
         """Ends the outage, if there is one."""
@@ -62,22 +69,19 @@ class Backoff:
             log.info("%s works again", self._what)
             Backoff._last_logged = ""
         self._pause, self._told = FIRST_PAUSE, ""
+        Backoff._outages.pop(self, None)
 
-    def until_done(self, attempt: Callable[[], None], work: aion.Work | None = None) -> None:
+    def until_done(self, attempt: Callable[[], None]) -> None:
         """Repeats the attempt while it raises TryLater. Raises that only when the process is asked to stop.
 
-        The handler keeps its kanban meanwhile, so all later ones wait behind it. The board shows the reason as its progress.
+        A handler keeps its kanban meanwhile, so all later ones wait behind it.
         """
         while True:
             try:
                 attempt()
             except TryLater as failure:
-                end = time.monotonic() + self.failed(failure)
-                while (left := end - time.monotonic()) > 0:
-                    if work is not None:
-                        work.progress(0, f"waits: {failure}")
-                    if self._stopping.wait(min(left, PROGRESS_EVERY)):
-                        raise
+                if self._stopping.wait(self.failed(failure)):
+                    raise
             else:
                 self.succeeded()
                 return

@@ -1,6 +1,7 @@
 """Start and end of a ready-made microservice."""
 
 import asyncio
+import itertools
 import logging
 import signal
 import sys
@@ -13,6 +14,7 @@ import aion
 from readymade.retry import Backoff
 
 SOURCE_STOP_LIMIT = 3.0  # seconds; AION kills a process 10 s after SIGTERM, and the client needs up to 5 s to close
+OUTAGE_REPEAT = 5  # seconds between two reports of the same outage, as the board expects
 
 log = logging.getLogger("readymade")
 
@@ -40,7 +42,7 @@ class Service:
         def handle(work: aion.Work) -> None:
             if deliver is None:
                 raise aion.GiveUp(f"{self.here.service} only begins flows with these settings; remove it from 'nextService'")
-            backoff.until_done(lambda: deliver(work), work)
+            backoff.until_done(lambda: deliver(work))
 
         asyncio.run(self._run(handle, source))
         if self._failed:
@@ -58,8 +60,19 @@ class Service:
         async with self._client:
             thread = threading.Thread(target=self._run_source, args=(source,), daemon=True)
             thread.start()
+            reports = asyncio.create_task(self._report_outages())
             await self._client.receive(handle)
+            reports.cancel()
             await asyncio.to_thread(thread.join, SOURCE_STOP_LIMIT)
+
+    async def _report_outages(self) -> None:
+        reported = None  # the first report also ends an outage of the last run
+        for second in itertools.count():
+            await asyncio.sleep(1)
+            reason = Backoff.outage()
+            if reason != reported or (reason and second % OUTAGE_REPEAT == 0):
+                await self._client.report_outage(reason)
+                reported = reason
 
     def _run_source(self, source: Callable[[], None] | None) -> None:
         try:

@@ -212,7 +212,7 @@ def test_a_device_is_born_with_its_first_kanban_and_dies_by_the_key_offline(devi
 def test_kanban_wait_while_the_primary_host_is_offline(device, host, start):
     device.put({"n": 1})
     start(primaryHost="scada")
-    assert "'scada' is offline" in device.take("progress")["text"]
+    device.reports_outage("'scada' is offline")
     since = time.time_ns() // 1_000_000
     host.state(True, since)
     host.expect("NBIRTH", birth(0, n=None))

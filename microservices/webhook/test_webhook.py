@@ -54,7 +54,7 @@ def test_a_kanban_waits_beyond_five_attempts_with_growing_pauses_and_one_sentenc
     assert [request.body["n"] for request in requests if request.status == 200] == [0, 1, 2]
     assert requests[5].at - requests[4].at >= 1.6 and requests[7].at - requests[6].at >= 1
     assert device.log.count("answers 503") == 1 and "works again" in device.log and "hidden-path" not in device.log
-    assert "answers 503" in device.take("progress")["text"] and device.count("dead") == 0
+    assert device.count("dead") == 0
 
 
 def test_order_is_kept_when_rabbitmq_takes_back_the_kanban_that_waits(device, site):

@@ -11,7 +11,7 @@ export interface Instance {
   /** Runs in a row that failed. */
   failures: number;
   /** It runs and handles nothing. `flow` is that of the kanban it holds; empty if that is not known. */
-  stuck: { since: string; flow: string } | null;
+  stuck: { since: string; flow: string; outage?: string } | null;
   lastExit: { code: number | null; at: string; how: string } | null;
   nextTry: string | null;
   waiting: number | null;

@@ -70,10 +70,11 @@ export function answerOf(facts: Facts, words: Words): Answer {
   const again = those(({ kind, trouble }) => kind === "retry" && !trouble);
   const crashing = those(({ trouble }) => trouble === "crashing");
   const stuck = those(({ trouble }) => trouble === "stuck");
+  const outages = those(({ trouble }) => trouble === "outage");
   const removed = those(({ trouble }) => trouble === "removed");
   const behind = those(({ fallsBehind }) => fallsBehind);
   const offCycle = those(({ cycle }) => cycle?.belowGoal ?? false);
-  const troubled = new Set([...down, ...again, ...crashing, ...stuck, ...removed, ...behind, ...offCycle]).size;
+  const troubled = new Set([...down, ...again, ...crashing, ...stuck, ...outages, ...removed, ...behind, ...offCycle]).size;
   const well = services.length - troubled;
   const disk = facts.disk && sayAlert(facts.disk, words);
   const late = facts.logLag > 0 ? words.logBehind(words.format.span(facts.logLag)) : "";
@@ -121,6 +122,8 @@ export function answerOf(facts: Facts, words: Words): Answer {
     const strong = alike < instances ? words.partlyStuck(name, alike, instances, waiting) : words.stuck(name, waiting);
     return answer("warn", strong, others(1), { service: name });
   }
+  const [cut] = outages;
+  if (cut) return answer("warn", words.outage(cut.name, cut.waiting > 0 ? count(cut.waiting) : null), others(1), { service: cut.name });
   const [gone] = removed;
   if (gone) return answer("warn", words.removed(gone.name, gone.alike < gone.instances, count(gone.waiting)), others(1), { service: gone.name });
   const missed = worstOf(offCycle.flatMap(({ cycle }) => cycle ?? []));

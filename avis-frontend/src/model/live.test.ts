@@ -118,6 +118,9 @@ describe("the sentence at the top", () => {
     const stuck = { stuck: { since: ago(300), flow: "f" } };
     expect(said([service("a", "", stuck)], [line("a", { waiting: 2 })])).toBe("a handles nothing, 2 kanban wait.");
     expect(said([service("a", "", stuck, { number: 2 })], [line("a", { waiting: 4 })])).toBe("1 of 2 a handles nothing, 4 kanban wait.");
+    const outage = { stuck: { since: ago(300), flow: "", outage: "the PLC can't be reached" } };
+    expect(said([service("a", "", outage)], [line("a", { waiting: 0 })])).toBe("a waits for its counterpart.");
+    expect(said([service("a", "", outage)], [line("a", { waiting: 2 })])).toBe("a waits for its counterpart, 2 kanban wait.");
     expect(said([service("a", "", { failures: 4 })], [])).toBe("a keeps ending.");
     expect(said([service("a")], [], { dead: null, uncountedSince: ago(300) })).toContain("RabbitMQ does not answer");
   });

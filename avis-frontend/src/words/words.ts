@@ -56,6 +56,7 @@ export interface Words {
   managementSilent: string;
   /** It runs, but handles nothing. */
   stuck: (name: string, waiting: string) => string;
+  outage: (name: string, waiting: string | null) => string;
   partlyStuck: (name: string, stuck: number, of: number, waiting: string) => string;
   givenUp: (count: string) => string;
   unrouted: (count: string) => string;

@@ -12,13 +12,14 @@ from aion.cache import AsyncCache, Cache
 from aion.environment import Environment
 from aion.kanban import Kanban
 from aion.payloads import Given
+from aion.receipts import OUTAGE, Progress
 from aion.receiver import Receiver
 from aion.sender import Message, Sender, Trail
 from aion.signals import stop_by_signals
 from aion.static import AsyncStaticKanban, StaticKanban
 from aion.store import Store
 from aion.wire import CLOSE_LIMIT
-from aion.work import Handler, Output, output_of
+from aion.work import MAX_PROGRESS_TEXT, Handler, Output, output_of
 
 
 def micros() -> int:
@@ -83,6 +84,13 @@ class Client:
         if payloads:
             return await self._begin(await asyncio.to_thread(self._written, kanban, payloads))
         return await self._begin(output_of(kanban, self.here))
+
+    async def report_outage(self, reason: str) -> None:
+        """Says why this instance waits for its counterpart, such as a machine. Repeat it every 5 s; an empty reason ends the outage.
+
+        ``aionctl explain`` and the web page show its first 200 characters. It is dropped while RabbitMQ is slow or away.
+        """
+        Progress(self.here, self._sender).teller(Trail(id=OUTAGE, flow=OUTAGE))(0, reason[:MAX_PROGRESS_TEXT])
 
     def _written(self, kanban: Kanban, payloads: Mapping[str, Given] | None) -> Output:
         """What is sent of it, its payloads written; on any thread."""

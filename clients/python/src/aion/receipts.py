@@ -16,6 +16,7 @@ MOST = 2_000  # kanban in one receipt, the limit for those who read it; a receiv
 PROGRESS_PAUSE = 0.5  # seconds between two tellings of progress: as often as a person looks
 RECEIPT = "application/vnd.aion.receipt+json"
 PROGRESS = "application/vnd.aion.progress+json"
+OUTAGE = "outage"  # in a progress, in place of a kanban's id
 
 log = logging.getLogger("aion")
 

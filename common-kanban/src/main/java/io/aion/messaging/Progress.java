@@ -30,6 +30,12 @@ public record Progress(String kanban, String flow, double done, String text) {
     /** Characters of a text: a line of a terminal or two. */
     public static final int MAX_TEXT = 200;
 
+    /**
+     * In place of a kanban's id: the text says why the instance waits for its counterpart, such as a machine or a cloud. An empty
+     * text ends the outage.
+     */
+    public static final String OUTAGE = "outage";
+
     private static final int MAX_ID = 255;
     private static final int PARTS = 8;
     private static final JsonFactory JSON = JsonFactory.builder()

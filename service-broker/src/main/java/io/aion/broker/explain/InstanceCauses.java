@@ -76,6 +76,14 @@ public final class InstanceCauses {
 
     private static Cause stuck(InstanceId id, Stuck stuck, String told) {
         String which = id.service() + " -n " + id.number();
+        if (!stuck.outage().isEmpty()) {
+            return new Cause(
+                    CauseCode.COUNTERPART_AWAY,
+                    told,
+                    "Check the counterpart, the network, and the settings of " + id.service()
+                            + " in services.yml. It keeps trying, and then continues by itself. Its output: aionctl logs "
+                            + which);
+        }
         return new Cause(
                 CauseCode.STUCK,
                 told,

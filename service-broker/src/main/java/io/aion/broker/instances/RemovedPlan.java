@@ -33,7 +33,9 @@ final class RemovedPlan {
                 actions.add(new Action.Forget(run.id()));
                 continue;
             }
-            Optional<Stuck> stuck = observed.stuck(run, now);
+            // After an outage it still delivers what waits.
+            Optional<Stuck> stuck =
+                    observed.stuck(run, now).filter(its -> its.outage().isEmpty());
             if ((drained || stuck.isPresent()) && !run.stopping()) {
                 memory.startedAs = Optional.empty(); // the file may have it again before it has ended
                 actions.add(new Action.Stop(

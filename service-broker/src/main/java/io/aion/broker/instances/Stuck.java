@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Kanban wait for a number, and it handles none. The board of status-kanban finds that out.
+ * Kanban wait for a number, and it handles none; or it waits for its counterpart. The board of status-kanban finds that out.
  *
  * @param since when it last handled one or reported progress, or when the first one came
  * @param limit how long it may take for one kanban
@@ -14,8 +14,9 @@ import java.util.Optional;
  * @param held kanban that it has received and not acknowledged
  * @param kanban id of the oldest one; empty if that is not known
  * @param flow its flow; likewise
+ * @param outage why it waits for its counterpart, in its own words; empty if it reports no outage
  */
-public record Stuck(Instant since, Duration limit, long waiting, long held, String kanban, String flow) {
+public record Stuck(Instant since, Duration limit, long waiting, long held, String kanban, String flow, String outage) {
 
     /** From what the board says now. */
     public static Stuck of(StuckQueue queue, Instant now) {
@@ -25,7 +26,8 @@ public record Stuck(Instant since, Duration limit, long waiting, long held, Stri
                 queue.waiting(),
                 queue.held(),
                 queue.kanban(),
-                queue.flow());
+                queue.flow(),
+                queue.outage());
     }
 
     /** The same for a run, which has its whole time from its start; empty while that time lasts. */
@@ -35,10 +37,13 @@ public record Stuck(Instant since, Duration limit, long waiting, long held, Stri
     }
 
     Stuck at(Instant from) {
-        return new Stuck(from, limit, waiting, held, kanban, flow);
+        return new Stuck(from, limit, waiting, held, kanban, flow, outage);
     }
 
     String described(Instant now) {
+        if (!outage.isEmpty()) {
+            return "has waited for its counterpart for " + Exit.spoken(Duration.between(since, now)) + ": " + outage;
+        }
         String what = held == 0
                 ? "it has taken none"
                 : kanban.isEmpty() ? "it holds " + held + " of them" : "it holds kanban " + kanban;

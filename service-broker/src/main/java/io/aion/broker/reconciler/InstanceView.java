@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param since when its present run began, or its last one ended
  * @param restarts starts that followed an end nobody asked for
  * @param failures runs in a row that failed; 0 again once a run has succeeded, or lasted clearly longer than those
- * @param stuck null unless it runs and handles none of the kanban that wait for it
+ * @param stuck null unless it runs and handles none of the kanban that wait for it, or waits for its counterpart
  * @param skipped due times of an interval at which it still ran
  * @param lastExit how it last ended
  * @param nextTry when it is started by itself, where that is known
@@ -72,8 +72,9 @@ public record InstanceView(
      * @param since when it last showed a sign of work
      * @param kanban id of the oldest kanban that it has not finished; empty if that is not known
      * @param flow its flow; likewise
+     * @param outage why it waits for its counterpart; empty if it reports no outage
      */
-    public record StuckView(Instant since, String kanban, String flow) {}
+    public record StuckView(Instant since, String kanban, String flow, String outage) {}
 
     /** The same for another reason. */
     public InstanceView because(String other) {
@@ -97,7 +98,7 @@ public record InstanceView(
                 status.restarts(),
                 status.failures(),
                 status.state() instanceof InstanceState.NotHandling(Stuck stuck)
-                        ? new StuckView(stuck.since(), stuck.kanban(), stuck.flow())
+                        ? new StuckView(stuck.since(), stuck.kanban(), stuck.flow(), stuck.outage())
                         : null,
                 status.skipped(),
                 LastExit.of(status.lastExit()),

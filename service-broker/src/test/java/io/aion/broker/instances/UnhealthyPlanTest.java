@@ -151,6 +151,17 @@ class UnhealthyPlanTest extends PlannedInstance {
     }
 
     @Test
+    void oneWhoseCounterpartIsAwaySaysWhyAndMayStillDrain() {
+        hang();
+        stuck.put(KEY, new Stuck(now, Duration.ofSeconds(10), 2, 1, "k1", "f1", "the PLC can't be reached"));
+        pass(180);
+
+        assertThat(reason()).isEqualTo("has waited for its counterpart for 3 min: the PLC can't be reached");
+        assertThat(cause().code()).isEqualTo(CauseCode.COUNTERPART_AWAY);
+        assertThat(plan(List.of()).actions()).isEmpty();
+    }
+
+    @Test
     void removingOneThatIsStuckEndsIt() {
         hang();
         assertThat(plan(List.of()).actions()).isEmpty();
@@ -178,7 +189,7 @@ class UnhealthyPlanTest extends PlannedInstance {
         wanted = wanted(Mode.ALWAYS, true, 1);
         runAgain();
         backlog = new Backlog.Known(1, 1, 1);
-        stuck.put(KEY, new Stuck(now.minusSeconds(600), Duration.ofSeconds(60), 2, 1, "k1", "f1"));
+        stuck.put(KEY, new Stuck(now.minusSeconds(600), Duration.ofSeconds(60), 2, 1, "k1", "f1", ""));
     }
 
     private void crash(int times, int afterSeconds) {

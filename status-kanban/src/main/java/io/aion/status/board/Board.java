@@ -1,5 +1,6 @@
 package io.aion.status.board;
 
+import io.aion.messaging.Progress;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.status.cycle.CycleBoard;
@@ -159,8 +160,12 @@ public final class Board {
         sentByHand(kanban.instance(), kanban.id(), kanban.flow());
     }
 
-    /** An instance has told how far it is. */
+    /** An instance has told how far it is, or that it waits for its counterpart. */
     public void underway(Underway told) {
+        if (told.id().equals(Progress.OUTAGE)) {
+            queue(told.instance()).ifPresent(queue -> queue.outage(told.text(), told.at()));
+            return;
+        }
         InstanceLine line = line(told.instance());
         if (line != null) {
             line.underway(told);
@@ -191,7 +196,7 @@ public final class Board {
         expected.depthsUnknown();
     }
 
-    /** The queues in which kanban have waited for too long without one being handled. */
+    /** The queues in which kanban have waited for too long without one being handled, or whose instance has an outage. */
     public List<StuckQueue> stuck(long now) {
         return queues.entrySet().stream()
                 .flatMap(queue -> queue.getValue().stuck(queue.getKey(), now).stream())

@@ -9,6 +9,10 @@ final class QueueHealth {
 
     /** After so long, RabbitMQ's counts include a kanban that was sent: it counts every 5 s, and the board asks as often. */
     private static final long COUNTED_WITHIN = 15_000_000;
+    /** An instance repeats its report of an outage every 5 s. */
+    private static final long OUTAGE_VALID = 20_000_000;
+    /** A shorter outage, such as a connection that was cut, needs nobody's attention. */
+    private static final long OUTAGE_LIMIT_MS = 10_000;
 
     private final HandlerActivity activity = new HandlerActivity();
     private final UnfinishedKanban unfinished = new UnfinishedKanban();
@@ -17,6 +21,9 @@ final class QueueHealth {
     private long countedAt;
     private long sentAtMark;
     private long markedAt;
+    private String outage = "";
+    private long outageSince;
+    private long outageReportedAt;
 
     void sent(String id, String flow) {
         unfinished.sent(id, flow);
@@ -24,6 +31,16 @@ final class QueueHealth {
 
     void finished(String id) {
         unfinished.finished(id);
+        activity.active();
+    }
+
+    /** Its instance says why it waits for its counterpart, or with an empty text that it does not. */
+    void outage(String reason, long now) {
+        if (!hasOutage(now)) {
+            outageSince = now;
+        }
+        outage = reason;
+        outageReportedAt = now;
         activity.active();
     }
 
@@ -56,19 +73,27 @@ final class QueueHealth {
     }
 
     Optional<StuckQueue> stuck(Instance instance, long now) {
-        if (!isCurrent(now) || activity.idle() < activity.limit()) {
+        boolean hasOutage = hasOutage(now);
+        long idleMs = (hasOutage ? now - outageSince : activity.idle()) / 1_000;
+        long limitMs = hasOutage ? OUTAGE_LIMIT_MS : activity.limit() / 1_000;
+        if (!isCurrent(now) || idleMs < limitMs) {
             return Optional.empty();
         }
         Optional<UnfinishedKanban.Sent> oldest = unfinished.oldest(count.waiting());
         return Optional.of(new StuckQueue(
                 instance.service(),
                 instance.number(),
-                activity.idle() / 1_000,
-                activity.limit() / 1_000,
+                idleMs,
+                limitMs,
                 count.waiting(),
                 count.held(),
                 oldest.map(UnfinishedKanban.Sent::id).orElse(""),
-                oldest.map(UnfinishedKanban.Sent::flow).orElse("")));
+                oldest.map(UnfinishedKanban.Sent::flow).orElse(""),
+                hasOutage ? outage : ""));
+    }
+
+    private boolean hasOutage(long now) {
+        return !outage.isEmpty() && Math.abs(now - outageReportedAt) <= OUTAGE_VALID;
     }
 
     /** One or two missing counts change nothing. After more, or after the clock was set, earlier counts say nothing. */

@@ -2,6 +2,7 @@ package io.aion.status.board;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aion.messaging.Progress;
 import io.aion.topology.Names.Instance;
 import io.aion.topology.StuckQueue;
 import org.junit.jupiter.api.Test;
@@ -66,7 +67,8 @@ class QueueHealthTest extends BoardFeed {
         assertThat(board.stuck(now)).isEmpty();
 
         pass(5);
-        assertThat(board.stuck(now)).containsExactly(new StuckQueue("b", 1, 60_000, 60_000, 1, 1, "first", "first"));
+        assertThat(board.stuck(now))
+                .containsExactly(new StuckQueue("b", 1, 60_000, 60_000, 1, 1, "first", "first", ""));
     }
 
     @Test
@@ -102,6 +104,25 @@ class QueueHealthTest extends BoardFeed {
             pass(55);
             assertThat(board.stuck(now)).isEmpty();
         }
+    }
+
+    @Test
+    void anOutageShowsAfterTenSecondsAlsoWithoutKanbanUntilItEndsOrIsNotRepeated() {
+        reportOutage("away", 1);
+        reportOutage("", 1);
+        reportOutage("away", 1);
+        assertThat(board.stuck(now)).isEmpty();
+
+        reportOutage("refused", 19);
+        assertThat(board.stuck(now)).containsExactly(new StuckQueue("b", 1, 100_000, 10_000, 0, 0, "", "", "refused"));
+        assertThat(b().progress()).isNull();
+        reportOutage("", 1);
+        assertThat(board.stuck(now)).isEmpty();
+
+        reportOutage("away", 3);
+        assertThat(board.stuck(now)).hasSize(1);
+        pass(20);
+        assertThat(board.stuck(now)).isEmpty();
     }
 
     @Test
@@ -145,6 +166,13 @@ class QueueHealthTest extends BoardFeed {
 
     private BoardState.Line b() {
         return line(board.state(now), "b");
+    }
+
+    private void reportOutage(String reason, int times) {
+        for (int time = 0; time < times; time++) {
+            board.underway(new Underway(B, Progress.OUTAGE, Progress.OUTAGE, 0, reason, now));
+            pass(5);
+        }
     }
 
     private void pass(int seconds) {
