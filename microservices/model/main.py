@@ -13,6 +13,7 @@ import aion
 import files
 import media
 import memory
+from aion.payloads import MEMBER
 from files import Unusable
 from readymade import template
 from readymade.retry import TryLater, one_line
@@ -57,8 +58,12 @@ class Inference:
         ask_for_next_frame(work)
         if self._too_old(work):
             return
+        metadata = dict(work.kanban.metadata)
+        if "AION_LAST_SERVICE" in os.environ:
+            # The client then deletes the payloads. `browser` waits for that before it takes more frames.
+            metadata.pop(MEMBER, None)
         for result, file_list in self._results(work):
-            work.finish({**work.kanban.metadata, **result}, success=True, files=file_list, data_path=work.kanban.data_path)
+            work.finish({**metadata, **result}, success=True, files=file_list, data_path=work.kanban.data_path)
 
     def _results(self, work: aion.Work) -> Iterator[tuple[dict[str, Any], tuple[str, ...]]]:
         if self.task == "classifying texts":

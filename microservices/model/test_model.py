@@ -12,7 +12,7 @@ from pathlib import Path
 
 import onnx
 import pytest
-from conftest import free_port, installed
+from conftest import free_port, installed, until
 from PIL import Image
 
 PATIENCE = 300  # seconds; the first start compiles large libraries, on a machine that may be busy
@@ -60,7 +60,8 @@ def ends_with(device, settings):
     return device.log.splitlines()[-1]
 
 
-def test_it_classifies_each_file_and_gives_up_what_is_no_picture(device, tmp_path):
+def test_it_classifies_each_file_and_gives_up_what_is_no_picture(device, tmp_path, monkeypatch):
+    monkeypatch.setenv("AION_LAST_SERVICE", "true")
     graph = f"g (float[1, 3, 8, 8] pixel_values) => (float[1, 3] logits) {{ {COLOURS} logits = Identity (colours) }}"
     device.start("model", {"folder": export(tmp_path / "colours", "ViTForImageClassification", ["red", "green", "blue"], graph)})
     os.mkfifo(tmp_path / "pipe")
@@ -82,6 +83,10 @@ def test_it_classifies_each_file_and_gives_up_what_is_no_picture(device, tmp_pat
         assert output["metadata"]["labels"][0] == {"label": label, "score": 1}
     device.put({"bodyBase64": base64.b64encode(picture("red")).decode()})
     assert device.take()["metadata"]["label"] == "red"
+    frame = payload(device, picture("red"))
+    device.put({"aion-payloads": {"frame": frame}})
+    assert "aion-payloads" not in device.take()["metadata"]
+    until(lambda: not (device.home / "Data/camera_1/payload" / frame["key"]).exists(), "the deletion of the payload")
     assert "is ready for classifying pictures, and needs" in device.log
 
 

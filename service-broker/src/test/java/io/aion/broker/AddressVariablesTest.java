@@ -41,6 +41,13 @@ class AddressVariablesTest {
                 command: [run]
                 nextService: {default: [{name: press, device: far}]}
                 env: {AION_PAYLOAD_KEEP: 60}
+              first:
+                command: [run]
+                readyMade: {model: {folder: m}}
+                nextService: {default: [{name: last}]}
+              last:
+                command: [run]
+                readyMade: {model: {folder: m}}
             """;
 
     @TempDir
@@ -87,6 +94,13 @@ class AddressVariablesTest {
         assertThat(environment("outbox", 1, "")).containsEntry("AION_PAYLOAD_KEEP", "604800");
         assertThat(environment("short", 1, "")).containsEntry("AION_PAYLOAD_KEEP", "60");
         assertThat(environment("camera", 1, "")).doesNotContainKey("AION_PAYLOAD_KEEP");
+    }
+
+    @Test
+    void aModelLearnsThatNobodyTakesItsPayloads() {
+        assertThat(environment("last", 1, "")).containsEntry("AION_LAST_SERVICE", "true");
+        assertThat(environment("first", 1, "")).doesNotContainKey("AION_LAST_SERVICE");
+        assertThat(environment("camera", 1, "")).doesNotContainKey("AION_LAST_SERVICE");
     }
 
     private Map<String, String> environment(String name, int number, String collector) {

@@ -100,6 +100,12 @@ public record Variables(Map<String, String> all, Set<String> hidden, List<String
             // A kanban may wait for a device that is away, and is worth nothing without its payloads.
             all.putIfAbsent("AION_PAYLOAD_KEEP", LONGEST_KEEP);
         }
+        if (service.readyMade().filter(chosen -> chosen.name().equals("model")).isPresent()
+                && service.nextService().values().stream().allMatch(List::isEmpty)) {
+            // It would pass on payloads that nobody deletes. Only for this one, because a change starts the instance
+            // anew.
+            all.put("AION_LAST_SERVICE", "true");
+        }
         SecretFiles files = new SecretFiles(around.secretsFolder());
         List<String> used = new ArrayList<>();
         for (Map.Entry<String, String> own : service.env().entrySet()) {
