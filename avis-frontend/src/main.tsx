@@ -4,6 +4,7 @@ import { currentPulse, onPulse } from "./api/pulse";
 import { followAddress } from "./api/session";
 import "./aion.css";
 import "./kanban.css";
+import "./video.css";
 import "./logs.css";
 import "./picks.css";
 import "./devices.css";

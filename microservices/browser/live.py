@@ -1,16 +1,19 @@
-"""Shows the newest frame that the microservice has received to each browser that watches."""
+"""Shows the newest frame that the microservice has received to each browser that watches, and to AION's web page."""
 
 import asyncio
+import json
 import time
+import uuid
 from typing import Any, NamedTuple
 
 import aion
 from aion.payloads import MEMBER
 from aion.store import Seldom
-from web import tell
+from web import MAX_MESSAGE, tell
 from websockets.asyncio.server import ServerConnection
 
-OLD = 10.0  # seconds after which the newest frame no longer counts as live
+OLD = 10  # seconds after which the newest frame no longer counts as live
+UNWATCHED = 2.0  # seconds between two frames for AION's page while nobody watches there; Redis writes each to the disk
 
 
 class Frame(NamedTuple):
@@ -21,11 +24,35 @@ class Frame(NamedTuple):
     received: float
 
 
+class FrameInCache:
+    """Leaves the newest frame in the cache, where AION's page gets it. LiveFrames.java in status-kanban is the reader."""
+
+    def __init__(self, here: aion.Environment) -> None:
+        self._instance = f"{here.service}_{here.number}"
+        self._cache = aion.Cache(here)
+        self._due = 0.0
+        self._failed = Seldom()
+
+    def put(self, frame: Frame) -> None:
+        """Blocks while it asks the cache."""
+        value = f"{uuid.uuid4()}\n{json.dumps(frame.metadata)}\n".encode() + frame.picture
+        if len(value) > MAX_MESSAGE:
+            self._failed.warning("AION's page does not show a frame of %d bytes; it takes %d at most", len(value), MAX_MESSAGE)
+            return
+        try:
+            if frame.received >= self._due or self._cache.ask("EXISTS", f"aion:watched:{self._instance}"):
+                self._due = frame.received + UNWATCHED
+                self._cache.ask("SET", f"aion:live:{self._instance}", value, "EX", OLD)
+        except aion.CacheError as error:
+            self._failed.warning("AION's page gets no live video: %s", error)
+
+
 class LiveVideo:
     """Keeps one frame. A browser asks for the next when it has drawn the last, so a slow one skips frames and holds up nobody."""
 
-    def __init__(self, loop: asyncio.AbstractEventLoop, hand_on: bool) -> None:
+    def __init__(self, here: aion.Environment, loop: asyncio.AbstractEventLoop, hand_on: bool) -> None:
         """`loop` is the one that `serve` runs on."""
+        self._in_cache = FrameInCache(here)
         self._loop = loop
         self._hand_on = hand_on
         self._newest: Frame | None = None
@@ -44,6 +71,7 @@ class LiveVideo:
             # A loop that can't listen yet does not run, and would collect these calls.
             if self._loop.is_running():
                 self._loop.call_soon_threadsafe(self._changed.set)
+            self._in_cache.put(self._newest)
         if self._hand_on:
             work.finish(work.kanban)
 

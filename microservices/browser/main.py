@@ -16,7 +16,7 @@ def main() -> None:
     os.environ.setdefault("AION_PAYLOAD_KEEP", PAYLOAD_KEEP)
     settings, service = load(__file__), Service()
     loop = asyncio.new_event_loop()
-    live = LiveVideo(loop, settings["handOn"])
+    live = LiveVideo(service.here, loop, settings["handOn"])
     handlers = {"/watch": live.serve}
     if settings["camera"] != "none" or settings["microphone"]:
         handlers["/send"] = Capture(service, settings).serve

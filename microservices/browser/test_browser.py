@@ -143,6 +143,20 @@ def test_live_video_starts_with_the_newest_frame_and_a_slow_browser_skips_frames
     assert device.count("dead") == 0 and "has no payload 'frame'" in device.log
 
 
+def test_aions_page_finds_each_frame_in_the_cache_while_it_watches(cache, device):
+    cache.set("aion:watched:a_1", "")
+    start(device)
+    ids_seen = set()
+    for number in range(3):
+        device.handled(put_frame(device, JPEG + b"\n%d" % number, text="a\nb")[0])
+        # One transaction, because the frame expires.
+        value, seconds = cache.pipeline().get("aion:live:a_1").ttl("aion:live:a_1").execute()
+        id, metadata, picture = value.split(b"\n", 2)
+        assert (len(id), json.loads(metadata), picture) == (36, {"text": "a\nb"}, JPEG + b"\n%d" % number) and 0 <= seconds <= 10
+        ids_seen.add(id)
+    assert len(ids_seen) == 3
+
+
 def test_hand_on_keeps_metadata_and_payload(device):
     start(device, handOn=True)
     _, file = put_frame(device, b"picture", n=1)

@@ -24,6 +24,8 @@ export interface Service {
   nextService: Record<string, string[]>;
   /** services.yml no longer has it. */
   removed?: boolean;
+  /** The ready-made microservice whose settings it has. */
+  readyMade?: string | null;
 }
 
 export interface Line {

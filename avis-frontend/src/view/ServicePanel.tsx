@@ -13,6 +13,7 @@ import { useWords } from "../words";
 import { CycleCause, CycleState } from "./CycleState";
 import { Icon } from "./Icon";
 import { LatestPicture } from "./LatestPicture";
+import { LiveVideo } from "./LiveVideo";
 import { Output } from "./Output";
 import { Panel, Part } from "./Panel";
 import { toCycle, toEdge, toFile, toFlow, toQueue, toSearch, toSend } from "./route";
@@ -69,6 +70,7 @@ export function ServicePanel({ id, services, graph, live }: ServicePanelProps) {
         </p>
       )}
       {(node.queue === "growing" || node.queue === "steady") && <AskedSlowness service={service} services={services} live={live} />}
+      {service.readyMade === "browser" && graph.edges.some(({ to }) => to === id) && <LiveVideo service={service} />}
       {cycle && (
         <Part
           title={`${words.cycle.title} ${words.format.time(cycle.cycleMs)}`}

@@ -112,6 +112,8 @@ export const en: Words = {
   otherDevice: (device) => `It runs on ${device}. The page of that device shows it.`,
   latestKanban: "Latest kanban",
   latestPicture: "Latest picture",
+  liveVideo: "Live video",
+  noFrames: "The camera sends no pictures at the moment.",
   noKanban: "None is in the log.",
   keys: (keys) => `connection key ${keys}`,
   files: "Files",

@@ -112,6 +112,8 @@ export const ja: Words = {
   otherDevice: (device) => `${device} で動いています。そのデバイスのページで確認できます。`,
   latestKanban: "最新のかんばん",
   latestPicture: "最新の画像",
+  liveVideo: "ライブ映像",
+  noFrames: "現在、カメラから映像が届いていません。",
   noKanban: "ログにありません。",
   keys: (keys) => `接続キー ${keys}`,
   files: "ファイル",

@@ -109,6 +109,8 @@ export interface Words {
   otherDevice: (device: string) => string;
   latestKanban: string;
   latestPicture: string;
+  liveVideo: string;
+  noFrames: string;
   noKanban: string;
   keys: (keys: string) => string;
   files: string;

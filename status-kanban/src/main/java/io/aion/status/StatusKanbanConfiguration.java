@@ -14,6 +14,7 @@ import io.aion.status.api.BoardController;
 import io.aion.status.api.BoardFeed;
 import io.aion.status.api.HistoryController;
 import io.aion.status.api.KanbanController;
+import io.aion.status.api.LiveVideoController;
 import io.aion.status.api.StaticController;
 import io.aion.status.api.StaticErasureController;
 import io.aion.status.board.Board;
@@ -54,6 +55,7 @@ import org.springframework.context.annotation.Import;
     CommonConfiguration.class,
     BoardController.class,
     HistoryController.class,
+    LiveVideoController.class,
     StaticController.class,
     StaticErasureController.class,
     KanbanController.class,

@@ -2,11 +2,14 @@ package io.aion.broker.api;
 
 import io.aion.broker.desired.PipelineEntry;
 import io.aion.broker.reconciler.InstanceView;
+import io.aion.services.Microservice;
+import io.aion.services.ReadyMade;
 import io.aion.services.ServicesFile;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A microservice as the HTTP interface shows it.
@@ -15,9 +18,14 @@ import java.util.Map;
  * @param instances each number, and each copy that runs of it
  * @param nextService connection key to the names of the next ones; {@code name@device} where it is on another device
  * @param removed whether services.yml no longer has it
+ * @param readyMade the ready-made microservice whose settings it has; null for none
  */
 public record ServiceView(
-        String name, List<InstanceView> instances, Map<String, List<String>> nextService, boolean removed) {
+        String name,
+        List<InstanceView> instances,
+        Map<String, List<String>> nextService,
+        boolean removed,
+        @Nullable String readyMade) {
 
     /** All of the file, in its order, and behind them those that are no longer in it and still there. */
     static List<ServiceView> of(ServicesFile file, List<InstanceView> instances) {
@@ -30,7 +38,11 @@ public record ServiceView(
                 name,
                 List.copyOf(own),
                 file.microservice(name).map(PipelineEntry::next).orElse(Map.of()),
-                file.microservice(name).isEmpty())));
+                file.microservice(name).isEmpty(),
+                file.microservice(name)
+                        .flatMap(Microservice::readyMade)
+                        .map(ReadyMade::name)
+                        .orElse(null))));
         return views;
     }
 }

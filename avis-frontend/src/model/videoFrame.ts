@@ -1,0 +1,35 @@
+/** What a detector found. Sides are fractions of the picture. */
+export interface FoundBox {
+  text: string;
+  left: number;
+  top: number;
+  right: number;
+  bottom: number;
+}
+
+export interface VideoFrame {
+  id: string;
+  boxes: FoundBox[];
+  picture: Uint8Array<ArrayBuffer>;
+}
+
+const LINE_END = 10;
+/** More would hide the picture. */
+const MOST_BOXES = 100;
+
+/** Reads an answer of `GET /api/board/frame`: a line with the id, a line with the metadata, and the picture. */
+export function videoFrameOf(bytes: Uint8Array<ArrayBuffer>): VideoFrame {
+  const end = bytes.indexOf(LINE_END, bytes.indexOf(LINE_END) + 1);
+  const [id = "", metadata = ""] = new TextDecoder().decode(bytes.subarray(0, end)).split("\n");
+  const { boxes } = JSON.parse(metadata) as { boxes?: unknown };
+  return { id, boxes: Array.isArray(boxes) ? boxes.slice(0, MOST_BOXES).flatMap(boxOf) : [], picture: bytes.subarray(end + 1) };
+}
+
+/** The metadata are a user's, so anything may stand in the list. */
+function boxOf(given: unknown): FoundBox[] {
+  const { label, score, box } = (given ?? {}) as { label?: unknown; score?: unknown; box?: unknown };
+  if (!Array.isArray(box) || box.length !== 4 || !box.every(Number.isFinite)) return [];
+  const [left, top, right, bottom] = box as [number, number, number, number];
+  const text = `${typeof label === "string" ? label : ""} ${typeof score === "number" ? `${Math.round(score * 100)}%` : ""}`.trim();
+  return [{ text, left, top, right, bottom }];
+}

@@ -1,0 +1,91 @@
+import { useLayoutEffect, useRef, useState } from "react";
+import { call } from "../api/calls";
+import type { Service } from "../api/records";
+import { visible } from "../model/readable";
+import { videoFrameOf, type FoundBox } from "../model/videoFrame";
+import { useWords } from "../words";
+import { Part } from "./Panel";
+import { useAsked } from "./useAsked";
+
+/** Without a frame for so many milliseconds, the video no longer counts as live. */
+const SILENT = 5_000;
+/** After a failure, in milliseconds. */
+const RETRY = 2_000;
+
+interface Shown {
+  id: string;
+  boxes: FoundBox[];
+  /** Null until one could be decoded. */
+  picture: ImageBitmap | null;
+  /** When that picture came, or when the page began to ask. */
+  at: number;
+  silent: boolean;
+}
+
+/** The frames that a ready-made `browser` receives, with their boxes. */
+export function LiveVideo({ service }: { service: Service }) {
+  const words = useWords();
+  const numbers = [...new Set(service.instances.map(({ number }) => number))];
+  const [chosen, choose] = useState(1);
+  const number = numbers.includes(chosen) ? chosen : 1;
+  // AION holds each call until there is a new frame, so the next call follows at once.
+  const { value, failure } = useAsked<Shown>(`video ${service.name} ${number}`, (before) => nextShown(service.name, number, before), 1);
+  const problem = failure ?? (value?.silent ? words.noFrames : undefined);
+  const choice = numbers.length > 1 && (
+    <select aria-label={words.liveVideo} value={number} onChange={({ target }) => choose(Number(target.value))}>
+      {numbers.map((one) => (
+        <option key={one} value={one}>
+          {words.instance(one)}
+        </option>
+      ))}
+    </select>
+  );
+  return (
+    <Part title={words.liveVideo} beside={choice}>
+      {value?.picture && <Picture picture={value.picture} boxes={value.boxes} old={problem !== undefined} />}
+      <p className="quiet" role="status">
+        {problem ?? (!value?.picture && words.loading)}
+      </p>
+    </Part>
+  );
+}
+
+function Picture({ picture, boxes, old }: { picture: ImageBitmap; boxes: readonly FoundBox[]; old: boolean }) {
+  const words = useWords();
+  const canvas = useRef<HTMLCanvasElement>(null);
+  useLayoutEffect(() => {
+    // A picture that the canvas has taken over has no width.
+    if (!canvas.current || picture.width === 0) return;
+    Object.assign(canvas.current, { width: picture.width, height: picture.height });
+    // This frees the picture before, without waiting for the garbage collector.
+    canvas.current.getContext("bitmaprenderer")?.transferFromImageBitmap(picture);
+  }, [picture]);
+  const percent = (share: number) => `${share * 100}%`;
+  return (
+    <div className={old ? "video old" : "video"} role="img" aria-label={words.liveVideo}>
+      <canvas ref={canvas} />
+      {!old &&
+        boxes.map(({ text, left, top, right, bottom }, place) => (
+          <div key={place} style={{ inset: [top, 1 - right, 1 - bottom, left].map(percent).join(" ") }}>
+            {text && <span>{visible(text)}</span>}
+          </div>
+        ))}
+    </div>
+  );
+}
+
+async function nextShown(service: string, number: number, before: Shown | undefined): Promise<Shown> {
+  let shown = before ?? { id: "", boxes: [], picture: null, at: performance.now(), silent: false };
+  try {
+    const answer = await call(`api/board/frame?${new URLSearchParams({ service, number: String(number), seen: shown.id })}`);
+    if (answer.status !== 204) {
+      const { id, boxes, picture: bytes } = videoFrameOf(new Uint8Array(await answer.arrayBuffer()));
+      const picture = await createImageBitmap(new Blob([bytes])).catch(() => null);
+      shown = picture ? { id, boxes, picture, at: performance.now(), silent: false } : { ...shown, id };
+    }
+  } catch (failure) {
+    await new Promise((resolve) => window.setTimeout(resolve, RETRY));
+    throw failure;
+  }
+  return { ...shown, silent: performance.now() - shown.at > SILENT };
+}
