@@ -39,9 +39,6 @@ final class PageSocket extends Endpoint {
     private static final Duration HEARTBEAT = Duration.ofSeconds(5);
 
     private static final Duration SILENCE = Duration.ofSeconds(30);
-    /** After followed kanban, so that a fast microservice costs one frame for several kanban. */
-    private static final Duration GATHER = Duration.ofMillis(40);
-
     private static final int MAX_MESSAGE = 32 << 10;
     /** Codes from 4000 on are the application's. The rest is the status of HTTP that means the same. */
     private static final int CLOSE_CODES = 4_000;
@@ -140,7 +137,7 @@ final class PageSocket extends Endpoint {
                     socket.getBasicRemote().sendPing(ByteBuffer.allocate(0));
                 }
                 if (updates.send(now, user.get(), beats, socket.getBasicRemote()::sendText)) {
-                    Thread.sleep(GATHER);
+                    Thread.sleep(gather());
                 }
             }
         } catch (IOException | IllegalStateException | JacksonException | InterruptedException e) {
@@ -149,6 +146,15 @@ final class PageSocket extends Endpoint {
             browsers.release();
             close(socket, end);
         }
+    }
+
+    /**
+     * The pause after followed kanban, so that a fast microservice costs one frame for several kanban. It grows with the browsers of the
+     * page, whose frames would otherwise take processor time from the pipeline.
+     */
+    private Duration gather() {
+        long open = PageServlet.MAX_BROWSERS - browsers.availablePermits();
+        return Duration.ofMillis(Math.clamp(3 * open, 40, 150));
     }
 
     private static void close(Session socket, HttpStatus why) {
