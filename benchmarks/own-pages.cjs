@@ -1,0 +1,106 @@
+// node own-pages.cjs ORIGIN SECONDS: the table of benchmarks/own-pages, whose microservices are front -> back.
+const { existsSync, readFileSync } = require("node:fs");
+const { setTimeout: pause } = require("node:timers/promises");
+const { gzipSync } = require("node:zlib");
+const { chromium, expect } = require("@playwright/test");
+
+const [origin, seconds] = [process.argv[2], Number(process.argv[3])];
+const executablePath = process.env.CHROMIUM ?? "/usr/bin/chromium";
+const PAGES = 50;
+const RATE = 100; // kanban a second
+
+const percentile = (values, share) => [...values].sort((a, b) => a - b)[Math.ceil(values.length * share) - 1];
+const spread = (values) => `p50 ${percentile(values, 0.5).toFixed(1)} ms, p99 ${percentile(values, 0.99).toFixed(1)} ms`;
+
+/** Sends at the rate, as a program beside the browser. Returns how many AION has taken. */
+async function load(time) {
+  const sent = [];
+  for (let [n, began] = [0, performance.now()]; n < time * RATE; n++) {
+    await pause(Math.max(0, began + (n * 1000) / RATE - performance.now()));
+    const call = fetch(`${origin}/aion/send/front`, { method: "POST", body: '{"metadata":{}}\n' });
+    sent.push(call.then((answer) => answer.text().then(() => answer.ok)).catch(() => false));
+  }
+  return (await Promise.all(sent)).filter(Boolean).length;
+}
+
+/** In the browser: the wall clock, finer than Date.now() has it. */
+function defineNow() {
+  const offsets = Array.from({ length: 41 }, () => {
+    for (const last = Date.now(); Date.now() === last; );
+    return Date.now() - performance.now();
+  });
+  const offset = offsets.sort((a, b) => a - b)[20];
+  window.now = () => offset + performance.now();
+}
+
+/** In the browser: clicks 20 times a second at most. */
+async function clicks(time) {
+  const [page, button, times] = [window.aion.connect(), document.querySelector("button"), { handler: [], answer: [] }];
+  await page.ask("back");
+  let asked;
+  button.onclick = () => (asked = page.ask("back"));
+  for (const end = window.now() + time * 1000; window.now() < end; await new Promise((resolve) => setTimeout(resolve, 50))) {
+    const began = window.now();
+    button.click();
+    const { metadata } = await asked;
+    times.answer.push(window.now() - began);
+    times.handler.push(metadata.back / 1000 - began);
+  }
+  page.close();
+  return times;
+}
+
+/** In the browser: so many connections follow back, each as a page does. */
+async function follow(count) {
+  window.pages?.forEach((page) => page.close());
+  const seen = (window.seen = { shown: [], hops: [] });
+  window.pages = [];
+  // One after the other, because Chromium delays WebSockets by seconds if many open at once.
+  while (window.pages.length < count) {
+    const page = window.aion.connect();
+    window.pages.push(page);
+    page.follow("back", ({ metadata }) => seen.shown.push(window.now() - metadata.back / 1000));
+    await new Promise((resolve) => page.onStatus(({ online }) => online && resolve()));
+  }
+  window.pages[0].follow("back", ({ metadata }) => seen.hops.push((metadata.back - metadata.front) / 1000));
+}
+
+async function followed(tab, count, time) {
+  await tab.evaluate(follow, count);
+  const sent = await load(time);
+  await pause(1000);
+  return { sent, ...JSON.parse(await tab.evaluate(() => JSON.stringify(window.seen))) };
+}
+
+async function measure(tab) {
+  await expect(() => tab.goto(origin)).toPass({ timeout: 60_000 });
+  await expect(() => tab.evaluate(() => (window.first ??= window.aion.connect()).ask("front"))).toPass({ timeout: 60_000 });
+  await tab.evaluate(() => window.first.close());
+  await tab.evaluate(defineNow);
+  // For the compilers of the JVMs and of the browser.
+  await Promise.all([followed(tab, PAGES, seconds), tab.evaluate(clicks, seconds)]);
+
+  const one = await followed(tab, 1, seconds);
+  const many = await followed(tab, PAGES, seconds);
+  await tab.evaluate(() => window.pages.forEach((page) => page.close()));
+  const { handler, answer } = await tab.evaluate(clicks, seconds);
+  const sources = ["page.js", "useAion.js"].map((name) => readFileSync(`${__dirname}/../clients/web/src/${name}`));
+
+  console.log(`| pages of the user in Chromium, ${seconds} s each | measured | target |\n|---|---|---|`);
+  console.log(`| from the click until the handler has the kanban | ${spread(handler)} | p50 10 ms |`);
+  console.log(`| from the click until the page has the answer | ${spread(answer)} | p50 20 ms |`);
+  console.log(`| ${PAGES} pages, as connections of one tab, follow ${RATE} kanban a second: from the handler to each | ${spread(many.shown)} | p99 250 ms |`);
+  console.log(`| kanban that these pages got | ${many.shown.length} of ${many.sent * PAGES} | all |`);
+  const [alone, beside] = [one, many].map(({ hops }) => percentile(hops, 0.5));
+  console.log(`| a local hop meanwhile, p50 | ${beside.toFixed(2)} ms: ${(beside / alone).toFixed(2)} x that with one page | 1.1 x |`);
+  console.log(`| the package with its hooks, compressed | ${(gzipSync(Buffer.concat(sources)).length / 1000).toFixed(1)} KB | 8 KB |`);
+}
+
+(async () => {
+  const browser = await chromium.launch(existsSync(executablePath) ? { executablePath } : {});
+  try {
+    await measure(await browser.newPage());
+  } finally {
+    await browser.close();
+  }
+})();
