@@ -122,6 +122,21 @@ test("if nobody answers, the desk says so and becomes free", async ({ page: desk
   await says(desk, "Welcome");
 });
 
+test("a lost network and an old browser each get a sentence, and the desk goes on", async ({ page: desk }) => {
+  let [connected, socket] = [true, undefined];
+  await desk.routeWebSocket("**/aion/socket", (route) => (connected ? (socket = route).connectToServer() : route.close()));
+  await openDesk(desk);
+  connected = false;
+  await socket.close();
+  await expect(desk.locator("#problem")).toHaveText("There is no connection at the moment.");
+  connected = true;
+  await expect(desk.locator("#problem")).toBeEmpty();
+
+  await desk.route("**/aion/page.js", (route) => route.fulfill({ contentType: "text/javascript", body: "syntax of the future" }));
+  await desk.reload();
+  await expect(desk.locator("#problem")).toContainText("This browser is too old");
+});
+
 test("the open desk can't answer, and learns no address", async ({ page: desk }) => {
   await openDesk(desk);
   expect(await desk.evaluate(() => window.aion.connect().static.set("answer", {}).catch(({ code }) => code))).toBe("forbidden");

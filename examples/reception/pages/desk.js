@@ -1,7 +1,7 @@
 /* global aion, AionCamera */
 const CAMERA_PORT = 8102;
-const IDLE_MS = 30_000; // without movement or touch, until the desk is free for the next visitor
-const ANSWER_MS = 120_000; // until the visitor is told that nobody answers
+const IDLE_MS = 30000; // without movement or touch, until the desk is free for the next visitor
+const ANSWER_MS = 120000; // until the visitor is told that nobody answers
 const TEXTS = {
   calling: (name) => [`Calling ${name}`, "One moment, please."],
   coming: (name) => [`${name} is coming`, "Please wait here."],
@@ -12,6 +12,7 @@ const TEXTS = {
 
 const page = aion.connect();
 const $ = (selector) => document.querySelector(selector);
+const newest = (entries) => entries[entries.length - 1]?.metadata ?? {};
 let visit = {};
 let answer = {};
 let unanswered, shown, timer, sending;
@@ -50,7 +51,7 @@ async function tell(metadata) {
   if (sending) return;
   sending = true;
   try {
-    await page.ask("reception", metadata, { from: "reception", timeout: 10_000 });
+    await page.ask("reception", metadata, { from: "reception", timeout: 10000 });
     $("#problem").textContent = "";
   } catch (error) {
     $("#problem").textContent = error.message;
@@ -86,13 +87,16 @@ function startCamera() {
 $("#begin").onclick = $("#choose").onkeydown = $("#choose").onpointerdown = offerPeople;
 $("#end").onclick = () => tell({});
 page.follow("notice", offerPeople);
-page.static.follow("people", (entries) => $("#people").replaceChildren(...(entries.at(-1)?.metadata.people ?? []).map(personButton)));
+page.static.follow("people", (entries) => {
+  $("#people").textContent = "";
+  $("#people").append(...(newest(entries).people ?? []).map(personButton));
+});
 page.static.follow("visit", (entries) => {
-  visit = entries.at(-1)?.metadata ?? {};
+  visit = newest(entries);
   showVisit();
 });
 page.static.follow("answer", (entries) => {
-  answer = entries.at(-1)?.metadata ?? {};
+  answer = newest(entries);
   showVisit();
 });
 page.onStatus(({ message }) => ($("#problem").textContent = message));

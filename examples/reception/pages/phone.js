@@ -1,6 +1,7 @@
 /* global aion */
 const page = aion.connect();
 const $ = (selector) => document.querySelector(selector);
+const newest = (entries) => entries[entries.length - 1]?.metadata ?? {};
 const buttons = [...$("#answers").children];
 let visit = {};
 let answer = {};
@@ -21,11 +22,11 @@ for (const button of buttons) {
     );
 }
 page.static.follow("visit", (entries) => {
-  visit = entries.at(-1)?.metadata ?? {};
+  visit = newest(entries);
   render();
 });
 page.static.follow("answer", (entries) => {
-  answer = entries.at(-1)?.metadata ?? {};
+  answer = newest(entries);
   render();
 });
 page.onStatus(({ message }) => ($("#problem").textContent = message));
