@@ -528,6 +528,9 @@ spec:
         - mountPath: /var/lib/aion/web
           name: home
           subPath: web
+        - mountPath: /var/lib/aion/Data
+          name: home
+          subPath: Data
         - mountPath: /tmp
           name: tmp
       enableServiceLinks: false

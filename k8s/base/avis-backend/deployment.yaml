@@ -32,6 +32,8 @@ spec:
             - {name: home, mountPath: /var/lib/aion/avis, subPath: avis}
             # Who may sign in.
             - {name: home, mountPath: /var/lib/aion/web, subPath: web}
+            # The files that pages send.
+            - {name: home, mountPath: /var/lib/aion/Data, subPath: Data}
       volumes:
         - name: home
           hostPath: {path: /var/lib/aion/NAMESPACE, type: Directory}
