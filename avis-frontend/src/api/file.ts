@@ -75,14 +75,17 @@ async function differenceOf(asked: Promise<Response>): Promise<Difference> {
   }
 }
 
-export const compare = (text: string) => differenceOf(change("api/file/diff", "POST", text, YAML));
+/** A revision names the programs of its workers. Any other text takes them as they are now. */
+const query = (rollback: boolean) => (rollback ? "?rollback=true" : "");
+
+export const compare = (text: string, rollback = false) => differenceOf(change(`api/file/diff${query(rollback)}`, "POST", text, YAML));
 
 /** Somebody else has changed the file since it was read. */
 export const changedMeanwhile = (failure: unknown) => failure instanceof CallFailed && failure.status === 412;
 
 /** Replaces this version and no other. */
-export const apply = (text: string, version: string) =>
-  differenceOf(change("api/file", "PUT", text, YAML, { headers: { "If-Match": version, "Aion-Client": "page" } }));
+export const apply = (text: string, version: string, rollback = false) =>
+  differenceOf(change(`api/file${query(rollback)}`, "PUT", text, YAML, { headers: { "If-Match": version, "Aion-Client": "page" } }));
 
 /** Newest first; the first is the valid file of today. */
 export const revisions = async () => (await (await call("api/file/revisions")).json()) as Revision[];

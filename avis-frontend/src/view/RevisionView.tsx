@@ -25,12 +25,12 @@ export function RevisionView({ id, stored, changes, again }: RevisionViewProps) 
   const at = useAsked("revisions", revisions, 0).value?.find((one) => one.id === id)?.at;
   const [asks, setAsks] = useState(false);
   const same = text === stored.text;
-  const { compared, failure: unchecked } = useDifference(changes && text !== undefined && !same ? text : null, stored);
+  const { compared, failure: unchecked } = useDifference(changes && text !== undefined && !same ? text : null, stored, true);
   const other = useMemo(() => ({ text: opened(stored.text).text, buttons: null }), [stored]);
   useTell({ tone: "rest", strong: at ? words.file.revisionOf(words.format.stamp(Date.parse(at))) : words.file.title, quiet: same ? words.file.isToday : "", about: null });
   const rollBack = async () => {
     if (text === undefined || stored.version === null) return;
-    const { faults } = await apply(text, stored.version).finally(again);
+    const { faults } = await apply(text, stored.version, true).finally(again);
     const error = faults.find(({ severity }) => severity === "ERROR");
     if (error) throw new Error(words.file.fault(`${error.line}`, error.message, error.hint));
   };

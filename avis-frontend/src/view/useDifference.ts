@@ -19,8 +19,9 @@ export interface Compared {
  *
  * @param text null: nothing is asked
  * @param against the file on the device: with another one, the difference is another one too
+ * @param rollback whether the text is a revision
  */
-export function useDifference(text: string | null, against: StoredFile): { compared: Compared | null; failure: string } {
+export function useDifference(text: string | null, against: StoredFile, rollback = false): { compared: Compared | null; failure: string } {
   const [compared, setCompared] = useState<Compared | null>(null);
   const [failure, setFailure] = useState("");
   const state = useRef({ text, against, asking: false, due: false });
@@ -34,7 +35,7 @@ export function useDifference(text: string | null, against: StoredFile): { compa
       const asked = own.text;
       const base = own.against;
       try {
-        const difference = await compare(asked);
+        const difference = await compare(asked, rollback);
         setCompared({ text: asked, against: base, difference });
         setFailure("");
       } catch (reason) {
@@ -51,6 +52,6 @@ export function useDifference(text: string | null, against: StoredFile): { compa
       own.text = null;
       window.clearTimeout(timer);
     };
-  }, [text, against]);
+  }, [text, against, rollback]);
   return { compared, failure };
 }

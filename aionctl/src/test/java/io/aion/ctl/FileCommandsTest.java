@@ -117,13 +117,13 @@ class FileCommandsTest extends CommandTest {
     void rollbackTakesTheFileBefore() {
         aion.on("GET /api/file/revisions", 200, REVISIONS)
                 .text("GET /api/file/revisions/20260101T100000000Z-aa.yml", "microservices: {}")
-                .on("PUT /api/file?dryRun=false", 200, """
+                .on("PUT /api/file?rollback=true&dryRun=false", 200, """
                         {"changed":true,"faults":[],"changes":[
                          {"kind":"REMOVED","subject":"microservice","name":"a","key":"","before":"","after":""}]}""");
         CommandResult run = run("rollback");
         assertThat(run.out()).isEqualTo("- microservice a\n");
         assertThat(run.err()).isEqualTo("applied revision 20260101T100000000Z-aa.yml\n");
-        assertThat(aion.calls()).contains("PUT /api/file?dryRun=false microservices: {}");
+        assertThat(aion.calls()).contains("PUT /api/file?rollback=true&dryRun=false microservices: {}");
     }
 
     @Test
@@ -133,7 +133,7 @@ class FileCommandsTest extends CommandTest {
                 .on("GET /api/file/revisions", 200, REVISIONS)
                 .on("GET /api/file/revisions", 200, "[]")
                 .text("GET /api/file/revisions/20251231T100000000Z-cc.yml", "microservices: {}")
-                .on("PUT /api/file?dryRun=true", 200, "{\"changed\":true,\"faults\":[],\"changes\":[]}");
+                .on("PUT /api/file?rollback=true&dryRun=true", 200, "{\"changed\":true,\"faults\":[],\"changes\":[]}");
         assertThat(run("rollback", "20251231", "--dry-run").err())
                 .isEqualTo("no microservice changes\nnothing was changed (--dry-run)\n");
         assertThat(run("rollback", "2026").err()).contains("2 revisions begin with 2026");

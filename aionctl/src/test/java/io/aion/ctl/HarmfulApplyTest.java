@@ -20,6 +20,8 @@ class HarmfulApplyTest extends CommandTest {
     void aTerminalIsAskedBeforeEverythingEnds() {
         aion.on(PLAN, 200, ENDS)
                 .on(APPLY, 200, ENDS)
+                .on("PUT /api/file?rollback=true&dryRun=true", 200, ENDS)
+                .on("PUT /api/file?rollback=true&dryRun=false", 200, ENDS)
                 .on("GET /api/file/revisions", 200, "[{\"id\":\"new\"},{\"id\":\"old\"}]")
                 .text("GET /api/file/revisions/old", "microservices: {}");
         for (CommandResult refused :
@@ -27,7 +29,7 @@ class HarmfulApplyTest extends CommandTest {
             assertThat(refused.err()).contains("every microservice that runs: reader, store", "[y/N]");
             assertThat(refused.code()).isEqualTo(5);
         }
-        assertThat(aion.calls()).noneMatch(call -> call.startsWith(APPLY));
+        assertThat(aion.calls()).noneMatch(call -> call.contains("dryRun=false"));
         assertThat(typing("y\n", "apply", "-f", file()).err()).contains("applied");
         assertThat(typing("", "apply", "-f", file(), "--yes").err())
                 .contains("applied")

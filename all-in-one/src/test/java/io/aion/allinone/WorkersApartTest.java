@@ -2,22 +2,30 @@ package io.aion.allinone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aion.services.ProgramPins;
+import io.aion.spring.CallerHeaders;
 import io.aion.spring.ServiceProgram;
+import io.aion.spring.programs.ContentHash;
 import io.aion.testing.FreePorts;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestBroker;
 import io.aion.testing.TestVirtualHost;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -60,7 +68,7 @@ class WorkersApartTest {
         TestVirtualHost office = host();
         TestVirtualHost press = host();
         Service master = broker("office", office, "1MB");
-        Service worker = broker("press-1", press, "600B");
+        Service worker = broker("press-1", press, "1200B");
         Service masterLink = sendAnything(master.home(), master, office);
         Service workerLink = sendAnything(worker.home(), worker, press);
         String code = call(masterLink, "POST", "/api/trust/invitations", "{}").replaceAll("^.*:\"|\"}$", "");
@@ -68,8 +76,8 @@ class WorkersApartTest {
                 .contains("\"manages\":true");
         await(() -> call(master, "GET", "/api/workers", ""), "\"state\":\"unused\"");
 
-        call(master, "PUT", "/api/file", FILE.formatted("x".repeat(600)));
-        await(() -> call(master, "GET", "/api/workers", ""), "has more than 600 bytes");
+        call(master, "PUT", "/api/file", FILE.formatted("x".repeat(1200)));
+        await(() -> call(master, "GET", "/api/workers", ""), "has more than 1200 bytes");
         assertThat(call(worker, "GET", "/api/file", "")).doesNotContain("press:");
 
         call(master, "PUT", "/api/file", FILE.formatted("short"));
@@ -82,6 +90,7 @@ class WorkersApartTest {
         // Only the broker stands behind api-url here, so the health says that it is not complete.
         await(() -> call(master, "GET", "/api/workers", ""), "\"services\":[{\"name\":\"press\"");
         assertThat(call(master, "GET", "/api/workers", "")).contains("\"complete\":false");
+        aProgramTravelsAlong(master, worker);
         theMasterCallsItsWorkerWithTheCallersRights(masterLink, workerLink);
 
         Path copy = folder.resolve("copy");
@@ -123,6 +132,65 @@ class WorkersApartTest {
                         .method(method, BodyPublishers.noBody())
                         .build(),
                 BodyHandlers.ofString());
+    }
+
+    private void aProgramTravelsAlong(Service master, Service worker) throws Exception {
+        String file = FILE.formatted("short")
+                + "  tool: {targetNode: press-1, command: [./tool/run], startup: yes, withoutKanban: yes}\n";
+        Path tool = Files.createDirectories(master.home().resolve("config/tool/lib"))
+                .resolveSibling("run");
+        Files.writeString(tool, "#!/bin/sh\ncd \"${0%/*}\" && cat word >\"$AION_HOME/said\"\n");
+        Files.setPosixFilePermissions(tool, PosixFilePermissions.fromString("rwxr-xr-x"));
+        byte[] model = "0123456789".repeat(120_000).getBytes(StandardCharsets.UTF_8);
+        Path stored = master.home().resolve("programs/files/" + ContentHash.of(model));
+        Files.write(tool.resolveSibling("model"), model);
+        Files.writeString(tool.resolveSibling("lib/empty"), "");
+        Path word = Files.writeString(tool.resolveSibling("word"), "one");
+        Path said = Files.writeString(worker.home().resolve("said"), "");
+
+        // The worker can't write its store. An earlier fetch has left it the beginning of the model.
+        Path store = Files.createDirectories(worker.home().resolve("programs/files"));
+        Files.write(store.resolve(stored.getFileName() + ".part"), Arrays.copyOf(model, 100_000));
+        Path obstacle = Files.createFile(store.resolveSibling("manifests"));
+        call(master, "PUT", "/api/file", file);
+        await(() -> call(master, "GET", "/api/workers", ""), "it can't fetch the folder ./tool");
+
+        // Only a fetch that resumes gets past the model.
+        damage(stored);
+        damage(stored.resolveSibling(ContentHash.of(word)));
+        Files.delete(obstacle);
+        await(() -> call(master, "GET", "/api/workers", ""), "word arrived with a wrong hash");
+        assertThat(call(worker, "GET", "/api/file", "")).doesNotContain("tool:");
+
+        call(master, "PUT", "/api/file", file);
+        await(() -> Files.readString(said), "one");
+        String first = call(master, "GET", "/api/file", "");
+
+        Files.writeString(word, "two");
+        assertThat(call(master, "PUT", "/api/file", file)).contains("program ./tool");
+        await(() -> Files.readString(said), "two");
+
+        // The worker has all of the first version.
+        Files.move(master.home().resolve("programs"), master.home().resolve("gone"));
+        call(master, "PUT", "/api/file?rollback=true", first);
+        await(() -> Files.readString(said), "one");
+        assertThat(pieceStatus(master, "press-2", first)).isEqualTo(404);
+        assertThat(pieceStatus(master, "press-1", first)).isEqualTo(409);
+    }
+
+    private static void damage(Path file) throws IOException {
+        byte[] content = Files.readAllBytes(file);
+        content[0]++;
+        Files.write(file.resolveSibling("damaged"), content);
+        Files.move(file.resolveSibling("damaged"), file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private int pieceStatus(Service master, String worker, String file) throws Exception {
+        String id = ProgramPins.of(file.getBytes(StandardCharsets.UTF_8)).get("./tool");
+        HttpRequest request = HttpRequest.newBuilder(URI.create(master.url() + "/api/programs/" + id + "?bytes=1"))
+                .header(CallerHeaders.USER, worker)
+                .build();
+        return http.send(request, BodyHandlers.discarding()).statusCode();
     }
 
     private TestVirtualHost host() {

@@ -65,7 +65,8 @@ public final class Addition {
                         after.get().debug(),
                         after.get().devices(),
                         others,
-                        after.get().pages()));
+                        after.get().pages(),
+                        after.get().programs()));
     }
 
     /** How far the names of microservices are indented; empty where nothing can be added behind them. */

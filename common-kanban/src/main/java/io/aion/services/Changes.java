@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /** What changes from one file to the next, per device, microservice and edge. Secrets are never in it. */
 public final class Changes {
 
+    private static final int SHORT_ID = 12;
+
     private final List<Change> changes = new ArrayList<>();
 
     private Changes() {}
@@ -25,6 +27,7 @@ public final class Changes {
         changes.values("file", "", facts(before), facts(after));
         changes.named("device", before.devices(), after.devices(), ServiceFacts::of);
         changes.microservices(before.microservices(), after.microservices());
+        changes.programs(before, after);
         changes.named("page", before.pages(), after.pages(), ServiceFacts::of);
         return List.copyOf(changes.changes);
     }
@@ -75,6 +78,22 @@ public final class Changes {
             }
             edges(name, earlier, is);
         });
+    }
+
+    private void programs(ServicesFile before, ServicesFile after) {
+        after.microservices().forEach((name, service) -> {
+            Map<String, Value> was = before.microservice(name)
+                    .map(earlier -> programs(before, earlier))
+                    .orElse(Map.of());
+            values("microservice", name, was, programs(after, service));
+        });
+    }
+
+    private static Map<String, Value> programs(ServicesFile file, Microservice service) {
+        Map<String, Value> facts = new LinkedHashMap<>();
+        ProgramFolders.pinned(service, file.programs())
+                .forEach((folder, id) -> facts.put("program " + folder, new Value(id, id.substring(0, SHORT_ID))));
+        return facts;
     }
 
     private void edges(String name, @Nullable Microservice before, @Nullable Microservice after) {

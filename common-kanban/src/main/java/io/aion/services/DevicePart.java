@@ -1,5 +1,6 @@
 package io.aion.services;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,5 +30,10 @@ public record DevicePart(String text, ServicesFile file, List<Fault> errors) {
                 .filter(line -> line.startsWith(HEADER))
                 .map(line -> line.substring(HEADER.length()))
                 .findFirst();
+    }
+
+    /** The same for a text in UTF-8. */
+    public static Optional<String> masterOf(byte[] text) {
+        return masterOf(new String(text, StandardCharsets.UTF_8));
     }
 }

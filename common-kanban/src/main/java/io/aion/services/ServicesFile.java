@@ -2,6 +2,7 @@ package io.aion.services;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,13 +14,15 @@ import java.util.regex.Pattern;
  * @param devices other devices by name, in the file's order
  * @param microservices microservices by name, in the file's order
  * @param pages the user's web pages by name, in the file's order
+ * @param programs in a worker's part, the id of each folder that it has from the master ({@link ProgramPins}); else empty
  */
 public record ServicesFile(
         String deviceName,
         boolean debug,
         Map<String, Device> devices,
         Map<String, Microservice> microservices,
-        Map<String, UserPage> pages) {
+        Map<String, UserPage> pages,
+        Map<String, String> programs) {
 
     private static final Pattern INSTANCE = Pattern.compile("(.+)-([0-9]{3})");
     private static final ServicesFile EMPTY = new ServicesFile("", false, Map.of(), Map.of());
@@ -28,6 +31,17 @@ public record ServicesFile(
         devices = Ordered.copy(devices);
         microservices = Ordered.copy(microservices);
         pages = Ordered.copy(pages);
+        programs = Ordered.copy(programs);
+    }
+
+    /** A file whose programs are installed on the device. */
+    public ServicesFile(
+            String deviceName,
+            boolean debug,
+            Map<String, Device> devices,
+            Map<String, Microservice> microservices,
+            Map<String, UserPage> pages) {
+        this(deviceName, debug, devices, microservices, pages, Map.of());
     }
 
     /** A file without pages. */
@@ -39,6 +53,13 @@ public record ServicesFile(
     /** A file that runs nothing. */
     public static ServicesFile empty() {
         return EMPTY;
+    }
+
+    /** The same file with those of the pins that its microservices use. */
+    ServicesFile withPrograms(Map<String, String> pins) {
+        Map<String, String> used = new TreeMap<>();
+        microservices.values().forEach(service -> used.putAll(ProgramFolders.pinned(service, pins)));
+        return new ServicesFile(deviceName, debug, devices, microservices, pages, used);
     }
 
     /** The microservice of that name, if the file has one. */

@@ -32,7 +32,7 @@ public final class ServicesParser {
      * @param fileName what messages call it
      */
     public static Parsed parse(byte[] content, String fileName) {
-        return answer(fileName, faults -> readNew(content, faults));
+        return answer(content, fileName, faults -> readNew(content, faults));
     }
 
     /**
@@ -41,17 +41,22 @@ public final class ServicesParser {
      */
     public static Parsed parseAccepted(byte[] content, String fileName) {
         return answer(
+                content,
                 fileName,
                 faults -> YamlReader.read(content)
                         .map(document -> fields(document, faults).map(fields -> checked(fields, faults)))
                         .orElse(Optional.of(ServicesFile.empty())));
     }
 
-    private static Parsed answer(String fileName, Function<Faults, Optional<ServicesFile>> read) {
+    private static Parsed answer(byte[] content, String fileName, Function<Faults, Optional<ServicesFile>> read) {
         Faults faults = new Faults(fileName);
         Optional<ServicesFile> file = Optional.empty();
         try {
             file = read.apply(faults);
+            // A master's pins are for its workers; it runs its own folders.
+            if (DevicePart.masterOf(content).isPresent()) {
+                file = file.map(part -> part.withPrograms(ProgramPins.of(content)));
+            }
         } catch (WrongYaml e) {
             faults.error(e.at(), String.valueOf(e.getMessage()), e.hint());
         } catch (StackOverflowError e) {

@@ -34,13 +34,16 @@ public final class ServicesSplitter {
     private final Node root;
     private final Placement placement;
     private final DeviceLinks links;
+    private final Map<String, String> pins;
     private final List<Fault> found = new ArrayList<>();
 
     /** @param unfilled places of missing values */
     private record Draft(Node services, Faults faults, Set<At> unfilled) {}
 
-    private ServicesSplitter(YamlDocument document, String fileName, Collection<Worker> workers) {
+    private ServicesSplitter(
+            YamlDocument document, String fileName, Collection<Worker> workers, Map<String, String> pins) {
         this.fileName = fileName;
+        this.pins = pins;
         this.document = document;
         general = new Faults(fileName);
         root = YamlNodes.merged(document.root(), general);
@@ -63,7 +66,7 @@ public final class ServicesSplitter {
             Parsed parsed = unsplit.get();
             return new SplitFile(parsed.file(), Optional.empty(), Map.of(), parsed.faults());
         }
-        return new ServicesSplitter(document.get(), fileName, workers).split(joined, unsplit);
+        return new ServicesSplitter(document.get(), fileName, workers, ProgramPins.of(content)).split(joined, unsplit);
     }
 
     /** Whether a file may be one for several devices. Only a master, which knows its workers, can then check it. */
@@ -93,7 +96,7 @@ public final class ServicesSplitter {
         Draft master = placement.splits() ? draft(MASTER) : null;
         if (master != null) {
             checkWhole();
-            DevicePart part = part(YamlNodes.with(root, DEVICES, links.devicesOfMaster()), master, "");
+            DevicePart part = part(YamlNodes.with(root, DEVICES, links.devicesOfMaster()), master, "", Map.of());
             found.addAll(part.errors());
             own = Optional.of(part.file());
             ownText = Optional.of(part.text());
@@ -107,7 +110,7 @@ public final class ServicesSplitter {
         drafts.forEach((name, draft) -> {
             if (placement.workers().get(name) instanceof Worker worker) {
                 DevicePart part = part(
-                        head(worker), draft, DevicePart.header(worker.master().name()));
+                        head(worker), draft, DevicePart.header(worker.master().name()), pins);
                 parts.put(name, part);
                 found.addAll(worker.removed() ? List.of() : part.errors());
             }
@@ -146,11 +149,14 @@ public final class ServicesSplitter {
     }
 
     /** Checks a part as its device will. Its warnings go to the others. */
-    private DevicePart part(Node head, Draft draft, String header) {
+    private DevicePart part(Node head, Draft draft, String header, Map<String, String> programs) {
         Node part = YamlNodes.with(head, SERVICES, draft.services());
         List<Fault> faults = new ArrayList<>(draft.faults().inOrder());
-        ServicesFile file = check(part, ServicesParser.CHECKS, draft.unfilled(), faults);
-        String text = faults.stream().anyMatch(ServicesSplitter::isError) ? "" : header + YamlNodes.write(part);
+        ServicesFile file =
+                check(part, ServicesParser.CHECKS, draft.unfilled(), faults).withPrograms(programs);
+        String text = faults.stream().anyMatch(ServicesSplitter::isError)
+                ? ""
+                : header + YamlNodes.write(part) + ProgramPins.lines(file.programs());
         if (text.getBytes(StandardCharsets.UTF_8).length > YamlText.MAX_BYTES) {
             String message = "the part of '" + file.deviceName() + "' has more than " + YamlText.MAX_BYTES + " bytes";
             faults.add(new Fault(Severity.ERROR, fileName, 1, 1, message, "give it fewer microservices"));

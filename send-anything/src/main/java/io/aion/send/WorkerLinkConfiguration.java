@@ -9,8 +9,10 @@ import io.aion.send.workers.DeviceCalls;
 import io.aion.send.workers.LinkSettings;
 import io.aion.send.workers.MasterLink;
 import io.aion.send.workers.WorkerLinks;
+import io.aion.spring.AionHome;
 import io.aion.spring.ApiGuard;
 import io.aion.spring.ApiToken;
+import io.aion.spring.programs.ProgramStore;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
@@ -43,8 +45,13 @@ class WorkerLinkConfiguration {
 
     @Bean
     MasterLink masterLink(
-            TrustedSockets sockets, BrokerClient broker, DeviceApi api, LocalDeviceView device, LinkSettings settings) {
-        return new MasterLink(sockets, broker, api, device.view()::current, settings);
+            TrustedSockets sockets,
+            BrokerClient broker,
+            DeviceApi api,
+            AionHome home,
+            LocalDeviceView device,
+            LinkSettings settings) {
+        return new MasterLink(sockets, broker, api, new ProgramStore(home.root()), device.view()::current, settings);
     }
 
     @Bean

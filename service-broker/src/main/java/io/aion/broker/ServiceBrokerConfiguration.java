@@ -8,6 +8,7 @@ import io.aion.broker.api.FileController;
 import io.aion.broker.api.LeadershipController;
 import io.aion.broker.api.OutputController;
 import io.aion.broker.api.ParkedErasureController;
+import io.aion.broker.api.ProgramController;
 import io.aion.broker.api.QueueController;
 import io.aion.broker.api.ServiceController;
 import io.aion.broker.api.StandingBy;
@@ -20,8 +21,11 @@ import io.aion.broker.dead.Drain;
 import io.aion.broker.dead.QueueEmptier;
 import io.aion.broker.desired.DesiredFile;
 import io.aion.broker.desired.DesiredSettings;
+import io.aion.broker.desired.ProgramApply;
+import io.aion.broker.desired.ProgramSweeper;
 import io.aion.broker.desired.ServicesDir;
 import io.aion.broker.desired.Workers;
+import io.aion.broker.desired.programs.Programs;
 import io.aion.broker.leadership.Leadership;
 import io.aion.broker.rabbit.NamedQueuesOwner;
 import io.aion.broker.rabbit.QueueState;
@@ -72,6 +76,8 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
     WaitingController.class,
     DeviceController.class,
     WorkerController.class,
+    ProgramController.class,
+    ProgramApply.class,
     LeadershipController.class,
     QueueController.class,
     DataController.class,
@@ -130,16 +136,29 @@ public class ServiceBrokerConfiguration {
     }
 
     @Bean
+    DesiredSettings desiredSettings(ServiceBrokerProperties properties, AionHome home, ServicesDir servicesDir) {
+        return new DesiredSettings(
+                home.config(),
+                properties.fileLimit().toBytes(),
+                properties.revisions(),
+                properties.resync(),
+                new Programs(home.root(), servicesDir.folder()));
+    }
+
+    @Bean(initMethod = "start")
+    ProgramSweeper programSweeper(DesiredFile file, DesiredSettings settings, Leadership leadership, Clock clock) {
+        return new ProgramSweeper(file, settings, leadership::acts, clock);
+    }
+
+    @Bean
     DesiredFile desiredFile(
             ServiceBrokerProperties properties,
-            AionHome home,
+            DesiredSettings settings,
             TopologyOwner topology,
             Leadership leadership,
             ObjectProvider<KubernetesSupport> kubernetes,
             Clock clock)
             throws IOException {
-        DesiredSettings settings = new DesiredSettings(
-                home.config(), properties.fileLimit().toBytes(), properties.revisions(), properties.resync());
         String configMap = properties.servicesConfigMap();
         DesiredFile file = DesiredFile.open(
                 configMap.isEmpty() ? settings.file() : kubernetes.getObject().services(configMap),

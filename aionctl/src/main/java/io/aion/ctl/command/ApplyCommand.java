@@ -22,7 +22,7 @@ final class ApplyCommand extends FileCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        replacement.run(env(), api, change(), "applied");
+        replacement.run(env(), api, change(), false, "applied");
         return ExitCode.OK;
     }
 }

@@ -20,13 +20,15 @@ final class FileReplacement {
     /**
      * Sends the file and shows the answer.
      *
+     * @param rollback whether the file is a revision, which names its workers' programs
      * @param done what is said once the file is in effect
      */
-    void run(Env env, AionApi api, FileChange change, String done) {
+    void run(Env env, AionApi api, FileChange change, boolean rollback, String done) {
+        String path = rollback ? "/api/file?rollback=true&dryRun=" : "/api/file?dryRun=";
         if (!dryRun && !yes && env.inIsTerminal() && env.errIsTerminal()) {
-            askFirst(env, change.answer(api, "PUT", "/api/file?dryRun=true"), change);
+            askFirst(env, change.answer(api, "PUT", path + true), change);
         }
-        FileAnswer answer = change.send(api, "PUT", "/api/file?dryRun=" + dryRun, "no microservice changes");
+        FileAnswer answer = change.send(api, "PUT", path + dryRun, "no microservice changes");
         if (answer.different() || answer.otherText()) {
             env.say(dryRun ? "nothing was changed (--dry-run)" : done);
         }

@@ -40,7 +40,7 @@ final class RollbackCommand extends AionCommand {
                 .toList());
         String text = api.text(ApiService.BROKER, "/api/file/revisions/" + id, true);
         FileChange change = new FileChange(env(), output, "revision " + id, text, Optional.empty());
-        replacement.run(env(), api, change, "applied revision " + id);
+        replacement.run(env(), api, change, true, "applied revision " + id);
         return ExitCode.OK;
     }
 

@@ -49,6 +49,16 @@ public final class BrokerClient implements AutoCloseable {
                 .PUT(BodyPublishers.ofString(part)));
     }
 
+    /** @return those of these folders, each with the id of its version, that this device has to fetch */
+    Map<String, String> lacking(Map<String, String> programs) throws IOException, InterruptedException {
+        JsonNode answer = call(request("/api/programs/lacking")
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofByteArray(JsonMapper.shared().writeValueAsBytes(programs))));
+        Map<String, String> lacking = new LinkedHashMap<>();
+        answer.forEachEntry((folder, id) -> lacking.put(folder, id.asString()));
+        return lacking;
+    }
+
     /** The answer to {@code GET /api/workers}; none without a broker. */
     JsonNode workers() throws IOException, InterruptedException {
         return url.isEmpty() ? JsonMapper.shared().createArrayNode() : call(request("/api/workers"));

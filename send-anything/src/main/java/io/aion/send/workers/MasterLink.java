@@ -7,7 +7,7 @@ import io.aion.send.trust.TrustedSockets;
 import io.aion.services.ServicesFile;
 import io.aion.services.Worker.MasterAddress;
 import io.aion.spring.WorkerReport;
-import io.aion.spring.WorkerReport.Assignment;
+import io.aion.spring.programs.ProgramStore;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -35,13 +35,13 @@ public final class MasterLink implements AutoCloseable {
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
     private static final String NO_ANSWER = "it has not answered yet";
-    private static final int LONGEST_REFUSAL = 1_000;
 
     private final TrustedSockets sockets;
     private final MasterChoice choice;
     private final BrokerClient broker;
     private final DeviceApi api;
     private final HealthWatch health;
+    private final PartInstaller parts;
     private final Supplier<ServicesFile> file;
     private final LinkSettings settings;
     private final Backoff pauses;
@@ -51,14 +51,13 @@ public final class MasterLink implements AutoCloseable {
     private volatile @Nullable LinkCalls calls;
     private volatile boolean closed;
     private volatile String fault = NO_ANSWER;
-    private String refusedVersion = "";
-    private String refusal = "";
 
     /** @param file of this device, as it is now */
     public MasterLink(
             TrustedSockets sockets,
             BrokerClient broker,
             DeviceApi api,
+            ProgramStore programs,
             Supplier<ServicesFile> file,
             LinkSettings settings) {
         this.sockets = sockets;
@@ -66,6 +65,8 @@ public final class MasterLink implements AutoCloseable {
         this.broker = broker;
         this.api = api;
         health = new HealthWatch(api, wake::release);
+        parts = new PartInstaller(
+                broker, programs, path -> call(LinkCall.get(path), DeviceApi.WITHIN), file, wake::release);
         this.file = file;
         this.settings = settings;
         pauses = new Backoff(FIRST_PAUSE, settings.longestPause(), 2);
@@ -164,12 +165,12 @@ public final class MasterLink implements AutoCloseable {
 
     /** @return why the connection has ended */
     private String follow(MasterAddress master, JsonSocket socket) throws InterruptedException {
-        AtomicReference<@Nullable Assignment> part = new AtomicReference<>();
+        parts.forget();
         AtomicReference<@Nullable String> end = new AtomicReference<>();
         LinkCalls connected = new LinkCalls(socket, master.name(), call -> answer(master.name(), call));
         Thread reader = Thread.ofVirtual().name("master-reader").start(() -> {
             try (connected) {
-                end.set(read(master.name(), connected, part));
+                end.set(read(master.name(), connected));
             }
             wake.release();
         });
@@ -177,16 +178,19 @@ public final class MasterLink implements AutoCloseable {
             WorkerReport sent = null;
             long sentAt = 0;
             while (end.get() == null && choice.master().equals(Optional.of(master.name()))) {
-                if (part.getAndSet(null) instanceof Assignment next) {
-                    apply(master.name(), next);
+                if (choice.manager().equals(Optional.of(master.name()))) {
+                    parts.install(master.name());
+                } else {
+                    parts.forget();
                 }
+                PartInstaller.Refusal refusal = parts.refusal();
                 WorkerReport report = new WorkerReport(
                         processId,
                         master,
                         broker.status(),
                         choice.manager().isPresent(),
-                        refusedVersion,
-                        refusal,
+                        refusal.version(),
+                        refusal.reason(),
                         health.latest());
                 if (!report.equals(sent)
                         || System.nanoTime() - sentAt > settings.heartbeat().toNanos()) {
@@ -218,7 +222,7 @@ public final class MasterLink implements AutoCloseable {
     }
 
     /** @return why the connection has ended */
-    private String read(String master, LinkCalls connected, AtomicReference<@Nullable Assignment> part) {
+    private String read(String master, LinkCalls connected) {
         try {
             while (true) {
                 LinkMessage message = connected.receive();
@@ -232,8 +236,7 @@ public final class MasterLink implements AutoCloseable {
                     LOG.info("connected to the master {}", master);
                 }
                 if (message.part() != null) {
-                    part.set(message.part());
-                    wake.release();
+                    parts.offer(message.part());
                 }
             }
         } catch (IOException e) {
@@ -241,28 +244,10 @@ public final class MasterLink implements AutoCloseable {
         }
     }
 
-    private void apply(String master, Assignment part) throws InterruptedException {
-        if (!choice.manager().equals(Optional.of(master))) {
-            return;
-        }
-        try {
-            broker.apply(master, part.text());
-            refusedVersion = "";
-            refusal = "";
-            LOG.info("services.yml is now the part from the master {}; the file before it is a revision", master);
-        } catch (IOException e) {
-            String reason = String.valueOf(e.getMessage());
-            if (!part.version().equals(refusedVersion)) {
-                LOG.warn("the part from the master {} can't be applied: {}", master, reason);
-            }
-            refusedVersion = part.version();
-            refusal = reason.substring(0, Math.min(reason.length(), LONGEST_REFUSAL));
-        }
-    }
-
     @Override
     public void close() {
         closed = true;
+        parts.close();
         thread.interrupt();
     }
 }

@@ -34,7 +34,7 @@ public final class WorkerLinks implements AutoCloseable {
     private static final Duration ASK_EVERY = Duration.ofMillis(500);
 
     /** A worker may read the master's paths that begin like this, and no others. */
-    static final List<String> OPEN_TO_WORKERS = List.of();
+    static final List<String> OPEN_TO_WORKERS = List.of("/api/programs/");
 
     private final TrustedDevices devices;
     private final BrokerClient broker;

@@ -5,12 +5,14 @@ import io.aion.broker.desired.Author;
 import io.aion.broker.desired.CannotApply;
 import io.aion.broker.desired.DesiredFile;
 import io.aion.broker.desired.MaskedYaml;
+import io.aion.broker.desired.ProgramApply;
 import io.aion.broker.desired.Revision;
 import io.aion.broker.desired.RevisionChanges;
 import io.aion.broker.desired.ServicesDir;
 import io.aion.broker.desired.TextVersion;
 import io.aion.services.Change;
 import io.aion.services.Fault;
+import io.aion.services.ProgramPins;
 import io.aion.spring.ApiToken;
 import io.aion.spring.CallerHeaders;
 import io.aion.spring.Problem;
@@ -40,11 +42,13 @@ public final class FileController {
     private static final String BEARER = "Bearer ";
     private static final String ANY = "*";
     private final DesiredFile file;
+    private final ProgramApply programs;
     private final ApiToken token;
     private final ServicesDir servicesDir;
 
-    public FileController(DesiredFile file, ApiToken token, ServicesDir servicesDir) {
+    public FileController(DesiredFile file, ProgramApply programs, ApiToken token, ServicesDir servicesDir) {
         this.file = file;
+        this.programs = programs;
         this.token = token;
         this.servicesDir = servicesDir;
     }
@@ -65,7 +69,9 @@ public final class FileController {
             return ResponseEntity.ok(masked(file.text()));
         }
         byte[] text = written ? file.written() : file.text();
-        return ResponseEntity.ok().eTag(TextVersion.of(text)).body(text);
+        return ResponseEntity.ok()
+                .eTag(TextVersion.of(ProgramPins.without(text)))
+                .body(text);
     }
 
     /** What is to be said of the file as it lies there now. */
@@ -78,23 +84,27 @@ public final class FileController {
     /**
      * Replaces it; with {@code dryRun} only says what that would change.
      *
+     * @param rollback the text is a revision: workers get the programs that it pins, and not the folders as they are now
      * @param ifMatch ETag of the text that was changed: another one than that is not replaced
      */
     @PutMapping
     public ResponseEntity<Applied> apply(
             @RequestBody(required = false) byte @Nullable [] content,
             @RequestParam(defaultValue = "false") boolean dryRun,
+            @RequestParam(defaultValue = "false") boolean rollback,
             @RequestHeader(name = "If-Match", defaultValue = ANY) String ifMatch,
             HttpServletRequest request)
             throws CannotApply {
         byte[] text = orEmpty(content);
         if (dryRun) {
-            return answer(file.compare(text), text);
+            return answer(programs.compare(text, rollback), text);
         }
         return answer(
-                file.apply(
+                programs.apply(
                         text,
-                        there -> ifMatch.equals(ANY) || ifMatch.contains('"' + TextVersion.of(there) + '"'),
+                        rollback,
+                        there -> ifMatch.equals(ANY)
+                                || ifMatch.contains('"' + TextVersion.of(ProgramPins.without(there)) + '"'),
                         Author.of(CallerHeaders.user(request), CallerHeaders.client(request))),
                 text);
     }
@@ -102,9 +112,11 @@ public final class FileController {
     /** What a file would change. */
     @AlsoStandingBy
     @PostMapping("/diff")
-    public ResponseEntity<Applied> diff(@RequestBody(required = false) byte @Nullable [] content) {
+    public ResponseEntity<Applied> diff(
+            @RequestBody(required = false) byte @Nullable [] content,
+            @RequestParam(defaultValue = "false") boolean rollback) {
         byte[] text = orEmpty(content);
-        return answer(file.compare(text), text);
+        return answer(programs.compare(text, rollback), text);
     }
 
     @AlsoStandingBy
@@ -142,7 +154,8 @@ public final class FileController {
 
     private static byte[] masked(byte[] content) {
         try {
-            return MaskedYaml.of(content).getBytes(StandardCharsets.UTF_8);
+            // Who knows the id of a program can read its files.
+            return MaskedYaml.of(ProgramPins.without(content)).getBytes(StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
             throw Problem.conflict(e.getMessage() + ", so only callers with the token may read it");
         }

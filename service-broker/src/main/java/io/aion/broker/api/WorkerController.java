@@ -1,6 +1,7 @@
 package io.aion.broker.api;
 
 import io.aion.broker.desired.DesiredFile;
+import io.aion.broker.desired.ServicesDir;
 import io.aion.broker.desired.TextVersion;
 import io.aion.broker.desired.WorkerStatus;
 import io.aion.broker.desired.Workers;
@@ -24,11 +25,13 @@ public final class WorkerController {
 
     private final Workers workers;
     private final DesiredFile file;
+    private final ServicesDir place;
     private final SecretFiles secrets;
 
-    public WorkerController(Workers workers, DesiredFile file, AionHome home) {
+    public WorkerController(Workers workers, DesiredFile file, ServicesDir place, AionHome home) {
         this.workers = workers;
         this.file = file;
+        this.place = place;
         secrets = new SecretFiles(home.root().resolve("secrets"));
     }
 
@@ -49,7 +52,8 @@ public final class WorkerController {
     public FileStatus status() {
         byte[] text = file.text();
         return new FileStatus(
-                TextVersion.of(text),
+                // If a program was deleted here, the master has to send the part again.
+                place.lacking(file.current().programs()).isEmpty() ? TextVersion.of(text) : "",
                 DevicePart.masterOf(new String(text, StandardCharsets.UTF_8)).isPresent(),
                 secrets.names());
     }

@@ -105,6 +105,10 @@ public record Applied(
         return new Applied(changed, faults, changes, workers, pipelineBefore, pipelineAfter, endsEverything, use);
     }
 
+    Applied withFaults(List<Fault> all) {
+        return new Applied(changed, all, changes, workers, pipelineBefore, pipelineAfter, endsEverything, servicesDir);
+    }
+
     /** Whether the file was refused. */
     public boolean wrong() {
         return anyError(faults);

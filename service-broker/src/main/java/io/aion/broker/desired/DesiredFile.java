@@ -1,7 +1,9 @@
 package io.aion.broker.desired;
 
+import io.aion.broker.desired.programs.Programs;
 import io.aion.services.DevicePart;
 import io.aion.services.Fault;
+import io.aion.services.ProgramPins;
 import io.aion.services.ServicesFile;
 import io.aion.services.SplitFile;
 import io.aion.services.Worker;
@@ -34,6 +36,7 @@ public final class DesiredFile implements Desired, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(DesiredFile.class);
     private final ServicesSource source;
     private final long limit;
+    private final Programs programs;
     private final Revisions revisions;
     private final Function<ServicesFile, List<Fault>> warnings;
     private final BooleanSupplier acts;
@@ -55,6 +58,7 @@ public final class DesiredFile implements Desired, AutoCloseable {
             Clock clock) {
         this.source = source;
         this.limit = settings.limit();
+        this.programs = settings.programs();
         this.warnings = warnings;
         this.acts = acts;
         this.workers = new WorkerList(settings.folder());
@@ -233,7 +237,7 @@ public final class DesiredFile implements Desired, AutoCloseable {
         }
         SplitFile again = parseAccepted(good);
         if (known() && again.own().isPresent()) {
-            use(again, good);
+            pinAndUse(again, good);
         }
         // A file that lacked a worker, or a secret there, may be right now.
         byte[] written = seen;
@@ -247,7 +251,7 @@ public final class DesiredFile implements Desired, AutoCloseable {
     }
 
     private SplitFile parse(byte[] content) {
-        return ServicesText.parse(content, source.name(), limit, workers, Arrays.equals(content, good));
+        return ServicesText.parse(content, source.name(), limit, workers, ProgramPins.sameFile(content, good));
     }
 
     /** Reads the file if it is another one than last time. */
@@ -302,7 +306,13 @@ public final class DesiredFile implements Desired, AutoCloseable {
         if (!faults.isEmpty()) {
             log.warn("{}:\n  {}", path, FileFaults.lines(faults));
         }
-        use(parsed, content);
+        pinAndUse(parsed, content);
+    }
+
+    private void pinAndUse(SplitFile parsed, byte[] content) {
+        PinnedFile next = new PinnedFile(content, parsed)
+                .completed(new PinnedFile(good, split), programs, source.name(), this::parseAccepted);
+        use(next.split(), next.text());
     }
 
     private void use(SplitFile next, byte[] content) {

@@ -1,12 +1,16 @@
 package io.aion.broker.desired;
 
 import io.aion.services.Microservice;
+import io.aion.services.ProgramFolders;
+import io.aion.services.ProgramPins;
 import io.aion.services.ServicesParser;
 import io.aion.services.UserPage;
+import io.aion.spring.programs.ProgramStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -19,20 +23,33 @@ import java.util.stream.Stream;
  */
 public record ServicesDir(Path folder, Path home, boolean local) {
 
-    private static final Pattern REFERENCE = Pattern.compile("\\$\\(AION_SERVICES_DIR\\)/+([^\\s:;,'\"$]+)");
-
     /** What a file takes from the folder; nothing where the file has errors. */
     public ServicesDirUse usedBy(byte[] content) {
         List<String> paths = ServicesParser.parse(content, "").file().stream()
                 .flatMap(file -> Stream.concat(
                         file.microservices().values().stream()
-                                .flatMap(service -> Stream.concat(program(service), references(service))),
+                                .flatMap(
+                                        service -> Stream.concat(program(service), ProgramFolders.references(service))),
                         file.pages().values().stream().map(UserPage::folder)))
                 .distinct()
                 .toList();
         return paths.isEmpty() || !local
                 ? ServicesDirUse.NONE
                 : new ServicesDirUse(folder.toAbsolutePath().normalize().toString(), paths);
+    }
+
+    /**
+     * Those of a part's programs that this worker has yet to fetch. Pods need none.
+     *
+     * @param programs the id of each folder's version
+     */
+    public Map<String, String> lacking(Map<String, String> programs) {
+        Map<String, String> lacking = new TreeMap<>(programs);
+        lacking.values()
+                .removeIf(id -> !local
+                        || !ProgramPins.ID.matcher(String.valueOf(id)).matches()
+                        || Files.isDirectory(new ProgramStore(home).version(id)));
+        return lacking;
     }
 
     /** A program with a relative path, unless it was installed in or beside its working directory. */
@@ -44,11 +61,5 @@ public record ServicesDir(Path folder, Path home, boolean local) {
                 .filter(program -> Stream.of(directory.resolve(program), directory.resolveSibling(program))
                         .map(Path::normalize)
                         .noneMatch(Files::exists));
-    }
-
-    private static Stream<String> references(Microservice service) {
-        return Stream.concat(service.command().stream(), service.env().values().stream())
-                .flatMap(text -> REFERENCE.matcher(text).results())
-                .map(reference -> reference.group(1));
     }
 }

@@ -103,6 +103,13 @@ public final class Workers {
                 .toList();
     }
 
+    /** The ids of the programs that this worker may fetch: those of its part. */
+    public synchronized List<String> programs(String worker) {
+        return histories.get(worker) instanceof History history && history.part instanceof DevicePart part
+                ? List.copyOf(part.file().programs().values())
+                : List.of();
+    }
+
     private void list(Roster now) {
         Map<String, Worker> next = new TreeMap<>();
         for (Worker known : file.workers()) {

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  *       this device's RabbitMQ.
  *   <li>Queues that a traced microservice writes are bridges ({@link LaunchSettings#anew}).
  *   <li>{@code $(NAME)} is filled in from the environment, in commands and in values.
+ *   <li>A folder that a worker has from its master takes the place of its own ({@link FetchedFolders}).
  * </ul>
  */
 public final class Launches implements LaunchResolver {
@@ -76,14 +77,17 @@ public final class Launches implements LaunchResolver {
                             + " aion.service-broker.ready-made-dir to the folder 'microservices' of AION"),
                     queue);
         }
-        Path directory = settings.home()
+        Path own = settings.home()
                 .resolve(service.position().folder())
                 .resolve(service.directoryPath())
                 .normalize();
         try {
-            Variables variables = settings.started(service, number, variables(file, service, number));
+            FetchedFolders fetched = FetchedFolders.of(file, service, settings);
+            Path directory = fetched.redirect(own);
+            Variables variables =
+                    fetched.redirect(service, settings.started(service, number, variables(file, service, number)));
             return command(service, directory, variables.all())
-                    .map(command -> Resolved.ready(launch(command, directory, variables, queue)))
+                    .map(command -> Resolved.ready(launch(command, own, fetched, variables, queue)))
                     .orElseGet(() -> Resolved.not(
                             new Launchable.NoCommand(
                                     "it has no command, and " + directory.resolve("run") + " does not exist"),
@@ -122,10 +126,13 @@ public final class Launches implements LaunchResolver {
         return Optional.of(command);
     }
 
-    private ProcessLaunch launch(List<String> written, Path directory, Variables variables, String queue) {
-        List<Path> places = places(written.getFirst(), directory);
+    private ProcessLaunch launch(
+            List<String> written, Path own, FetchedFolders fetched, Variables variables, String queue) {
+        Path directory = fetched.redirect(own);
+        List<Path> places = places(written.getFirst(), own, fetched);
         Optional<Path> found = places.stream().filter(Files::exists).findFirst();
-        List<String> command = new ArrayList<>(written);
+        List<String> command =
+                new ArrayList<>(written.stream().map(fetched::redirect).toList());
         found.or(() -> places.stream().findFirst()).ifPresent(program -> command.set(0, program.toString()));
         return new ProcessLaunch(
                 command,
@@ -137,15 +144,18 @@ public final class Launches implements LaunchResolver {
     }
 
     /** Where a program with a relative path may be, in the order of the search; empty for any other. */
-    private List<Path> places(String program, Path directory) {
+    private List<Path> places(String program, Path directory, FetchedFolders fetched) {
         if (!program.contains("/") || program.startsWith("/")) {
             return List.of();
         }
-        return Stream.of(
+        List<Path> own = Stream.of(
                         directory.resolve(program),
                         settings.servicesDir().resolve(program),
                         directory.resolveSibling(program))
                 .map(Path::normalize)
+                .toList();
+        // The device's own places come last: an environment that was made by hand is there.
+        return Stream.concat(own.stream().map(fetched::redirect), own.stream())
                 .distinct()
                 .toList();
     }

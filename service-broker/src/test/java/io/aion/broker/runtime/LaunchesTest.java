@@ -273,6 +273,29 @@ class LaunchesTest {
         assertThat(own.environment()).isEqualTo(launch.environment());
     }
 
+    @Test
+    void aWorkerRunsTheFoldersThatItsPartPins() throws IOException {
+        String id = "a".repeat(64);
+        String part = "# This file comes from the master: office\nmicroservices:\n  a: %s\n# program " + id + " %s\n";
+        String beside = part.formatted("""
+                {command: [./tool/.venv/bin/python, $(AION_SERVICES_DIR)/tool/a.py, $(AION_SERVICES_DIR)/tool2/b],
+                    env: {LIBS: "$(AION_SERVICES_DIR)/tool:$(AION_SERVICES_DIR)/tool/.venv"}}""", "./tool");
+        assertThat(resolve(beside, 1).launchable().toString()).contains("its folder ./tool from the master is not at");
+        Path version = Files.createDirectories(home.resolve("programs/versions/" + id));
+        Files.createFile(version.resolve("run"));
+        Path python = Files.createFile(
+                Files.createDirectories(services.resolve("tool/.venv/bin")).resolve("python"));
+
+        ProcessLaunch launch = launch(beside, 1);
+        assertThat(launch.command()).containsExactly(python.toString(), version + "/a.py", services + "/tool2/b");
+        assertThat(launch.environment()).containsEntry("LIBS", version + ":" + services + "/tool/.venv");
+        assertThat(launch.directory()).isEqualTo(home.resolve("Runtime/a"));
+
+        ProcessLaunch inside = launch(part.formatted("{}", "Runtime/a"), 1);
+        assertThat(inside.command()).containsExactly(version + "/run");
+        assertThat(inside.directory()).isEqualTo(version);
+    }
+
     /** The secret {@code db}. */
     private void writeSecret(byte[] secret) throws IOException {
         Files.createDirectories(home.resolve("secrets"));

@@ -1,0 +1,101 @@
+package io.aion.broker.api;
+
+import io.aion.broker.desired.ServicesDir;
+import io.aion.broker.desired.Workers;
+import io.aion.spring.AionHome;
+import io.aion.spring.CallerHeaders;
+import io.aion.spring.Problem;
+import io.aion.spring.programs.ProgramManifest.ProgramFile;
+import io.aion.spring.programs.ProgramStore;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The programs that travel to workers, over HTTP. send-anything makes these calls on both sides. */
+@RestController
+public final class ProgramController {
+
+    /** A hundred workers may ask at once, and each answer is held in memory a few times. */
+    private static final int LARGEST_PIECE = 256 << 10;
+
+    private static final String DAMAGED =
+            "the master's AION_HOME/programs lacks a file of it; apply the file there again";
+
+    private final Workers workers;
+    private final ServicesDir place;
+    private final ProgramStore store;
+
+    public ProgramController(Workers workers, ServicesDir place, AionHome home) {
+        this.workers = workers;
+        this.place = place;
+        store = new ProgramStore(home.root());
+    }
+
+    /**
+     * On a master: a piece of a version, for a worker whose part names it.
+     *
+     * @param files positions in the manifest, from 0; their contents count as one. Without any: the manifest
+     * @param from bytes to skip in the first of them
+     * @param bytes most bytes of the answer; it has fewer only at the end
+     */
+    @GetMapping(path = "/api/programs/{id}", produces = MediaType.APPLICATION_OCTET_STREAM_VALUE)
+    public byte[] piece(
+            @PathVariable String id,
+            @RequestParam(defaultValue = "") List<Integer> files,
+            @RequestParam(defaultValue = "0") long from,
+            @RequestParam int bytes,
+            HttpServletRequest request)
+            throws IOException {
+        if (!workers.programs(CallerHeaders.user(request)).contains(id)) {
+            throw Problem.notFound("the caller is no worker whose part names this program");
+        }
+        if (from < 0 || bytes < 0 || bytes > LARGEST_PIECE) {
+            throw Problem.badRequest("'from' must not be negative, and 'bytes' must be 0 to " + LARGEST_PIECE);
+        }
+        ByteArrayOutputStream piece = new ByteArrayOutputStream();
+        long skipped = from;
+        for (Path path : paths(id, files)) {
+            try (InputStream in = Files.newInputStream(path)) {
+                in.skipNBytes(Math.min(skipped, Files.size(path)));
+                piece.writeBytes(in.readNBytes(bytes - piece.size()));
+            } catch (NoSuchFileException e) {
+                throw Problem.conflict(DAMAGED);
+            }
+            skipped = 0;
+        }
+        return piece.toByteArray();
+    }
+
+    /** On a worker: which of these folders, each with the id of its version, it has yet to fetch. */
+    @PostMapping("/api/programs/lacking")
+    public Map<String, String> lacking(@RequestBody Map<String, String> programs) {
+        return place.lacking(programs);
+    }
+
+    private List<Path> paths(String id, List<Integer> numbers) throws IOException {
+        if (numbers.isEmpty()) {
+            return List.of(store.manifestFile(id));
+        }
+        List<ProgramFile> all =
+                store.manifest(id).orElseThrow(() -> Problem.conflict(DAMAGED)).files();
+        if (numbers.stream().anyMatch(number -> number == null || number < 0 || number >= all.size())) {
+            throw Problem.badRequest("'files' must be numbers below " + all.size());
+        }
+        return numbers.stream()
+                .map(number -> store.file(all.get(number).hash()))
+                .toList();
+    }
+}
