@@ -53,8 +53,8 @@ package: ## AION with its own Java, as a tar.gz and a Debian package in target/;
 images: ## an image of each service and example; TO=tar|engine|registry, PREFIX=, TAG=, PLATFORM=linux/arm64, BASE=, READY_MADE=all
 	@scripts/images $(image_options)
 
-bundle: ## images, manifests and aionctl in one signed file, for machines without internet; WITH=, PLATFORM=, KEY=, FILE=, READY_MADE=
-	@scripts/bundle make $(if $(FILE),--file "$(FILE)") $(if $(KEY),--key "$(KEY)") $(if $(WITH),--with "$(WITH)") $(if $(PLATFORM),--platform "$(PLATFORM)") $(if $(READY_MADE),--ready-made "$(READY_MADE)")
+bundle: ## images, manifests and aionctl in one signed file, for machines without internet; SERVICES=, WITH=, PLATFORM=, KEY=, FILE=, READY_MADE=
+	@scripts/bundle make $(if $(SERVICES),--services "$(SERVICES)") $(if $(FILE),--file "$(FILE)") $(if $(KEY),--key "$(KEY)") $(if $(WITH),--with "$(WITH)") $(if $(PLATFORM),--platform "$(PLATFORM)") $(if $(READY_MADE),--ready-made "$(READY_MADE)")
 
 build-single: ## images, and the manifest of a cluster of one node; NAMESPACE=prj|default, WITH="ferretdb" and other parts
 	@scripts/k8s render single $(render_options)

@@ -4,9 +4,11 @@
 . "$here/lib/services.sh"
 
 images=${AION_IMAGES:-$project/k8s/generated/images}
+# scripts/images builds this one. The blank sets it apart from a longer tag.
+built_ready_made='latonaio/aion-ready-made:latest '
 
 make_bundle() {
-  local version folder platform image
+  local version folder platform image of_services=''
   need_openssl
   key=${key:-${XDG_CONFIG_HOME:-$HOME/.config}/aion/bundle.key}
   case $(uname -m) in aarch64 | arm64) own=linux/arm64 ;; *) own=linux/amd64 ;; esac
@@ -14,9 +16,16 @@ make_bundle() {
   for part in $with; do
     [ -f "$project/k8s/components/$part/kustomization.yaml" ] || fail "There is no part '$part' (--with, WITH=)."
   done
+  [ -z "$services_file" ] || [ -f "$services_file" ] || fail "There is no file $services_file (--services, SERVICES=)."
   mkdir -p "$project/k8s/generated" "$(dirname "$key")"
   key
-  [ -n "${AION_BUNDLE_AS_BUILT:-}" ] || build
+  [ -n "${AION_BUNDLE_AS_BUILT:-}" ] || "$here/build" --run aionctl
+  # Before AION's images, which take minutes.
+  [ -z "$services_file" ] || of_services=$(images_of_services) || exit 1
+  if [[ $of_services == *"$built_ready_made"* ]]; then
+    ready_made=${ready_made:-all} of_services=${of_services/"$built_ready_made"/}
+  fi
+  [ -n "${AION_BUNDLE_AS_BUILT:-}" ] || "$here/images" --if-needed --platform "$platforms" --ready-made "$ready_made"
   version=$(sed -n 's#.*<revision>\(.*\)</revision>.*#\1#p' "$project/pom.xml" | head -n 1)
   file=${file:-$project/k8s/generated/aion-$version.bundle}
   work=$(mktemp -d "$project/k8s/generated/bundle.XXXXXX")
@@ -30,7 +39,7 @@ make_bundle() {
     mkdir -p "$folder/k8s/generated/images/${platform#linux/}"
     own_images "$folder" "${platform#linux/}"
     # shellcheck disable=SC2046 # names without spaces
-    for image in $(other_images); do other_image "$folder" "$platform" "$image"; done
+    for image in $(other_images) $of_services; do other_image "$folder" "$platform" "$image"; done
     echo "${platform#linux/}" >>"$folder/k8s/generated/images/last"
   done
   pack "$folder" "$file"
@@ -54,10 +63,29 @@ tool() {
   done <"$here/bundle"
 }
 
-build() {
-  "$here/images" --if-needed --platform "$platforms" --ready-made "$ready_made"
-  "$here/build" --run aionctl
+# images_of_services: the images of --services, each for each platform in the engine. None is pulled: a public registry may have a
+# stranger's image of that name, and the bundle would sign it.
+images_of_services() {
+  local names name platform missing=()
+  names=$("$("$here/jdk")/bin/java" -cp "$project/aionctl/target/aionctl.jar" io.aion.ctl.ServicesFileImages "$services_file") ||
+    fail "The images of $services_file are not known. No bundle was made."
+  docker info >/dev/null 2>&1 || fail "No Docker engine answers, and the images of $services_file have to come from one."
+  for name in $names; do
+    for platform in ${platforms//,/ }; do
+      engine_has "$platform" "latonaio/$name" || case $name in
+        aion-ready-made:latest) ;;
+        aion-ready-made:*) missing+=("  microservices/image ${name#*:} --platform $platform") ;;
+        *) missing+=("  docker build --platform $platform -t latonaio/$name FOLDER") ;;
+      esac
+    done
+    printf 'latonaio/%s ' "$name"
+  done
+  [ ${#missing[@]} -eq 0 ] || fail "The Docker engine lacks images of $services_file. No bundle was made. Build them:" "${missing[@]}" \
+    "The engine has each image for one platform, so make one bundle for each. Leave microservices that run as processes out of the file."
 }
+
+# engine_has PLATFORM IMAGE
+engine_has() { [ "$(docker image inspect -f '{{.Os}}/{{.Architecture}}' "$2" 2>/dev/null)" = "$1" ]; }
 
 # files_of_project FOLDER: what scripts/k8s needs, and scripts/aionctl.
 files_of_project() {
@@ -111,7 +139,7 @@ other_image() {
   name=${3//[:\/]/-}
   into=$1/k8s/generated/images/${2#linux/}/$name.tar
   docker info >/dev/null 2>&1 || fail "No Docker engine answers, and $3 has to come from one."
-  [ "$(docker image inspect -f '{{.Os}}/{{.Architecture}}' "$3" 2>/dev/null)" = "$2" ] || docker pull -q --platform "$2" "$3" >/dev/null 2>&1 ||
+  engine_has "$2" "$3" || docker pull -q --platform "$2" "$3" >/dev/null 2>&1 ||
     fail "The Docker engine has no $3 for $2, and can't pull it." \
       "On a machine that can:  docker pull --platform $2 $3 && docker save $3 -o x.tar ; then here:  docker load -i x.tar"
   mkdir -p "$work/image"

@@ -127,6 +127,44 @@ test_bundle_says_what_is_missing() {
   has "$output" "not a private Ed25519 key"
 }
 
+# With the real engine and aionctl. AION's own images and the manifests are stand-ins, and so is the node.
+test_bundle_has_the_images_of_a_services_file() {
+  command -v openssl >/dev/null || { left_out "openssl is not installed"; return 0; }
+  docker info >/dev/null 2>&1 || { left_out "no Docker engine answers"; return 0; }
+  [ -f "$project/aionctl/target/aionctl.jar" ] || { left_out "aionctl is not built"; return 0; }
+  local tag=bundle-test-$$ architecture image status=0
+  architecture=$(docker version -f '{{.Server.Arch}}')
+  mkdir -p "$own/images/$architecture" "$own/rootfs"
+  while read -r image; do touch "$own/images/$architecture/$image".{tar,json}; done < <(awk '!/^#/ && NF {print $2}' "$project/config/services.txt")
+  printf '#!/bin/sh\necho "image: latonaio/own"\n' >"$own/kubectl"
+  chmod +x "$own/kubectl"
+  printf '%s\n' microservices: "  press: {targetNode: press-*, tag: $tag}" "  cloud: {readyMade: {mqtt: {}}, tag: $tag}" \
+    "  store: {readyMade: {sql: {}}}" >"$own/services.yml"
+  echo built >"$own/images/$architecture/aion-ready-made.tar"
+  make_it() {
+    AION_BUNDLE_AS_BUILT=yes AION_IMAGES=$own/images KUBECTL=$own/kubectl \
+      "$here/bundle" make --key "$own/key" --file "$own/a.bundle" --platform "linux/$architecture" --services "$1"
+  }
+  refused make_it "$own/none.yml"
+  has "$output" "There is no file"
+  refused make_it "$own/services.yml"
+  has "$output" "-t latonaio/press:$tag FOLDER"
+  has "$output" "microservices/image $tag"
+  [ ! -e "$own/a.bundle" ] || bad "a bundle without the images was made"
+
+  echo "$tag" >"$own/rootfs/program"
+  for image in press aion-ready-made; do tar -C "$own/rootfs" -c . | docker import - "latonaio/$image:$tag" >/dev/null; done
+  make_it "$own/services.yml" 2>"$own/said" || status=$?
+  docker rmi "latonaio/press:$tag" "latonaio/aion-ready-made:$tag" >/dev/null
+  [ "$status" = 0 ] || bad "$(cat "$own/said")"
+  "$here/bundle" verify "$own/a.bundle" --public-key "$own/key.pub" 2>"$own/said" || bad "$(cat "$own/said")"
+  same "$(tar -xOf "$own/a.bundle" "k8s/generated/images/$architecture/aion-ready-made.tar")" built
+  for image in press aion-ready-made; do
+    tar -xOf "$own/a.bundle" "k8s/generated/images/$architecture/latonaio-$image-$tag.tar" | docker load -q >"$own/said"
+    docker rmi "latonaio/$image:$tag" >/dev/null || bad "the bundle's tar does not load as $image: $(cat "$own/said")"
+  done
+}
+
 # --- on a cluster (scripts/system-test) ----------------------------------------------------------------------------------
 
 # From the bundle and its tool alone: no clone, no engine's images; the node's own copies are taken away before.
@@ -134,7 +172,7 @@ a_bundle_brings_aion_to_a_cluster_that_has_nothing() {
   local at=$work/air image
   mkdir -p "$at"
   quietly aion delete-master
-  services_are "$outside" # the bundle has no images of microservices
+  services_are "$outside" # this bundle has no images of microservices
   quietly "$here/bundle" make --with ferretdb --key "$at/key" --file "$at/aion.bundle"
   cp "$at/aion.bundle" "$at/once"
   quietly "$here/bundle" make --with ferretdb --key "$at/key" --file "$at/aion.bundle"

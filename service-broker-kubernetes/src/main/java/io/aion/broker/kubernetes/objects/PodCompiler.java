@@ -4,6 +4,7 @@ import io.aion.broker.instances.InstanceId.Numbered;
 import io.aion.broker.runtime.Variables;
 import io.aion.services.Microservice;
 import io.aion.services.Microservice.VolumeMount;
+import io.aion.services.ServiceImages;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.HostAlias;
@@ -33,9 +34,6 @@ public final class PodCompiler {
 
     private static final String HOSTNAME = "kubernetes.io/hostname";
     private static final String DATA = "aion-data";
-    /** As {@code microservices/image} builds it. */
-    private static final String READY_MADE_IMAGE = "aion-ready-made";
-
     private static final String READY_MADE_RUN = "/aion/microservices/run";
 
     private final PodSettings settings;
@@ -117,7 +115,7 @@ public final class PodCompiler {
 
     private Container container(Microservice service, int number, PodEnvironment environment) {
         Optional<String> readyMade = service.readyMadeProgram();
-        String image = readyMade.isPresent() ? READY_MADE_IMAGE : service.name();
+        String image = readyMade.isPresent() ? ServiceImages.READY_MADE : service.name();
         ContainerBuilder container = new ContainerBuilder()
                 .withName(ObjectNames.instance(service.name(), number))
                 .withImage(settings.repositoryPrefix() + "/" + image + ":" + service.tag())
