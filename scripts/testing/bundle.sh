@@ -138,11 +138,15 @@ test_bundle_has_the_images_of_a_services_file() {
   while read -r image; do touch "$own/images/$architecture/$image".{tar,json}; done < <(awk '!/^#/ && NF {print $2}' "$project/config/services.txt")
   printf '#!/bin/sh\necho "image: latonaio/own"\n' >"$own/kubectl"
   chmod +x "$own/kubectl"
+  # A JDK without jlink: a Java runtime for the bundle takes most of the time.
+  mkdir -p "$own/jdk/bin"
+  ln -s "$("$here/jdk")"/bin/{java,javac} "$own/jdk/bin/"
+  ln -s "$("$here/jdk")/release" "$own/jdk/"
   printf '%s\n' microservices: "  press: {targetNode: press-*, tag: $tag}" "  cloud: {readyMade: {mqtt: {}}, tag: $tag}" \
     "  store: {readyMade: {sql: {}}}" >"$own/services.yml"
   echo built >"$own/images/$architecture/aion-ready-made.tar"
   make_it() {
-    AION_BUNDLE_AS_BUILT=yes AION_IMAGES=$own/images KUBECTL=$own/kubectl \
+    JAVA_HOME=$own/jdk AION_BUNDLE_AS_BUILT=yes AION_IMAGES=$own/images KUBECTL=$own/kubectl \
       "$here/bundle" make --key "$own/key" --file "$own/a.bundle" --platform "linux/$architecture" --services "$1"
   }
   refused make_it "$own/none.yml"
