@@ -100,12 +100,17 @@ class OtherToolsTest extends CommandTest {
     void whatAionLacksGetsAdvice() {
         assertThat(typed("kill reader").err()).contains("aionctl restart NAME");
         assertThat(typed("rm reader").err()).contains("remove it in services.yml");
-        assertThat(typed("logs reader --previous").err()).contains("earlier runs", "aionctl explain NAME");
-        assertThat(typed("logs -p reader").err()).contains("earlier runs");
         assertThat(typed("get pods -n default").err()).contains("no namespaces");
         assertThat(typed("logs -n 20 reader").err()).contains("--tail is the number of lines");
         aion.on("GET /api/file/revisions", 200, "[{\"id\":\"new\"},{\"id\":\"old\"}]");
         assertThat(typed("rollout undo deployment/reader").err()).contains("the whole services.yml");
+    }
+
+    @Test
+    void logsOfThePreviousRunAreShown() {
+        aion.text("GET /api/services/reader/2/log/previous?lines=100", "it crashed\n");
+        assertThat(typed("logs -p -n 2 reader").out()).isEqualTo("it crashed\n");
+        assertThat(typed("logs reader --previous -f").code()).isEqualTo(2);
     }
 
     @Test

@@ -66,6 +66,11 @@ final class LogsCommand extends AionCommand {
                     "Continues with new lines, until Ctrl-C. Connects again when AION restarts or has ended the output, without the lines from between.")
     private boolean follow;
 
+    @Option(
+            names = {"-p", "--previous"},
+            description = "Only the newest run that has ended, such as the one that crashed.")
+    private boolean previous;
+
     @Mixin
     private final DeviceOption device = new DeviceOption();
 
@@ -80,6 +85,10 @@ final class LogsCommand extends AionCommand {
     @Override
     protected ExitCode run(AionApi master) {
         AionApi api = device.of(master);
+        if (previous && (follow || since != null)) {
+            throw new Failure(
+                    ExitCode.USAGE, "--previous shows a run that has ended, so it takes neither --follow nor --since");
+        }
         name = CommandAliases.service(service);
         boolean withNumber = number != null;
         InterleavedOutput printed = new InterleavedOutput(env().out());
@@ -124,6 +133,10 @@ final class LogsCommand extends AionCommand {
                 env().say(devices.warning());
             }
             return false;
+        }
+        if (previous) {
+            throw new Failure(
+                    ExitCode.USAGE, "'" + name + "' runs on workers; with --previous, choose one: --device NAME");
         }
         WorkerLogs logs =
                 new WorkerLogs(env(), master, device, StoredLogs.query(name, number == null ? 0 : number), printed);
@@ -260,8 +273,8 @@ final class LogsCommand extends AionCommand {
     }
 
     private void print(AionApi api, int each, int last, InterleavedOutput.Source source) {
-        String path =
-                "/api/services/" + AionApi.escaped(name) + "/" + each + "/log?lines=" + last + "&follow=" + follow;
+        String path = "/api/services/" + AionApi.escaped(name) + "/" + each
+                + (previous ? "/log/previous?lines=" + last : "/log?lines=" + last + "&follow=" + follow);
         api.stream(ApiService.BROKER, path, follow, piece -> {
             source.add(piece);
             if (follow && env().out().checkError()) {

@@ -82,15 +82,11 @@ final class UsageAdvice {
             entry("get secrets", "secrets are files in AION_HOME/secrets, and AION never shows them"),
             entry("get logs", "use: aionctl logs NAME"));
 
-    private static final String EARLIER_RUN = "AION keeps a process's output across restarts, so 'aionctl logs NAME'"
-            + " has the earlier runs too. 'aionctl explain NAME' shows how the last run ended, also of a pod";
     private static final String TIMES = "the page Logs (aionctl web) shows the time of each line";
     private static final String NAMESPACE = "aionctl has no namespaces; --url chooses the AION";
 
     /** Their options, alone or after the command that they belong to. */
     private static final Map<String, String> OPTIONS = Map.of(
-            "logs --previous", EARLIER_RUN,
-            "logs -p", EARLIER_RUN,
             "logs --timestamps", TIMES,
             "logs -t", TIMES,
             "logs -u", "write the name without it: aionctl logs NAME",

@@ -4,6 +4,7 @@ import io.aion.broker.instances.InstanceId;
 import io.aion.broker.instances.InstanceId.Numbered;
 import io.aion.broker.instances.Run;
 import io.aion.broker.kubernetes.objects.Addresses;
+import io.aion.broker.kubernetes.objects.EndedRun;
 import io.aion.broker.kubernetes.objects.Labels;
 import io.aion.broker.kubernetes.objects.Masked;
 import io.aion.broker.kubernetes.objects.Observation;
@@ -209,6 +210,14 @@ public final class KubernetesRuntime implements InstanceRuntime {
     @Override
     public Optional<? extends InstanceLog> log(InstanceId id) {
         return Observation.pod(cluster.pods(), id).map(pod -> cluster.log(pod, secrets(id), settings.requestTimeout()));
+    }
+
+    @Override
+    public Optional<String> previous(InstanceId id, int lines) {
+        return EndedRun.newest(cluster.pods(), id).map(run -> {
+            PodLog log = cluster.log(run.pod(), secrets(id), settings.requestTimeout());
+            return run.replaced() ? log.lastBeforeRestart(lines) : log.last(lines);
+        });
     }
 
     /** The Service that is wanted before it; empty where it has no ports, or is not wanted. */

@@ -7,6 +7,7 @@ import io.aion.broker.runtime.Variables;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.LogWatch;
 import io.fabric8.kubernetes.client.dsl.PodResource;
+import io.fabric8.kubernetes.client.dsl.TailPrettyLoggable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -41,11 +42,20 @@ final class PodLog implements InstanceLog {
 
     @Override
     public String last(int lines) {
+        return last(pod, lines);
+    }
+
+    /** The same of the container before the present one. */
+    String lastBeforeRestart(int lines) {
+        return last(pod.terminated(), lines);
+    }
+
+    private String last(TailPrettyLoggable container, int lines) {
         if (lines == 0) {
             return "";
         }
         try {
-            String text = pod.tailingLines(lines).getLog();
+            String text = container.tailingLines(lines).getLog();
             return text == null ? "" : Variables.mask(text, secrets);
         } catch (KubernetesClientException e) {
             throw untold(e);

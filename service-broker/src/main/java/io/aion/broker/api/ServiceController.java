@@ -3,12 +3,14 @@ package io.aion.broker.api;
 import io.aion.broker.desired.DesiredFile;
 import io.aion.broker.explain.Explainer;
 import io.aion.broker.explain.Explanation;
+import io.aion.broker.instances.InstanceId;
 import io.aion.broker.instances.InstanceId.Numbered;
 import io.aion.broker.instances.Intervention;
 import io.aion.broker.rabbit.TopologyOwner;
 import io.aion.broker.reconciler.InstanceReconciler;
 import io.aion.broker.reconciler.InstanceView;
 import io.aion.broker.runtime.InstanceLog;
+import io.aion.broker.runtime.InstanceRuntime;
 import io.aion.services.Microservice;
 import io.aion.spring.Problem;
 import jakarta.servlet.http.HttpServletResponse;
@@ -58,6 +60,7 @@ public final class ServiceController {
 
     private final DesiredFile file;
     private final InstanceReconciler instances;
+    private final InstanceRuntime runtime;
     private final ShownInstances shown;
     private final Explainer explainer;
     private final TopologyOwner topology;
@@ -67,11 +70,13 @@ public final class ServiceController {
     public ServiceController(
             DesiredFile file,
             InstanceReconciler instances,
+            InstanceRuntime runtime,
             ShownInstances shown,
             Explainer explainer,
             TopologyOwner topology) {
         this.file = file;
         this.instances = instances;
+        this.runtime = runtime;
         this.shown = shown;
         this.explainer = explainer;
         this.topology = topology;
@@ -161,12 +166,7 @@ public final class ServiceController {
             @RequestParam(defaultValue = "false") boolean follow,
             HttpServletResponse response)
             throws IOException, InterruptedException {
-        if (lines < 0 || lines > LINES) {
-            throw Problem.badRequest("lines must be a number from 0 to " + LINES);
-        }
-        if (number < 1) {
-            throw Problem.badRequest("the instances of a service count from 1, not from " + number);
-        }
+        check(number, lines);
         Optional<? extends InstanceLog> log = instances.log(name, number);
         if (log.isEmpty() && !(follow && wanted(name, number))) {
             throw Problem.notFound("there is no output of " + name + " number " + number
@@ -182,6 +182,30 @@ public final class ServiceController {
             // So that the caller knows that it may wait.
             out.flush();
             follow(name, number, log.map(InstanceLog::source), lines, out, caller);
+        }
+    }
+
+    /** The last lines of an instance's newest run that has ended. */
+    @GetMapping("/{name}/{number}/log/previous")
+    public void previous(
+            @PathVariable String name,
+            @PathVariable int number,
+            @RequestParam(defaultValue = "100") int lines,
+            HttpServletResponse response)
+            throws IOException {
+        check(number, lines);
+        String text = runtime.previous(InstanceId.first(name, number), lines)
+                .orElseThrow(() -> Problem.notFound("no run of " + name + " number " + number + " has ended"));
+        response.setContentType("text/plain;charset=UTF-8");
+        response.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static void check(int number, int lines) {
+        if (lines < 0 || lines > LINES) {
+            throw Problem.badRequest("lines must be a number from 0 to " + LINES);
+        }
+        if (number < 1) {
+            throw Problem.badRequest("the instances of a service count from 1, not from " + number);
         }
     }
 

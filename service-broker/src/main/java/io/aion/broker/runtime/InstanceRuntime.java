@@ -45,6 +45,15 @@ public interface InstanceRuntime extends AutoCloseable {
     /** What an instance printed; empty where it never ran. */
     Optional<? extends InstanceLog> log(InstanceId id);
 
+    /**
+     * The last lines of the newest run that has ended; empty if none is known.
+     *
+     * @throws java.io.UncheckedIOException if they can't be read now, with the reason
+     */
+    default Optional<String> previous(InstanceId id, int lines) {
+        return Optional.empty();
+    }
+
     /** Calls that whenever a run may have ended, from any thread; it must return at once. */
     void whenChanged(Runnable listener);
 

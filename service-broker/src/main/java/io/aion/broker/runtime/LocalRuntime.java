@@ -123,6 +123,7 @@ public final class LocalRuntime implements InstanceRuntime {
         try {
             Files.createDirectories(launch.directory());
             folder.write(started, secrets);
+            new RunStarts(run.output()).begin();
             run.own(launcher.builder(launch, folder, runId).start());
             LOG.info("{} started: {}", id, launch.command().getFirst());
         } catch (IOException | RuntimeException e) {
@@ -172,6 +173,13 @@ public final class LocalRuntime implements InstanceRuntime {
             return run != null ? run.secrets() : folder.secrets();
         });
         return known.containsKey(id) || Files.exists(output.current()) ? Optional.of(output) : Optional.empty();
+    }
+
+    @Override
+    public Optional<String> previous(InstanceId id, int lines) {
+        boolean running = known.get(id) instanceof LocalRun run && run.alive();
+        return log(id).filter(output -> Files.exists(output.current()))
+                .flatMap(output -> new RunStarts(output).previous(running, lines));
     }
 
     /** Where the end of the run before could not do it: on a full disk, for example. */

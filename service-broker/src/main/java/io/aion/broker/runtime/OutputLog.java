@@ -46,6 +46,10 @@ public final class OutputLog implements InstanceLog {
         return folder.resolve(NAME);
     }
 
+    OutputPlaces places() {
+        return new OutputPlaces(folder);
+    }
+
     private Path old(int number) {
         return folder.resolve(NAME + "." + number);
     }
@@ -65,7 +69,7 @@ public final class OutputLog implements InstanceLog {
         if (!Files.exists(current) || Files.size(current) <= size) {
             return;
         }
-        OutputPlaces places = new OutputPlaces(folder);
+        OutputPlaces places = places();
         try (FileChannel from = FileChannel.open(current, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             try {
                 if (files > 0) {
@@ -116,12 +120,12 @@ public final class OutputLog implements InstanceLog {
 
     /** After a kill of this process, before anything else. */
     void recover() throws IOException {
-        new OutputPlaces(folder).recover(size());
+        places().recover(size());
     }
 
     @Override
     public OutputReader read(String reached) {
-        return new FileOutputReader(current(), new OutputPlaces(folder), this::copies, secrets, reached);
+        return new FileOutputReader(current(), places(), this::copies, secrets, reached);
     }
 
     private List<Path> copies() {
@@ -186,6 +190,16 @@ public final class OutputLog implements InstanceLog {
             return shown(own.read(lines, secrets.get()));
         } catch (IOException e) {
             throw unreadable(e);
+        }
+    }
+
+    /** The last lines between two places of the current file. A negative one lies in the newest copy. */
+    String between(long from, long to, int lines) throws IOException {
+        long copy = Files.exists(old(1)) ? Files.size(old(1)) : 0;
+        try (LastLines all = new LastLines()) {
+            all.add(old(1), Math.max(0, copy + from), Math.max(0, copy + to))
+                    .add(current(), Math.max(0, from), Math.max(0, to));
+            return shown(all.read(lines, secrets.get()));
         }
     }
 

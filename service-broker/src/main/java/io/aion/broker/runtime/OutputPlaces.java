@@ -66,6 +66,16 @@ final class OutputPlaces {
         return folder.resolve("output.cutting");
     }
 
+    /** Where {@link RunStarts} keeps its places. */
+    Path runs() {
+        return folder.resolve("output.runs");
+    }
+
+    /** Bytes that were cut off so far. Unlike {@link #now}, it writes nothing. */
+    long cutSoFar() throws IOException {
+        return Begin.read(begin()).map(Begin::cut).orElse(0L);
+    }
+
     /** What is true now, which is written down if it is not yet. */
     Begin now() throws IOException {
         Optional<Begin> known = Begin.read(begin());
@@ -99,6 +109,7 @@ final class OutputPlaces {
 
     /** What was in the file is lost: what comes is another output. Works on a full disk too. */
     void forget() throws IOException {
+        Files.deleteIfExists(runs());
         Files.deleteIfExists(begin());
         Files.deleteIfExists(cutting());
     }

@@ -62,6 +62,16 @@ class ObservationTest {
     }
 
     @Test
+    void thePreviousRunIsTheNewestContainerThatHasEnded() {
+        Pod done = Told.pod("a", "Job", "j", MADE, Told.terminated(0, 1, ""));
+        Pod runs = Told.pod("b", "Job", "k", "2026-01-01T11:00:00Z", Told.running(0));
+        Pod crashes = Told.pod("c", "ReplicaSet", "rs", "2026-01-01T12:00:00Z", Told.crashLoop(1, 3, ""));
+        assertThat(EndedRun.newest(List.of(runs), CAMERA)).isEmpty();
+        assertThat(EndedRun.newest(List.of(done, runs), CAMERA)).hasValue(new EndedRun(done, false));
+        assertThat(EndedRun.newest(List.of(done, crashes), CAMERA)).hasValue(new EndedRun(crashes, true));
+    }
+
+    @Test
     void whatTookTooMuchMemorySaysSo() {
         assertThat(kept(Told.terminated(0, 137, "")).exit().orElseThrow().lastLines())
                 .contains("more memory than its limit");
