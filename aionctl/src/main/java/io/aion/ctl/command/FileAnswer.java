@@ -44,14 +44,23 @@ final class FileAnswer {
 
     /** A warning where programs or files lie beside the file, and AION looks for them in another folder. */
     Optional<String> otherFolder(Path own) {
+        return elsewhere("paths", own).map(text -> Table.printable(name) + ": warning: " + text);
+    }
+
+    /** The same for only those that a command needs, and that AION's folder lacks. */
+    Optional<String> programsNotFound(Path own) {
+        return elsewhere("missing", own);
+    }
+
+    private Optional<String> elsewhere(String which, Path own) {
         String used = answer.at("servicesDir", "folder").text();
-        List<String> beside = answer.at("servicesDir", "paths").items().stream()
+        List<String> beside = answer.at("servicesDir", which).items().stream()
                 .map(Json::text)
                 .filter(path -> Files.exists(own.resolve(path)) && !isSame(own.resolve(path), Path.of(used, path)))
                 .toList();
         return beside.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Table.printable(name + ": warning: AION looks for " + listed(beside) + " in " + used
+                : Optional.of(Table.printable("AION looks for " + listed(beside) + " in " + used
                         + " (AION_SERVICES_DIR), not in " + own
                         + " (copy them there, write absolute paths, or start AION"
                         + " with this file: make run SERVICES=FILE, or aion run FILE)"));

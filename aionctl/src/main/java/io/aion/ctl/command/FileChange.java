@@ -41,6 +41,11 @@ final class FileChange {
         return name;
     }
 
+    /** The file's folder, if the file may name a program there. Such a name has a slash. */
+    Optional<Path> programFolder() {
+        return folder.filter(_ -> text.contains("/"));
+    }
+
     /** Sends the file and shows nothing. */
     FileAnswer answer(AionApi api, String method, String path) {
         HttpAnswer raw = api.exchange(ApiService.BROKER, method, path, "application/yaml", text);

@@ -14,7 +14,8 @@ final class FileReplacement {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Does not ask, even if the file ends every microservice that runs. Only a terminal is asked.")
+            description =
+                    "Does not ask, even if the file ends every microservice that runs. Only a terminal is asked. Also applies a file whose programs AION will not find.")
     private boolean yes;
 
     /**
@@ -25,8 +26,18 @@ final class FileReplacement {
      */
     void run(Env env, AionApi api, FileChange change, boolean rollback, String done) {
         String path = rollback ? "/api/file?rollback=true&dryRun=" : "/api/file?dryRun=";
-        if (!dryRun && !yes && env.inIsTerminal() && env.errIsTerminal()) {
-            askFirst(env, change.answer(api, "PUT", path + true), change);
+        boolean terminal = env.inIsTerminal() && env.errIsTerminal();
+        if (!dryRun && !yes && (terminal || change.programFolder().isPresent())) {
+            FileAnswer plan = change.answer(api, "PUT", path + true);
+            change.programFolder().flatMap(plan::programsNotFound).ifPresent(why -> {
+                throw new Failure(
+                        ExitCode.REFUSED,
+                        "a program would not be found: " + why
+                                + ". Nothing was changed; --yes applies the file anyway");
+            });
+            if (terminal) {
+                askFirst(env, plan, change);
+            }
         }
         FileAnswer answer = change.send(api, "PUT", path + dryRun, "no microservice changes");
         if (answer.different() || answer.otherText()) {

@@ -3,6 +3,7 @@ package io.aion.broker.desired;
 import io.aion.services.Microservice;
 import io.aion.services.ProgramFolders;
 import io.aion.services.ProgramPins;
+import io.aion.services.ServicesFile;
 import io.aion.services.ServicesParser;
 import io.aion.services.UserPage;
 import io.aion.spring.programs.ProgramStore;
@@ -25,17 +26,26 @@ public record ServicesDir(Path folder, Path home, boolean local) {
 
     /** What a file takes from the folder; nothing where the file has errors. */
     public ServicesDirUse usedBy(byte[] content) {
-        List<String> paths = ServicesParser.parse(content, "").file().stream()
-                .flatMap(file -> Stream.concat(
-                        file.microservices().values().stream()
-                                .flatMap(
-                                        service -> Stream.concat(program(service), ProgramFolders.references(service))),
-                        file.pages().values().stream().map(UserPage::folder)))
+        ServicesFile file = ServicesParser.parse(content, "").file().orElse(ServicesFile.empty());
+        List<String> paths = Stream.concat(
+                        file.microservices().values().stream().flatMap(this::usedBy),
+                        file.pages().values().stream().map(UserPage::folder))
+                .distinct()
+                .toList();
+        List<String> missing = file.microservices().values().stream()
+                .filter(service -> service.targetNode().isEmpty())
+                .flatMap(service -> usedBy(service)
+                        .filter(path -> service.command().stream().anyMatch(word -> word.contains(path))))
+                .filter(path -> !Files.exists(folder.resolve(path)))
                 .distinct()
                 .toList();
         return paths.isEmpty() || !local
                 ? ServicesDirUse.NONE
-                : new ServicesDirUse(folder.toAbsolutePath().normalize().toString(), paths);
+                : new ServicesDirUse(folder.toAbsolutePath().normalize().toString(), paths, missing);
+    }
+
+    private Stream<String> usedBy(Microservice service) {
+        return Stream.concat(program(service), ProgramFolders.references(service));
     }
 
     /**

@@ -8,12 +8,14 @@ import java.util.List;
  *
  * @param folder the value of that variable; empty where the file takes nothing from it
  * @param paths relative to the folder, in the order of the file
+ * @param missing those that a {@code command} of this device names, and that the folder lacks
  */
-public record ServicesDirUse(String folder, List<String> paths) {
+public record ServicesDirUse(String folder, List<String> paths, List<String> missing) {
 
-    static final ServicesDirUse NONE = new ServicesDirUse("", List.of());
+    static final ServicesDirUse NONE = new ServicesDirUse("", List.of(), List.of());
 
     public ServicesDirUse {
         paths = List.copyOf(paths);
+        missing = List.copyOf(missing);
     }
 }

@@ -89,6 +89,7 @@ class HarmfulFileTest {
     void whatAFileTakesFromTheServicesFolderIsListed() throws IOException {
         Files.createFile(
                 Files.createDirectories(folder.resolve("Runtime/installed")).resolve("run"));
+        Files.createFile(Files.createDirectories(folder.resolve("config")).resolve("app.jar"));
         ServicesDir dir = new ServicesDir(folder.resolve("config"), folder, true);
         assertThat(dir.usedBy(bytes("""
                         microservices:
@@ -100,7 +101,9 @@ class HarmfulFileTest {
                           desk: {port: 8100}
                         """)))
                 .isEqualTo(new ServicesDirUse(
-                        folder.resolve("config").toString(), List.of("./reader/run", "in", "app.jar", "desk")));
+                        folder.resolve("config").toString(),
+                        List.of("./reader/run", "in", "app.jar", "desk"),
+                        List.of("./reader/run")));
     }
 
     private DesiredFile open() throws IOException {

@@ -107,7 +107,8 @@ class WorkerPartsTest {
         report("press-1", "own", part("press-1").version());
 
         assertThat(update()).containsOnlyKeys("press-1");
-        assertThat(workers.status()).containsExactly(new WorkerStatus("press-1", "refused", "disk full", 1, null, null));
+        assertThat(workers.status())
+                .containsExactly(new WorkerStatus("press-1", "refused", "disk full", 1, null, null));
         apply(FILE.replace("plc: a", "plc: c"));
         assertThat(states()).containsExactly("press-1 pending");
         take("press-1");
@@ -162,7 +163,8 @@ class WorkerPartsTest {
     private void report(String worker, String version, String refused) {
         FileStatus status = new FileStatus(version, !version.equals("own"), Set.of());
         MasterAddress master = new MasterAddress("office", "127.0.0.1", 11_012);
-        connected.put(worker, new WorkerReport(1, master, status, true, refused, refused.isEmpty() ? "" : "disk full", null));
+        connected.put(
+                worker, new WorkerReport(1, master, status, true, refused, refused.isEmpty() ? "" : "disk full", null));
     }
 
     private Map<String, Assignment> update() {
