@@ -1067,6 +1067,8 @@ spec:
           name: http
         - containerPort: 11090
           name: actuator
+        - containerPort: 11110
+          name: original
         readinessProbe:
           httpGet:
             path: /actuator/health/readiness

@@ -61,7 +61,64 @@ test_k8s_renders_what_was_agreed() {
   (rendered_with master --host master "mongo-4.4 mysql mongo-express fluentd tls devices ingress" && compare master-with-tools) || exit 1
   (rendered_with worker --host Edge_1.local "nodes" && same "$(grep -c 'name: aion-servicebroker-nodes-edge-1-local$' "$manifest")" 3) || exit 1
   (rendered_with master --host master "standby services-config-map" && compare master-with-standby) || exit 1
+  (rendered_with master --host master "original-tools" && compare master-with-original-tools) || exit 1
   lacks "$(cat "$own"/generated/*.yml)" amqp://
+}
+
+test_k8s_applies_the_name_that_the_originals_workers_dial() {
+  has_kubectl || return 0
+  images_as_built
+  refused k8s render worker --host edge --with original-tools
+  has "$output" "is for the master"
+  rendered_with single --namespace default original-tools
+  same "$(objects Namespace | sed -n 's/^  name: //p' | paste -sd' ' -)" "default master"
+  has "$(objects Service)" "externalName: aion-original-tools.default.svc.cluster.local"
+}
+
+# first_start_with NODES RUNTIME: prints what k8s/aion-start.sh has scripts/k8s do on an empty cluster, which has these nodes.
+first_start_with() {
+  mkdir -p "$own/bin"
+  cat >"$own/bin/kubectl" <<T
+#!/usr/bin/env bash
+case "\$*" in
+  "get nodes"*) for node in $1; do echo "\$node \$node True"; done ;;
+  "get node "*) echo "$2" ;;
+esac
+T
+  printf '#!/bin/sh\necho "$*"\n' >"$own/bin/k8s"
+  printf '#!/bin/sh\nexec "$@"\n' >"$own/bin/sudo"
+  printf '#!/bin/sh\necho Edge\n' >"$own/bin/uname"
+  printf '#!/bin/sh\necho 1000\n' >"$own/bin/id"
+  chmod +x "$own"/bin/*
+  (
+    PATH=$own/bin:$PATH AION_GENERATED=$own/generated AION_IMAGES=$own/images KUBECTL=kubectl
+    for part in place render cluster first-start; do
+      # shellcheck source=/dev/null
+      . "$here/lib/k8s/$part.sh"
+    done
+    # shellcheck disable=SC2034 # for what was sourced
+    here=$own/bin command=start host='' namespace='' load='' root=$own/disk
+    place single
+    first_start 2>"$own/said"
+  )
+}
+
+test_k8s_start_sets_up_a_new_cluster() {
+  mkdir -p "$own/images/amd64" "$own/generated"
+  touch "$own/images/amd64/one.tar"
+  same "$(first_start_with edge containerd://2.1.4-k3s1)" "render single --namespace prj
+directories --namespace prj --root $own/disk
+apply single --namespace prj --load sudo k3s ctr images import"
+  same "$(first_start_with far containerd://2.1.4)" "render single --namespace prj
+apply single --namespace prj --load "
+  # The real script, which must refuse before it builds anything.
+  first_start_with "one two" '' >/dev/null || true
+  refused env KUBECTL="$own/bin/kubectl" AION_GENERATED="$own/generated" sh "$project/k8s/aion-start.sh"
+  has "$output" "make build-master HOST=node"
+  echo "# aion: place=master namespace=prj host=edge" >"$own/generated/master.yml"
+  has "$(first_start_with "edge two" containerd://2.1.4)" "apply master --namespace prj --load sudo ctr -n k8s.io images import"
+  refused make -C "$project" docker-build
+  has "$output" "sh k8s/aion-start.sh"
 }
 
 test_k8s_lets_in_an_ingress_controller_on_the_host_network() {

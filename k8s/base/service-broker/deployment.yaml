@@ -13,6 +13,7 @@ spec:
           ports:
             - {name: http, containerPort: 11080}
             - {name: actuator, containerPort: 11090}
+            - {name: original, containerPort: 11110} # closed without k8s/components/original-tools
           env:
             # Only for REDIS_HOST and REDIS_PORT of the microservices.
             - {name: AION_REDIS_URL, value: "redis://redis-cluster:6379"}

@@ -36,18 +36,24 @@ node_is_there() {
 
 # apply: client-side, because it says of each object whether it has changed. What was applied once and is no longer wanted goes.
 apply() {
-  # The first object is the namespace.
-  sed '/^---$/,$d' "$manifest" | "$kubectl" apply -f - >/dev/null
+  objects Namespace | "$kubectl" apply -f - >/dev/null
   secrets_are_there
   certificate_is_there
-  awk -v RS='\n---\n' -v ORS='\n---\n' '/\nkind: Service\n/' "$manifest" | "$kubectl" apply -f - >/dev/null
+  objects Service | "$kubectl" apply -f - >/dev/null
   with_addresses >"$manifest.addressed"
   "$kubectl" apply -f "$manifest.addressed" --prune -l "$aion" --prune-allowlist=core/v1/ConfigMap --prune-allowlist=core/v1/Service \
     --prune-allowlist=apps/v1/Deployment --prune-allowlist=apps/v1/StatefulSet \
     --prune-allowlist=core/v1/ServiceAccount --prune-allowlist=rbac.authorization.k8s.io/v1/Role --prune-allowlist=rbac.authorization.k8s.io/v1/RoleBinding \
     --prune-allowlist=networking.k8s.io/v1/NetworkPolicy --prune-allowlist=policy/v1/PodDisruptionBudget >&2
   grep -q '^kind: ClusterRole$' "$manifest" || end_cluster_wide
+  grep -q '^    aion.io/leads-to: ' "$manifest" || end_master_name
 }
+
+# objects KIND: those of the manifest.
+objects() { awk -v RS='\n---\n' -v ORS='\n---\n' -v line="\nkind: $1\n" 'index($0, line)' "$manifest"; }
+
+# end_master_name: what components/original-tools has made in the namespace master. It lacks AION's label, so nothing is pruned there.
+end_master_name() { "$kubectl" -n master delete services -l "aion.io/leads-to=$namespace" --ignore-not-found >/dev/null; }
 
 # end_cluster_wide: what components/nodes has made; by its name, since pruning what is of no namespace would take that of other AIONs too.
 end_cluster_wide() { "$kubectl" delete clusterrolebinding,clusterrole "aion-servicebroker-nodes-$namespace" --ignore-not-found >&2; }
@@ -116,6 +122,7 @@ delete() {
     fail "Pods in namespace $namespace still exist after $ready_limit s." "  To list them:  kubectl -n $namespace get pods -l $aion"
   end_microservices deployments,jobs,services,secrets
   end_cluster_wide
+  end_master_name
   good "Deleted AION from namespace $namespace"
   say "  Its data stay in /var/lib/aion/$namespace on the node. Namespace and passwords stay too; to delete both:  kubectl delete namespace $namespace"
 }

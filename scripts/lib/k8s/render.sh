@@ -8,6 +8,7 @@ can_render() {
   for part in $with; do
     [ -f "$project/k8s/components/$part/kustomization.yaml" ] && [ "$part" != pods ] || fail "There is no part '$part' (WITH=)." \
       "There are: $(parts)"
+    [ "$part $overlay" != "original-tools worker" ] || fail "The part original-tools is for the master, or for single mode."
   done
 }
 
@@ -19,7 +20,7 @@ render() {
   {
     echo "# Made by scripts/k8s; scripts/k8s apply reads the next line."
     echo "# aion: place=$name namespace=$namespace host=$host"
-    "$kubectl" kustomize "$folder" | without_taken_ports
+    "$kubectl" kustomize "$folder" | without_taken_ports && master_name
   } >"$manifest.new" || {
     rm -f "$manifest.new"
     fail "kubectl can't render $folder."
@@ -31,6 +32,11 @@ render() {
 # without_taken_ports: a port of the nodes belongs to the whole cluster. The master has those that are written down, and Kubernetes
 # chooses others for workers.
 without_taken_ports() { if [ "$overlay" = worker ]; then sed '/^ *nodePort: /d'; else cat; fi; }
+
+# master_name: what the part original-tools has outside of AION's namespace.
+master_name() {
+  [[ " $with " != *" original-tools "* ]] || sed "1s/.*/---/; s/NAMESPACE/$namespace/" "$project/k8s/components/original-tools/master.yaml"
+}
 
 parts() { (cd "$project/k8s/components" && for part in */; do [ "$part" = pods/ ] || printf '%s ' "${part%/}"; done); }
 shorter() { echo "${1#"$PWD"/}"; }

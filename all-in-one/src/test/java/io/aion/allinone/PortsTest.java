@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -32,11 +31,16 @@ class PortsTest {
     void everyPortIsInTheDocs() throws IOException {
         StringBuilder table = new StringBuilder("| process | HTTP | Actuator | others |\n|---|---|---|---|\n");
         String all = Files.readString(Path.of("src/main/resources/application.yml"));
-        Map<String, Integer> further = new TreeMap<>();
-        AionService.all().forEach(service -> further.putAll(service.further()));
+        String further =
+                AionService.all().stream().flatMap(PortsTest::further).sorted().collect(Collectors.joining(", "));
         row(table, "all-in-one", port(all, "(?m)^server:"), port(all, "(?m)^  server:"), further);
         for (AionService service : AionService.all()) {
-            row(table, service.name(), service.http(), service.actuator(), service.further());
+            row(
+                    table,
+                    service.name(),
+                    service.http(),
+                    service.actuator(),
+                    further(service).collect(Collectors.joining(", ")));
         }
         Generated.part(DOC, "ports", table.toString());
     }
@@ -82,10 +86,13 @@ class PortsTest {
                 .orElse("");
     }
 
-    private static void row(StringBuilder table, String process, int http, int actuator, Map<String, Integer> further) {
-        String others = further.entrySet().stream()
+    private static Stream<String> further(AionService service) {
+        return service.further().entrySet().stream()
                 .map(port -> port.getKey() + " " + port.getValue())
-                .collect(Collectors.joining(", "));
+                .sorted();
+    }
+
+    private static void row(StringBuilder table, String process, int http, int actuator, String others) {
         table.append("| %s | %d | %d | %s |%n".formatted(process, http, actuator, others));
     }
 

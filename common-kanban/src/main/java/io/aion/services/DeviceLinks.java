@@ -88,12 +88,34 @@ final class DeviceLinks {
             return;
         }
         linksOf(to).computeIfAbsent(from, _ -> new TreeSet<>()).add(YamlNodes.textAt(next, "name"));
-        if (!from.equals(MASTER) && !to.equals(MASTER) && !hasAddress(from) && !hasAddress(to)) {
+        if (runsOriginal(from) || runsOriginal(to)) {
+            requireAddress(from, to, ShapeReader.at(next), faults);
+        } else if (!from.equals(MASTER) && !to.equals(MASTER) && !hasAddress(from) && !hasAddress(to)) {
             faults.error(
                     ShapeReader.at(next),
                     "kanban go from '" + from + "' to '" + to + "', but neither can reach the other",
                     "give one of them an 'addr' in 'devices', or send through a microservice on the master");
         }
+    }
+
+    /** With the original at either end, only the sender connects. The original drops a kanban that it can't send. */
+    private void requireAddress(String from, String to, At at, Faults faults) {
+        String receiver = to.equals(MASTER) ? placement.masterName() : to;
+        if (hasAddress(receiver)) {
+            return;
+        }
+        String hint = to.equals(MASTER)
+                ? "give the master an 'addr' in 'devices', under its deviceName"
+                : "give '" + to + "' an 'addr' in 'devices'";
+        if (runsOriginal(from)) {
+            faults.error(at, "'" + from + "' runs the original AION, which needs the receiver's address", hint);
+        } else {
+            faults.warning(at, "'" + to + "' runs the original AION and has no address, so kanban for it wait", hint);
+        }
+    }
+
+    private boolean runsOriginal(String device) {
+        return placement.workers().get(device) instanceof Worker worker && worker.runsOriginal();
     }
 
     /** The {@code devices} of the master's part: those of the file, and the workers that it exchanges kanban with. */
@@ -129,7 +151,7 @@ final class DeviceLinks {
             if (!other.equals(MASTER)) {
                 Node entry = allowed(shared(other), worker.name(), other);
                 Worker peer = placement.workers().get(other);
-                if (peer != null && !peer.removed() && isManaged(other)) {
+                if (peer != null && !peer.removed() && !peer.runsOriginal() && isManaged(other)) {
                     entry = YamlNodes.with(entry, "publicKey", YamlNodes.text(peer.publicKey(), root));
                 }
                 devices = YamlNodes.with(devices, other, entry);

@@ -141,7 +141,9 @@ final class Placement {
 
     private static List<Worker> matching(String target, Collection<Worker> workers) {
         Predicate<String> matches = isGroup(target) ? group(target).asMatchPredicate() : target::equals;
-        return workers.stream().filter(worker -> matches.test(worker.name())).toList();
+        return workers.stream()
+                .filter(worker -> matches.test(worker.name()) && !(worker.runsOriginal() && isGroup(target)))
+                .toList();
     }
 
     /** The first fit of each piece is as good as any, so a name with many stars needs no backtracking. */

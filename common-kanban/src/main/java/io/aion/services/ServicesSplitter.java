@@ -132,7 +132,11 @@ public final class ServicesSplitter {
             if (worker == null) {
                 return Optional.of(service);
             }
-            values.requireSecrets(service, worker.secrets());
+            if (worker.runsOriginal()) {
+                OriginalWorkerCheck.check(service, device, faults);
+            } else {
+                values.requireSecrets(service, worker.secrets());
+            }
             return Optional.of(YamlNodes.without(service, Placement.TARGET_NODE));
         });
         return new Draft(services, faults, values.unfilled());

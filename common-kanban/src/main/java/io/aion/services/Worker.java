@@ -1,12 +1,13 @@
 package io.aion.services;
 
+import java.util.Optional;
 import java.util.Set;
 
 /**
  * A device that takes its {@code services.yml} from this one, its master.
  *
  * @param name by which the master knows it
- * @param publicKey by which other workers recognise it
+ * @param publicKey by which other workers recognise it; empty if it runs the original AION
  * @param master how it reaches the master
  * @param secrets names of the files in its {@code AION_HOME/secrets}, when it last reported
  * @param removed whether the master no longer trusts it. It then counts only while the file can't do without it
@@ -35,6 +36,26 @@ public record Worker(String name, String publicKey, MasterAddress master, Set<St
                     && port >= 1
                     && port <= 65_535;
         }
+    }
+
+    /**
+     * One that runs the original AION.
+     *
+     * @param master what it calls the master
+     * @return empty if no node can have that name
+     */
+    public static Optional<Worker> ofOriginal(String name, String master) {
+        // Such a worker dials this host, and no other.
+        MasterAddress address =
+                new MasterAddress(master, "aion-servicebroker.master.svc.cluster.local", Device.AION_PORT);
+        return TextRules.DEVICE_NAME.wrong(name).isEmpty()
+                ? Optional.of(new Worker(name, "", address, Set.of(), false))
+                : Optional.empty();
+    }
+
+    /** Whether it runs the original AION. Such a worker is in no group. */
+    public boolean runsOriginal() {
+        return publicKey.isEmpty();
     }
 
     /** The same worker after {@code aionctl device remove}. */

@@ -67,6 +67,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 @Import({
     CommonConfiguration.class,
     InstanceConfiguration.class,
+    OriginalToolsConfiguration.class,
     ServiceController.class,
     OutputController.class,
     FileController.class,

@@ -52,6 +52,7 @@ import org.springframework.util.unit.DataSize;
  *     {@code make run} and {@code aion run} set their own
  * @param runtime where microservices run: as processes on this machine ({@code local}), or as pods in the cluster of
  *     this process ({@code kubernetes})
+ * @param original the port for the original's aionctl and workers
  * @param kubernetes microservices as pods
  * @param leaderElection which of several brokers in a namespace is active
  */
@@ -79,6 +80,7 @@ public record ServiceBrokerProperties(
         @DefaultValue("") String servicesDir,
         @DefaultValue(Launches.READY_MADE_DIR) String readyMadeDir,
         @DefaultValue("local") Runtime runtime,
+        @DefaultValue Original original,
         @DefaultValue Kubernetes kubernetes,
         @DefaultValue LeaderElection leaderElection) {
 
@@ -115,6 +117,17 @@ public record ServiceBrokerProperties(
             throw new IllegalArgumentException("aion.service-broker." + name + " must be more than 0");
         }
     }
+
+    /**
+     * The port for the original's aionctl and workers, {@code aion.service-broker.original.*}.
+     *
+     * @param address address of the port for the original's aionctl and workers, such as {@code 127.0.0.1} or {@code 0.0.0.0}. Empty:
+     *     it is closed, because these calls have no token. Whoever reaches the port can run any program on this device and its workers
+     * @param port port for the original's aionctl and workers. 11110, which its workers dial; 0 chooses a free one
+     */
+    public record Original(
+            @DefaultValue("") String address,
+            @DefaultValue("11110") int port) {}
 
     /**
      * Microservices as pods, {@code aion.service-broker.kubernetes.*}.

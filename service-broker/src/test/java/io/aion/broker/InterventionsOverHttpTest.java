@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
+import io.aion.broker.api.original.OriginalServer;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestBroker;
 import io.aion.testing.TestVirtualHost;
@@ -56,6 +57,11 @@ class InterventionsOverHttpTest {
         HTTP.close();
         host.broker().api().delete("/users/aion-" + host.name());
         host.close();
+    }
+
+    @Test
+    void thePortForTheOriginalsToolsIsClosedByDefault() {
+        assertThat(broker.getBeansOfType(OriginalServer.class)).isEmpty();
     }
 
     @Test

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
+import io.aion.broker.api.original.OriginalClient;
+import io.aion.broker.api.original.OriginalServer;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.messaging.message.DeadHeaders;
@@ -88,6 +90,8 @@ class ServiceBrokerTest {
                         "--aion.home=" + home,
                         "--aion.rabbitmq.url=" + host.amqp(),
                         "--aion.rabbitmq.management-url=" + host.management(),
+                        "--aion.service-broker.original.address=127.0.0.1",
+                        "--aion.service-broker.original.port=0",
                         "--aion.service-broker.resync=500ms",
                         "--aion.service-broker.new-queue-pause=0s",
                         "--aion.service-broker.stop-instances=true");
@@ -134,6 +138,14 @@ class ServiceBrokerTest {
                 .isEqualTo("{\"default\":[\"report\"],\"alert\":[\"report@far\"]}");
         await().until(() ->
                 call("GET", "/api/services/clock/1/log?lines=5", "").body().equals("started\n"));
+        assertThat(call("GET", "/api/services/clock/1/log/previous", "").body()).contains("no run of clock");
+        await().until(() ->
+                call("GET", "/api/services/lost/1/log/previous", "").body().contains("/nowhere/program"));
+        try (OriginalClient original =
+                new OriginalClient(broker.getBean(OriginalServer.class).port())) {
+            await().until(() ->
+                    original.status().toString().contains("here/127.0.0.1={\"clock\":true,\"empty\":false"));
+        }
         assertThat(firstOutput())
                 .contains("\"instance\":\"clock-001\"", "\"service\":\"clock\"", "\"text\":\"started\\n\"");
         assertThat(call("POST", "/api/services/nobody/drain", "").statusCode()).isEqualTo(404);

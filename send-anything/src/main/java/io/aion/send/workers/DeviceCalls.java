@@ -68,8 +68,14 @@ public final class DeviceCalls {
      * @throws Problem if there is no such device
      */
     public LinkAnswer one(String device, LinkCall call) throws InterruptedException {
-        if (!device.equals(ownName.get()) && !links.has(device) && !workers().containsKey(device)) {
-            throw Problem.notFound("there is no worker '" + device + "'; 'aionctl get devices' lists all");
+        if (!device.equals(ownName.get()) && !links.has(device)) {
+            JsonNode worker = workers().get(device);
+            if (worker == null) {
+                throw Problem.notFound("there is no worker '" + device + "'; 'aionctl get devices' lists all");
+            }
+            if (runsOriginal(worker)) {
+                throw Problem.conflict("'" + device + "' runs the original AION, which answers no calls; use kubectl");
+            }
         }
         return call(device, call, DeviceApi.WITHIN);
     }
@@ -81,6 +87,7 @@ public final class DeviceCalls {
      */
     public List<DeviceAnswer> all(String path) throws InterruptedException {
         Map<String, JsonNode> workers = workers();
+        workers.values().removeIf(DeviceCalls::runsOriginal);
         if (workers.isEmpty()) {
             return List.of();
         }
@@ -115,6 +122,10 @@ public final class DeviceCalls {
 
     private LinkAnswer call(String device, LinkCall call, Duration within) throws InterruptedException {
         return device.equals(ownName.get()) ? api.call(call, within) : links.call(device, call, within);
+    }
+
+    private static boolean runsOriginal(JsonNode worker) {
+        return worker.path("original").asBoolean(false);
     }
 
     /** The entries of {@code GET /api/workers} by name. */

@@ -1,6 +1,7 @@
 package io.aion.broker.api;
 
 import io.aion.broker.desired.DesiredFile;
+import io.aion.broker.desired.OriginalWorkers;
 import io.aion.broker.desired.ServicesDir;
 import io.aion.broker.desired.TextVersion;
 import io.aion.broker.desired.WorkerStatus;
@@ -12,8 +13,10 @@ import io.aion.spring.WorkerReport.Assignment;
 import io.aion.spring.WorkerReport.FileStatus;
 import io.aion.spring.WorkerReport.Roster;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -24,12 +27,15 @@ import org.springframework.web.bind.annotation.RestController;
 public final class WorkerController {
 
     private final Workers workers;
+    private final OriginalWorkers original;
     private final DesiredFile file;
     private final ServicesDir place;
     private final SecretFiles secrets;
 
-    public WorkerController(Workers workers, DesiredFile file, ServicesDir place, AionHome home) {
+    public WorkerController(
+            Workers workers, OriginalWorkers original, DesiredFile file, ServicesDir place, AionHome home) {
         this.workers = workers;
+        this.original = original;
         this.file = file;
         this.place = place;
         secrets = new SecretFiles(home.root().resolve("secrets"));
@@ -38,7 +44,9 @@ public final class WorkerController {
     /** On a master: whether each worker has its part. */
     @GetMapping("/api/workers")
     public List<WorkerStatus> workers() {
-        return workers.status();
+        return Stream.concat(workers.status().stream(), original.status().stream())
+                .sorted(Comparator.comparing(WorkerStatus::name))
+                .toList();
     }
 
     /** On a master: takes the workers' reports, and answers the parts that they lack. */

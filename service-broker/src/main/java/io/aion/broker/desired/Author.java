@@ -6,7 +6,7 @@ import java.util.Set;
  * Who made a revision of services.yml.
  *
  * @param name of the signed-in user, or of the account that ran aionctl; empty if AION does not know it
- * @param via {@code page}, {@code aionctl}, {@code master} for a worker's part, {@code api} for another program, or {@code file} if the file itself or its ConfigMap
+ * @param via {@code page}, {@code aionctl}, {@code master} for a worker's part, {@code original} for the original's aionctl, {@code api} for another program, or {@code file} if the file itself or its ConfigMap
  *     was changed; empty for a revision of an AION that did not record this
  */
 public record Author(String name, String via) {

@@ -212,7 +212,21 @@ public final class DesiredFile implements Desired, AutoCloseable {
     }
 
     List<Worker> workers() {
-        return workers.all();
+        return workers.of(false);
+    }
+
+    List<Worker> originalWorkers() {
+        return workers.of(true);
+    }
+
+    void setOriginalWorkers(Collection<Worker> next) throws IOException {
+        lock.lock();
+        try {
+            workers.writeOriginal(next);
+            followWorkers();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** The part of each worker in the last good file. */

@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -31,6 +34,13 @@ final class WorkerList {
 
     List<Worker> all() {
         return workers;
+    }
+
+    /** Those that run the original AION, or the others. */
+    List<Worker> of(boolean original) {
+        return workers.stream()
+                .filter(worker -> worker.runsOriginal() == original)
+                .toList();
     }
 
     /** Names of all devices that have joined, once send-anything has told them. */
@@ -59,9 +69,21 @@ final class WorkerList {
         }
     }
 
-    /** The next {@link #read} puts these in effect. */
+    /** The next {@link #read} puts these in effect. Workers of the original stay, unless one of these has the name. */
     synchronized void write(Collection<Worker> next, Set<String> joinedNow) throws IOException {
         joined = Set.copyOf(joinedNow);
+        write(next, of(true));
+    }
+
+    /** The same for the workers of the original. */
+    synchronized void writeOriginal(Collection<Worker> next) throws IOException {
+        write(next, of(false));
+    }
+
+    private void write(Collection<Worker> changed, List<Worker> others) throws IOException {
+        Map<String, Worker> byName = new TreeMap<>();
+        Stream.concat(others.stream(), changed.stream()).forEach(worker -> byName.put(worker.name(), worker));
+        Collection<Worker> next = byName.values();
         if (!Set.copyOf(next).equals(Set.copyOf(workers))) {
             AtomicFile.replace(
                     file, JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsBytes(next));

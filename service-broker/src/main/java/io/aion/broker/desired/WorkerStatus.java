@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param microservices how many its part has
  * @param ageMs of the health; null without one
  * @param health the last one, also while it is away; null if none has come since this broker started
+ * @param original whether it runs the original AION, which has no health and answers no calls
  */
 public record WorkerStatus(
         String name,
@@ -25,7 +26,22 @@ public record WorkerStatus(
         String why,
         int microservices,
         @Nullable Long ageMs,
-        @Nullable WorkerHealth health) {
+        @Nullable WorkerHealth health,
+        boolean original) {
+
+    WorkerStatus(
+            String name,
+            String state,
+            String why,
+            int microservices,
+            @Nullable Long ageMs,
+            @Nullable WorkerHealth health) {
+        this(name, state, why, microservices, ageMs, health, false);
+    }
+
+    WorkerStatus asOriginal() {
+        return new WorkerStatus(name, state, why, microservices, null, null, true);
+    }
 
     WorkerStatus withHealth(WorkerHealth last, Duration age) {
         return new WorkerStatus(name, state, why, microservices, age.toMillis(), last);

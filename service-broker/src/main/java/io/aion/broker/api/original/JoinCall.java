@@ -1,0 +1,80 @@
+package io.aion.broker.api.original;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.aion.broker.desired.OriginalWorkers;
+import io.aion.services.ServicesFile;
+import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** One worker's {@code JoinMasterAion}. The worker ends its own process when this call ends, and then knows nothing of its part. */
+final class JoinCall implements StreamObserver<ByteString>, OriginalWorkers.Connection {
+
+    private final OriginalWorkers workers;
+    private final ServerCallStreamObserver<ByteString> answers;
+    private boolean introduced;
+    private ByteString sent = ByteString.EMPTY;
+    private boolean ended;
+
+    JoinCall(OriginalWorkers workers, ServerCallStreamObserver<ByteString> answers) {
+        this.workers = workers;
+        this.answers = answers;
+        // With a handler, sending to a worker that has just gone throws nothing.
+        answers.setOnCancelHandler(() -> workers.leave(this));
+    }
+
+    @Override
+    public void onNext(ByteString message) {
+        Map<String, Object> meta;
+        try {
+            meta = OriginalMessages.NODE_META.parse(message);
+        } catch (InvalidProtocolBufferException e) {
+            leave("this is no NodeMeta: " + e.getMessage());
+            return;
+        }
+        if (!introduced) {
+            introduced = true;
+            workers.join((String) meta.getOrDefault("name", ""), (String) meta.getOrDefault("address", ""), this);
+        }
+        Map<String, Boolean> started = new TreeMap<>();
+        ((Map<?, ?>) meta.getOrDefault("started", Map.of()))
+                .forEach((name, is) -> started.put((String) name, (Boolean) is));
+        workers.report(this, started);
+    }
+
+    @Override
+    public void onError(Throwable error) {
+        workers.leave(this);
+    }
+
+    @Override
+    public void onCompleted() {
+        leave("the worker has ended the call");
+    }
+
+    private void leave(String why) {
+        workers.leave(this);
+        end(why);
+    }
+
+    /** Only a real change is sent: the worker restarts all its microservices at each message. */
+    @Override
+    public synchronized void send(ServicesFile part) {
+        ByteString message = OriginalMessages.APPLY.format(Map.of("setting", OriginalSetting.of(part)));
+        if (!ended && !message.equals(sent)) {
+            sent = message;
+            answers.onNext(message);
+        }
+    }
+
+    @Override
+    public synchronized void end(String why) {
+        if (!ended) {
+            ended = true;
+            answers.onError(Status.ABORTED.withDescription(why).asException());
+        }
+    }
+}

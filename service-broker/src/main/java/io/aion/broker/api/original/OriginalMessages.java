@@ -1,0 +1,81 @@
+package io.aion.broker.api.original;
+
+import static io.aion.broker.api.original.WireType.Scalar.FLAG;
+import static io.aion.broker.api.original.WireType.Scalar.NUMBER;
+import static io.aion.broker.api.original.WireType.Scalar.TEXT;
+
+import io.aion.broker.api.original.WireType.Member;
+import io.aion.broker.api.original.WireType.Message;
+import io.aion.broker.api.original.WireType.Repeated;
+import io.aion.broker.api.original.WireType.TextMap;
+import io.aion.broker.api.original.WireType.Wrapped;
+
+/** The messages of {@code projectpb.Project} and {@code clusterpb.Cluster}. Numbers and types are the original's, and never change. */
+final class OriginalMessages {
+
+    private static final Message NEXT =
+            new Message(new Member(1, "name", TEXT), new Member(2, "pattern", TEXT), new Member(3, "device", TEXT));
+
+    private static final Message PORT = new Message(
+            new Member(1, "name", TEXT),
+            new Member(2, "protocol", TEXT),
+            new Member(3, "port", NUMBER),
+            new Member(4, "nodePort", NUMBER));
+
+    private static final Message AMOUNTS = new Message(new Member(1, "memory", TEXT), new Member(2, "cpu", TEXT));
+
+    private static final Message MICROSERVICE = new Message(
+            new Member(1, "command", new Repeated(TEXT)),
+            new Member(2, "nextService", new TextMap(new Wrapped(new Repeated(NEXT)))),
+            new Member(3, "scale", NUMBER),
+            new Member(4, "env", new TextMap(TEXT)),
+            new Member(5, "position", TEXT),
+            new Member(6, "always", FLAG),
+            new Member(7, "multiple", FLAG),
+            new Member(8, "startup", FLAG),
+            new Member(9, "interval", NUMBER),
+            new Member(10, "ports", new Repeated(PORT)),
+            new Member(11, "directoryPath", TEXT),
+            new Member(12, "serviceAccount", TEXT),
+            new Member(13, "network", TEXT),
+            new Member(14, "tag", TEXT),
+            new Member(15, "volumeMountPathList", new Repeated(TEXT)),
+            new Member(16, "privileged", FLAG),
+            new Member(17, "withoutKanban", FLAG),
+            new Member(18, "targetNode", TEXT),
+            new Member(
+                    19,
+                    "resources",
+                    new Message(new Member(1, "requests", AMOUNTS), new Member(2, "limits", AMOUNTS))));
+
+    /** Field 4 is the SSH password. AION has no use for it, and never reads it. */
+    private static final Message DEVICE = new Message(
+            new Member(1, "addr", TEXT),
+            new Member(2, "sshPort", NUMBER),
+            new Member(3, "username", TEXT),
+            new Member(5, "aionHome", TEXT));
+
+    /** {@code AionSetting}, with the keys of {@code services.yml}. */
+    static final Message SETTING = new Message(
+            new Member(3, "deviceName", TEXT),
+            new Member(4, "debug", TEXT),
+            new Member(2, "devices", new TextMap(DEVICE)),
+            new Member(1, "microservices", new TextMap(MICROSERVICE)));
+
+    static final int OK = 1;
+    static final int FAILED = 2;
+    static final Message RESPONSE = new Message(new Member(1, "message", TEXT), new Member(2, "code", NUMBER));
+
+    /** The answer to {@code Status}. */
+    static final Message SERVICES =
+            new Message(new Member(1, "response", RESPONSE), new Member(2, "status", new TextMap(TEXT)));
+
+    /** What a worker sends: first without {@code started}, then at each change. */
+    static final Message NODE_META = new Message(
+            new Member(1, "name", TEXT), new Member(2, "address", TEXT), new Member(3, "started", new TextMap(FLAG)));
+
+    /** What a worker gets. */
+    static final Message APPLY = new Message(new Member(1, "setting", SETTING));
+
+    private OriginalMessages() {}
+}

@@ -1,0 +1,195 @@
+package io.aion.broker.api.original;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.aion.broker.api.original.WireType.Message;
+import io.aion.broker.desired.DesiredFile;
+import io.aion.broker.desired.OriginalWorkers;
+import io.aion.broker.desired.ProgramApply;
+import io.aion.broker.explain.InstanceFacts;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.ServerCalls;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.logging.Level;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The port for the original's aionctl and workers: plain HTTP/2, and no token, because they can't show one. */
+public final class OriginalServer implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OriginalServer.class);
+
+    /** A worker's part is compared this often; nothing tells of a change that concerns only a worker. */
+    private static final Duration DELIVER_EVERY = Duration.ofMillis(200);
+    /** The original's workers never ping. One that has lost its power counts as away after twice this time. */
+    private static final Duration PING_AFTER = Duration.ofSeconds(15);
+    /** The original's clients make one call on a connection. */
+    private static final int MAX_CALLS = 4;
+
+    private static final String STANDING_BY = "this service broker stands by; call the one that acts";
+
+    /** They write a stack trace for each client that goes away, or speaks something else. */
+    private static final List<java.util.logging.Logger> QUIET = Stream.of(
+                    "NettyServerStream", "NettyServerHandler", "NettyServerTransport")
+            .map(name -> java.util.logging.Logger.getLogger("io.grpc.netty.shaded.io.grpc.netty." + name))
+            .toList();
+
+    private static final MethodDescriptor.Marshaller<ByteString> BYTES = new MethodDescriptor.Marshaller<>() {
+        @Override
+        public InputStream stream(ByteString message) {
+            return message.newInput();
+        }
+
+        @Override
+        public ByteString parse(InputStream message) {
+            try {
+                return ByteString.readFrom(message);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    };
+
+    private final OriginalWorkers workers;
+    private final BooleanSupplier acts;
+    private final Server server;
+    private final ScheduledExecutorService delivery = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofVirtual().name("original-parts").factory());
+
+    /**
+     * Begins to listen.
+     *
+     * @param instances those of this device
+     * @param acts whether this broker is the active one; another one refuses all calls
+     * @throws IllegalStateException if the port can't be opened
+     */
+    public OriginalServer(
+            InetSocketAddress address,
+            DesiredFile file,
+            ProgramApply apply,
+            OriginalWorkers workers,
+            Supplier<List<InstanceFacts>> instances,
+            BooleanSupplier acts) {
+        this.workers = workers;
+        this.acts = acts;
+        QUIET.forEach(logger -> logger.setLevel(Level.SEVERE));
+        String where = address.getHostString() + ":" + address.getPort();
+        try {
+            server = NettyServerBuilder.forAddress(address)
+                    .addService(project(new ProjectCalls(file, apply, workers, instances)))
+                    .addService(cluster())
+                    .executor(task -> Thread.ofVirtual().name("original-call").start(task))
+                    .maxConcurrentCallsPerConnection(MAX_CALLS)
+                    .keepAliveTime(PING_AFTER.toSeconds(), TimeUnit.SECONDS)
+                    .keepAliveTimeout(PING_AFTER.toSeconds(), TimeUnit.SECONDS)
+                    .build()
+                    .start();
+        } catch (IOException e) {
+            throw new IllegalStateException(
+                    "can't listen for the original's tools on " + where + " (" + e.getMessage()
+                            + "); check aion.service-broker.original.address and .port",
+                    e);
+        }
+        LOG.warn(
+                "the original's aionctl and workers need no token on {}: whoever reaches it can run any program here",
+                where);
+        long every = DELIVER_EVERY.toMillis();
+        delivery.scheduleWithFixedDelay(this::deliver, every, every, TimeUnit.MILLISECONDS);
+    }
+
+    /** Where it listens in fact. */
+    public int port() {
+        return server.getPort();
+    }
+
+    private void deliver() {
+        if (acts.getAsBoolean()) {
+            workers.deliver();
+        } else {
+            workers.disconnectAll(STANDING_BY);
+        }
+    }
+
+    private ServerServiceDefinition project(ProjectCalls calls) {
+        String service = "projectpb.Project";
+        return ServerServiceDefinition.builder(service)
+                .addMethod(
+                        method(MethodType.UNARY, service, "Apply"),
+                        unary(OriginalMessages.SETTING, calls::apply, OriginalMessages.RESPONSE))
+                .addMethod(
+                        method(MethodType.UNARY, service, "Delete"),
+                        unary(OriginalMessages.SETTING, calls::delete, OriginalMessages.RESPONSE))
+                .addMethod(
+                        method(MethodType.UNARY, service, "Status"),
+                        unary(new Message(), _ -> calls.status(), OriginalMessages.SERVICES))
+                .build();
+    }
+
+    private ServerServiceDefinition cluster() {
+        String service = "clusterpb.Cluster";
+        return ServerServiceDefinition.builder(service)
+                .addMethod(
+                        method(MethodType.BIDI_STREAMING, service, "JoinMasterAion"),
+                        whileActing(ServerCalls.asyncBidiStreamingCall(
+                                answers -> new JoinCall(workers, (ServerCallStreamObserver<ByteString>) answers))))
+                .build();
+    }
+
+    private ServerCallHandler<ByteString, ByteString> unary(
+            Message request, UnaryOperator<Map<String, Object>> call, Message response) {
+        return whileActing(ServerCalls.asyncUnaryCall((message, answer) -> {
+            try {
+                answer.onNext(response.format(call.apply(request.parse(message))));
+                answer.onCompleted();
+            } catch (InvalidProtocolBufferException e) {
+                answer.onError(
+                        Status.INVALID_ARGUMENT.withDescription(e.getMessage()).asException());
+            }
+        }));
+    }
+
+    private ServerCallHandler<ByteString, ByteString> whileActing(ServerCallHandler<ByteString, ByteString> handler) {
+        return (call, headers) -> {
+            if (acts.getAsBoolean()) {
+                return handler.startCall(call, headers);
+            }
+            call.close(Status.UNAVAILABLE.withDescription(STANDING_BY), new Metadata());
+            return new ServerCall.Listener<>() {};
+        };
+    }
+
+    private static MethodDescriptor<ByteString, ByteString> method(MethodType type, String service, String name) {
+        return MethodDescriptor.newBuilder(BYTES, BYTES)
+                .setType(type)
+                .setFullMethodName(service + "/" + name)
+                .build();
+    }
+
+    @Override
+    public void close() {
+        delivery.close();
+        server.shutdownNow();
+    }
+}

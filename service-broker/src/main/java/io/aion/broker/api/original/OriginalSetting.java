@@ -1,0 +1,100 @@
+package io.aion.broker.api.original;
+
+import static java.util.Map.entry;
+
+import io.aion.services.Microservice;
+import io.aion.services.ServicesFile;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.Yaml;
+
+/** Converts between a {@code services.yml} and the values of {@link OriginalMessages#SETTING}. */
+final class OriginalSetting {
+
+    private OriginalSetting() {}
+
+    /** The file that a setting stands for, in UTF-8. The same setting gives the same text. */
+    static byte[] toYaml(Map<String, Object> setting) {
+        Map<String, Object> file = new LinkedHashMap<>(setting);
+        // The original passes this text on to microservices, whatever it is.
+        file.computeIfPresent("debug", (_, text) -> text.toString().matches("(?i)true|yes|on|y|1"));
+        DumperOptions options = new DumperOptions();
+        options.setDefaultFlowStyle(DumperOptions.FlowStyle.BLOCK);
+        options.setNonPrintableStyle(DumperOptions.NonPrintableStyle.ESCAPE);
+        options.setSplitLines(false);
+        return new Yaml(options).dump(file).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** A worker's part as it expects it. */
+    static Map<String, Object> of(ServicesFile part) {
+        return Map.of(
+                "deviceName", part.deviceName(),
+                "debug", part.debug() ? "true" : "",
+                "devices", each(part.devices(), device -> Map.of("addr", device.addr())),
+                "microservices", each(part.microservices(), service -> microservice(service, part.deviceName())));
+    }
+
+    private static Map<String, Object> microservice(Microservice service, String worker) {
+        return Map.ofEntries(
+                entry("command", service.command()),
+                entry("nextService", each(service.nextService(), OriginalSetting::next)),
+                entry("scale", service.scale()),
+                entry("env", service.env()),
+                entry("position", service.position().folder()),
+                entry("always", service.always()),
+                entry("multiple", service.multiple()),
+                entry("startup", service.startup()),
+                entry(
+                        "ports",
+                        service.ports().stream().map(OriginalSetting::port).toList()),
+                entry("directoryPath", service.directoryPath()),
+                entry("serviceAccount", service.serviceAccount()),
+                entry("network", service.network() == Microservice.Network.NODE_PORT ? "NodePort" : "ClusterIP"),
+                entry("tag", service.tag()),
+                entry(
+                        "volumeMountPathList",
+                        service.volumeMountPathList().stream()
+                                .map(OriginalSetting::volume)
+                                .toList()),
+                entry("privileged", service.privileged()),
+                entry("withoutKanban", service.withoutKanban()),
+                // Without it, the worker's pods would go to any node.
+                entry("targetNode", worker),
+                entry(
+                        "resources",
+                        Map.of(
+                                "requests",
+                                service.resources().requests(),
+                                "limits",
+                                service.resources().limits())));
+    }
+
+    private static List<Map<String, String>> next(List<Microservice.Next> all) {
+        return all.stream()
+                .map(next -> Map.of(
+                        "name", next.name(),
+                        "pattern", next.pattern() == Microservice.Pattern.FIRST ? "0" : "n",
+                        "device", next.device()))
+                .toList();
+    }
+
+    private static Map<String, Object> port(Microservice.Port port) {
+        return Map.of(
+                "name", port.name(), "protocol", port.protocol(), "port", port.port(), "nodePort", port.nodePort());
+    }
+
+    private static String volume(Microservice.VolumeMount volume) {
+        return volume.container() + ":" + volume.host()
+                + (volume.propagation().isEmpty() ? "" : ":" + volume.propagation());
+    }
+
+    private static <T> Map<String, Object> each(Map<String, T> named, Function<T, Object> convert) {
+        return named.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, one -> convert.apply(one.getValue())));
+    }
+}

@@ -1,0 +1,114 @@
+package io.aion.broker.api.original;
+
+import io.aion.broker.desired.Applied;
+import io.aion.broker.desired.Author;
+import io.aion.broker.desired.CannotApply;
+import io.aion.broker.desired.DesiredFile;
+import io.aion.broker.desired.OriginalWorkers;
+import io.aion.broker.desired.ProgramApply;
+import io.aion.broker.explain.InstanceFacts;
+import io.aion.services.Fault;
+import io.aion.services.ServicesEdits;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import tools.jackson.databind.json.JsonMapper;
+
+/** {@code projectpb.Project}. The original's aionctl prints only the message of an answer, so that has to say everything. */
+final class ProjectCalls {
+
+    private final DesiredFile file;
+    private final ProgramApply apply;
+    private final OriginalWorkers workers;
+    private final Supplier<List<InstanceFacts>> instances;
+
+    ProjectCalls(
+            DesiredFile file, ProgramApply apply, OriginalWorkers workers, Supplier<List<InstanceFacts>> instances) {
+        this.file = file;
+        this.apply = apply;
+        this.workers = workers;
+        this.instances = instances;
+    }
+
+    /** Replaces the whole file. */
+    Map<String, Object> apply(Map<String, Object> setting) {
+        // That aionctl makes an empty setting of any YAML or JSON file.
+        if (names(setting).isEmpty()) {
+            return failed(List.of("error: the file has no microservices; is it a services.yml?"
+                    + " To run nothing, apply 'microservices: {}' with the aionctl of this AION"));
+        }
+        return replace(OriginalSetting.toYaml(setting), _ -> true);
+    }
+
+    /** Removes the microservices that the setting names. As in the original, an unknown name is no error. */
+    Map<String, Object> delete(Map<String, Object> setting) {
+        byte[] before = file.text();
+        return ServicesEdits.without(before, names(setting))
+                .map(text -> replace(text, there -> Arrays.equals(there, before)))
+                .orElseGet(() -> response("Success", OriginalMessages.OK));
+    }
+
+    /** For each {@code NAME/ADDRESS}, JSON that says which microservices run there. */
+    Map<String, Object> status() {
+        Map<String, Boolean> own = new TreeMap<>();
+        file.current().microservices().keySet().forEach(name -> own.put(name, false));
+        instances.get().stream()
+                .filter(facts -> facts.status().state().runs())
+                .forEach(facts -> own.put(facts.id().service(), true));
+        Map<String, String> status = new TreeMap<>();
+        status.put(workers.masterName() + "/127.0.0.1", JsonMapper.shared().writeValueAsString(own));
+        workers.started()
+                .forEach((node, started) -> status.put(node, JsonMapper.shared().writeValueAsString(started)));
+        return Map.of("response", response("", OriginalMessages.OK), "status", status);
+    }
+
+    private Map<String, Object> replace(byte[] text, Predicate<byte[]> expected) {
+        Applied applied;
+        try {
+            applied = apply.apply(text, false, expected, new Author("", "original"));
+        } catch (CannotApply e) {
+            return failed(List.of("error: " + e.getMessage()));
+        }
+        List<String> lines = new ArrayList<>();
+        List<String> keys = ServicesEdits.keysAt(
+                text, applied.faults().stream().map(Fault::line).toList());
+        for (int i = 0; i < keys.size(); i++) {
+            lines.add(line(keys.get(i), applied.faults().get(i)));
+        }
+        if (applied.wrong()) {
+            return failed(lines);
+        }
+        if (applied.endsEverything()) {
+            lines.add(
+                    "WARNING: THIS ENDS EVERY MICROSERVICE THAT RAN BEFORE (if that was not meant: aionctl rollback)");
+        }
+        lines.addFirst("Success");
+        return response(String.join("\n", lines), OriginalMessages.OK);
+    }
+
+    /** With keys in place of the line: the caller has never seen the text. */
+    private static String line(String keys, Fault fault) {
+        return (keys.isEmpty() ? "" : keys + ": ") + fault.severity().name().toLowerCase(Locale.ROOT) + ": "
+                + fault.message() + (fault.hint().isEmpty() ? "" : " (" + fault.hint() + ")");
+    }
+
+    private static Set<String> names(Map<String, Object> setting) {
+        return ((Map<?, ?>) setting.getOrDefault("microservices", Map.of()))
+                .keySet().stream().map(String::valueOf).collect(Collectors.toSet());
+    }
+
+    private static Map<String, Object> failed(List<String> lines) {
+        return response("Failed; nothing was changed\n" + String.join("\n", lines), OriginalMessages.FAILED);
+    }
+
+    private static Map<String, Object> response(String message, int code) {
+        return Map.of("message", message, "code", code);
+    }
+}

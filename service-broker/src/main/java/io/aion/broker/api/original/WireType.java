@@ -1,0 +1,167 @@
+package io.aion.broker.api.original;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnknownFieldSet;
+import com.google.protobuf.UnknownFieldSet.Field;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * A type of proto3, with values as a YAML writer takes them: String, Integer, Boolean, List and Map. The original's messages are a
+ * {@code services.yml} under other names, so one table of numbers and keys converts them in both directions.
+ */
+sealed interface WireType {
+
+    /** The value of a field; its default if the message lacks it. */
+    Object read(Field field) throws InvalidProtocolBufferException;
+
+    /** Appends a value of the class that {@link #read} returns. */
+    void write(Field.Builder field, Object value);
+
+    /** {@code string}, {@code int32} or an enum, and {@code bool}. */
+    enum Scalar implements WireType {
+        TEXT,
+        NUMBER,
+        FLAG;
+
+        @Override
+        public Object read(Field field) {
+            long number =
+                    field.getVarintList().isEmpty() ? 0 : field.getVarintList().getLast();
+            return switch (this) {
+                case TEXT -> bytes(field).toStringUtf8();
+                case NUMBER -> (int) number;
+                case FLAG -> number != 0;
+            };
+        }
+
+        @Override
+        public void write(Field.Builder field, Object value) {
+            switch (this) {
+                case TEXT -> field.addLengthDelimited(ByteString.copyFromUtf8((String) value));
+                case NUMBER -> field.addVarint((Integer) value);
+                case FLAG -> field.addVarint((Boolean) value ? 1 : 0);
+            }
+        }
+    }
+
+    /** A field of a message, and the key that its value has here. */
+    record Member(int number, String key, WireType type) {}
+
+    /** A message as a Map, without the fields that have their default. Other fields than these are ignored. */
+    record Message(List<Member> members) implements WireType {
+
+        private static final Set<Object> DEFAULTS = Set.of("", 0, false, List.of(), Map.of());
+
+        Message(Member... members) {
+            this(List.of(members));
+        }
+
+        Map<String, Object> parse(ByteString bytes) throws InvalidProtocolBufferException {
+            UnknownFieldSet fields = UnknownFieldSet.parseFrom(bytes);
+            Map<String, Object> values = new LinkedHashMap<>();
+            for (Member member : members) {
+                Object value = member.type().read(fields.getField(member.number()));
+                if (!DEFAULTS.contains(value)) {
+                    values.put(member.key(), value);
+                }
+            }
+            return values;
+        }
+
+        ByteString format(Map<?, ?> values) {
+            UnknownFieldSet.Builder fields = UnknownFieldSet.newBuilder();
+            for (Member member : members) {
+                Object value = values.get(member.key());
+                if (value != null && !DEFAULTS.contains(value)) {
+                    Field.Builder field = Field.newBuilder();
+                    member.type().write(field, value);
+                    fields.addField(member.number(), field.build());
+                }
+            }
+            return fields.build().toByteString();
+        }
+
+        @Override
+        public Object read(Field field) throws InvalidProtocolBufferException {
+            return parse(bytes(field));
+        }
+
+        @Override
+        public void write(Field.Builder field, Object value) {
+            field.addLengthDelimited(format((Map<?, ?>) value));
+        }
+    }
+
+    /** A message that stands for its only field, number 1: proto3 has no map of lists. */
+    record Wrapped(WireType inner) implements WireType {
+
+        @Override
+        public Object read(Field field) throws InvalidProtocolBufferException {
+            return inner.read(UnknownFieldSet.parseFrom(bytes(field)).getField(1));
+        }
+
+        @Override
+        public void write(Field.Builder field, Object value) {
+            new Message(new Member(1, "", inner)).write(field, Map.of("", value));
+        }
+    }
+
+    /** {@code repeated}, of strings or messages. */
+    record Repeated(WireType item) implements WireType {
+
+        @Override
+        public Object read(Field field) throws InvalidProtocolBufferException {
+            List<Object> items = new ArrayList<>();
+            for (ByteString bytes : field.getLengthDelimitedList()) {
+                items.add(item.read(Field.newBuilder().addLengthDelimited(bytes).build()));
+            }
+            return items;
+        }
+
+        @Override
+        public void write(Field.Builder field, Object value) {
+            ((List<?>) value).forEach(each -> item.write(field, each));
+        }
+    }
+
+    /** {@code map<string, ...>}, sorted by key: Go sends the entries in a random order. */
+    record TextMap(WireType values) implements WireType {
+
+        @Override
+        public Object read(Field field) throws InvalidProtocolBufferException {
+            Map<Object, Object> entries = new TreeMap<>();
+            for (ByteString bytes : field.getLengthDelimitedList()) {
+                UnknownFieldSet entry = UnknownFieldSet.parseFrom(bytes);
+                entries.put(Scalar.TEXT.read(entry.getField(1)), values.read(entry.getField(2)));
+            }
+            return entries;
+        }
+
+        @Override
+        public void write(Field.Builder field, Object value) {
+            // The value is written also where it is the default: for Go a missing message is nil.
+            new TreeMap<>((Map<?, ?>) value).forEach((key, each) -> {
+                Field.Builder first = Field.newBuilder();
+                Field.Builder second = Field.newBuilder();
+                Scalar.TEXT.write(first, key);
+                values.write(second, each);
+                field.addLengthDelimited(UnknownFieldSet.newBuilder()
+                        .addField(1, first.build())
+                        .addField(2, second.build())
+                        .build()
+                        .toByteString());
+            });
+        }
+    }
+
+    private static ByteString bytes(Field field) {
+        List<ByteString> all = field.getLengthDelimitedList();
+        return all.isEmpty() ? ByteString.EMPTY : all.getLast();
+    }
+}

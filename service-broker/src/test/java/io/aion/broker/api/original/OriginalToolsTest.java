@@ -1,0 +1,303 @@
+package io.aion.broker.api.original;
+
+import static io.aion.broker.api.original.OriginalClient.bytes;
+import static io.aion.broker.api.original.OriginalClient.entry;
+import static io.aion.broker.api.original.OriginalClient.map;
+import static io.aion.broker.api.original.OriginalClient.message;
+import static io.aion.testing.Patience.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.aion.broker.api.original.OriginalClient.Joined;
+import io.aion.broker.desired.Applied;
+import io.aion.broker.desired.CannotApply;
+import io.aion.broker.desired.DesiredFile;
+import io.aion.broker.desired.DesiredSettings;
+import io.aion.broker.desired.OriginalWorkers;
+import io.aion.broker.desired.ProgramApply;
+import io.aion.services.Fault;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The port for the original's aionctl and workers, over a real socket and on real files. */
+class OriginalToolsTest {
+
+    /** Every field of a microservice but interval and withoutKanban, in the order of their numbers. */
+    private static final ByteString CAMERA = message(
+            1,
+            "python3",
+            1,
+            "main.py",
+            2,
+            entry("default", message(1, message(1, "store", 2, "0"))),
+            3,
+            2,
+            4,
+            entry("EMPTY", ""),
+            4,
+            entry("MODE", "010"),
+            4,
+            entry("TEXT", "a: b\n# ü"),
+            5,
+            "UI",
+            6,
+            1,
+            7,
+            1,
+            8,
+            1,
+            10,
+            message(1, "web", 2, "UDP", 3, 8080, 4, 30_080),
+            11,
+            "eye",
+            12,
+            "reader",
+            13,
+            "NodePort",
+            14,
+            "1.10",
+            15,
+            "/a:/b:Bidirectional",
+            16,
+            1,
+            18,
+            "edge",
+            19,
+            message(1, message(1, "64Mi"), 2, message(1, "1Gi", 2, "2")));
+
+    private static final ByteString SETTING = message(
+            1, entry("store", message(18, "edge")),
+            1, entry("camera", CAMERA),
+            1, entry("clock", message(9, 60_000, 17, 1)),
+            2, entry("edge", message(1, "10.0.0.2", 2, 2222, 3, "aion", 4, "hunter2", 5, "/aion")),
+            3, "office",
+            4, "yes");
+
+    @TempDir
+    private Path folder;
+
+    private final AtomicBoolean acts = new AtomicBoolean(true);
+    private DesiredFile file;
+    private OriginalWorkers workers;
+    private OriginalServer server;
+    private OriginalClient client;
+
+    @BeforeEach
+    void begin() throws IOException {
+        Files.writeString(Files.createDirectory(folder.resolve("config")).resolve("services.yml"), "microservices: {}");
+        open();
+    }
+
+    private void open() throws IOException {
+        DesiredSettings settings = new DesiredSettings(folder.resolve("config"), 1 << 20, 5, Duration.ofHours(1));
+        file = DesiredFile.open(settings.file(), settings, _ -> List.of(), () -> true, Clock.systemUTC());
+        workers = new OriginalWorkers(file);
+        server = new OriginalServer(
+                new InetSocketAddress("127.0.0.1", 0),
+                file,
+                new ProgramApply(file, settings),
+                workers,
+                List::of,
+                acts::get);
+        client = new OriginalClient(server.port());
+    }
+
+    /** The server first: a worker that leaves would make it write into a folder that is being deleted. */
+    @AfterEach
+    void close() {
+        server.close();
+        client.close();
+        file.close();
+    }
+
+    @Test
+    void applyMakesARevisionWithoutThePasswordsOfDevices() throws IOException {
+        assertThat(client.answer("Apply", SETTING)).startsWith("1 Success");
+
+        assertThat(text()).startsWith("""
+                deviceName: office
+                debug: true
+                devices:
+                  edge:
+                    addr: 10.0.0.2
+                    sshPort: 2222
+                    username: aion
+                    aionHome: /aion
+                microservices:
+                  camera:
+                """).endsWith("""
+                  clock:
+                    interval: 60000
+                    withoutKanban: true
+                  store:
+                    targetNode: edge
+                """);
+        assertThat(file.revisions().getFirst().author().via()).isEqualTo("original");
+    }
+
+    @Test
+    void aWrongSettingChangesNothingAndNamesEachFaultByItsKeys() {
+        client.answer("Apply", SETTING);
+        String before = text();
+
+        assertThat(client.answer("Apply", message(1, entry("a", message(3, 1000)), 1, entry("b", message(13, "Host")))))
+                .startsWith("2 Failed")
+                .contains("\nmicroservices.a.scale: error: ", "\nmicroservices.b.network: error: ");
+        assertThat(client.answer("Apply", ByteString.EMPTY))
+                .startsWith("2 Failed")
+                .contains("is it a services.yml?");
+        assertThatThrownBy(() -> client.call("Apply", ByteString.copyFromUtf8("\n\u007fcut")))
+                .hasMessageContaining("INVALID_ARGUMENT");
+        assertThat(text()).isEqualTo(before);
+        assertThat(client.answer("Apply", message(1, entry("other", message()))))
+                .contains("1 Success", "ENDS EVERY MICROSERVICE");
+    }
+
+    @Test
+    void deleteRemovesOnlyWhatItNames() throws CannotApply {
+        apply("""
+                microservices:
+                  a: {nextService: {default: [{name: b}]}}
+                  b: {}
+                  c: {order: strict, env: {MODE: 010}}
+                """);
+
+        assertThat(client.answer("Delete", message(1, entry("unknown", message()))))
+                .isEqualTo("1 Success");
+        assertThat(client.answer("Delete", message(1, entry("b", message()))))
+                .startsWith("2 Failed")
+                .contains("microservices.a.nextService.default: error: ");
+        assertThat(client.answer("Delete", message(1, entry("a", message()), 1, entry("b", message()))))
+                .startsWith("1 ");
+        assertThat(text()).isEqualTo("microservices:\n  c:\n    order: strict\n    env:\n      MODE: '010'\n");
+    }
+
+    @Test
+    void aWorkerGetsItsMicroservicesAsTheyWereAppliedAndOnlyWhenTheyChange() throws Exception {
+        client.answer("Apply", SETTING);
+        Joined edge = client.join("edge", "10.0.0.2");
+
+        ByteString part = edge.next();
+        assertThat(map(part, 1)).containsOnlyKeys("camera", "store").containsEntry("camera", CAMERA);
+        assertThat(bytes(part, 3).toStringUtf8()).isEqualTo("edge");
+        // With its own name there, it would send its kanban to itself.
+        assertThat(map(part, 2)).doesNotContainKey("edge");
+        assertThat(states()).containsExactly("edge current");
+
+        edge.reports.onNext(message(1, "edge", 2, "10.0.0.2", 3, entry("camera", 1), 3, entry("store", 0)));
+        await().until(() -> client.status()
+                .equals(Map.of(
+                        "office/127.0.0.1",
+                        "{\"clock\":false}",
+                        "edge/10.0.0.2",
+                        "{\"camera\":true,\"store\":false}")));
+
+        apply(text().replace("60000", "70000").replace("directoryPath: eye", "directoryPath: eye\n    gpu: 1"));
+        workers.deliver();
+        apply("microservices: {report: {targetNode: edge}}");
+        assertThat(map(edge.next(), 1)).containsOnlyKeys("report");
+    }
+
+    @Test
+    void aWorkerKeepsItsNameOverARestartUntilNothingNamesIt() throws Exception {
+        client.join("edge", "10.0.0.2").next();
+        apply("microservices: {a: {targetNode: edge}}");
+        close();
+        open();
+
+        assertThat(file.current().microservices()).isEmpty();
+        assertThat(states()).containsExactly("edge away");
+        apply("microservices: {a: {}}");
+        await().until(() -> states().isEmpty());
+    }
+
+    @Test
+    void whatTheOriginalCannotDoIsAFault() throws Exception {
+        client.join("edge", "10.0.0.2").next();
+
+        assertThat(apply("""
+                        microservices:
+                          a: {targetNode: edge, gpu: 1}
+                          b: {targetNode: edge, env: {KEY: "${secret:key}"}}
+                          c: {targetNode: edge, nextService: {default: [{name: d}]}}
+                          d: {nextService: {alert: [{name: a}]}}
+                          e: {targetNode: "*"}
+                        """).faults())
+                .extracting(fault -> fault.line() + " " + fault.severity() + " " + fault.message())
+                .contains(
+                        "2 WARNING 'edge' runs the original AION, which ignores 'gpu'",
+                        "3 ERROR 'edge' runs the original AION, which has no secrets",
+                        "4 ERROR 'edge' runs the original AION, which needs the receiver's address",
+                        "5 WARNING 'edge' runs the original AION and has no address, so kanban for it wait",
+                        "6 WARNING no worker matches '*' yet");
+    }
+
+    @Test
+    void aWorkerLearnsTheAddressOfItsReceiver() throws Exception {
+        Joined edge = client.join("edge", "10.0.0.2");
+        edge.next();
+
+        assertThat(apply("""
+                        deviceName: master
+                        devices: {master: {addr: 10.0.0.1}}
+                        microservices:
+                          a: {targetNode: edge, nextService: {default: [{name: b}]}}
+                          b: {}
+                        """).faults()).extracting(Fault::message).isEmpty();
+        ByteString part = edge.next();
+        assertThat(map(part, 2)).containsExactly(Map.entry("master", message(1, "10.0.0.1")));
+        assertThat(map(map(part, 1).values().iterator().next(), 2))
+                .containsEntry("default", message(1, message(1, "b", 2, "n", 3, "master")));
+    }
+
+    @Test
+    void aNameBelongsToOneWorker() throws Exception {
+        Joined first = client.join("edge", "10.0.0.2");
+        first.next();
+
+        assertThat(client.join("edge", "10.0.0.3").whyEnded()).contains("connected from another address");
+        assertThat(client.join("../edge", "10.0.0.3").whyEnded()).contains("NODE_NAME");
+        assertThat(client.join("master", "10.0.0.3").whyEnded()).contains("is the master");
+        // As after a restart that the master has not noticed.
+        client.join("edge", "10.0.0.2").next();
+        assertThat(first.whyEnded()).contains("has connected again");
+        assertThat(states()).containsExactly("edge unused");
+    }
+
+    @Test
+    void aBrokerThatStandsByTakesNoCall() throws Exception {
+        Joined edge = client.join("edge", "10.0.0.2");
+        edge.next();
+        acts.set(false);
+
+        assertThat(edge.whyEnded()).contains("stands by");
+        assertThatThrownBy(() -> client.call("Apply", SETTING)).hasMessageContaining("UNAVAILABLE");
+    }
+
+    private Applied apply(String text) throws CannotApply {
+        return file.apply(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private String text() {
+        return new String(file.text(), StandardCharsets.UTF_8);
+    }
+
+    private List<String> states() {
+        return workers.status().stream()
+                .map(worker -> worker.name() + " " + worker.state())
+                .toList();
+    }
+}
