@@ -1,6 +1,6 @@
 # make help lists what there is. Recipes are scripts/*, which say more about themselves.
 .DEFAULT_GOAL := help
-.PHONY: help build clients lint test test-more test-long test-clients conformance system-test run format clean bench images package bundle build-single build-master build-worker apply apply-master apply-worker delete delete-master delete-worker status certificates directories backup restore
+.PHONY: help build clients lint test test-more test-long test-clients conformance system-test run format clean bench images docker-build docker-push package bundle build-single build-master build-worker apply apply-master apply-worker delete delete-master delete-worker status certificates directories backup restore
 MAKEFLAGS += --no-print-directory
 
 help: ## this list
@@ -52,6 +52,16 @@ package: ## AION with its own Java, as a tar.gz and a Debian package in target/;
 
 images: ## an image of each service and example; TO=tar|engine|registry, PREFIX=, TAG=, PLATFORM=linux/arm64, BASE=, READY_MADE=all
 	@scripts/images $(image_options)
+
+# They fail, so that no script goes on without its images.
+docker-build: ## of the original's guide: says what to type now
+	@printf '%s\n' "make docker-build is the original's, and builds nothing here. Type one of these:" \
+	  "  sh k8s/aion-start.sh    builds the images, and starts everything on a cluster of one node" \
+	  "  make images TO=engine   only builds the images, into Docker" "More: docs/original.md" >&2; exit 2
+
+docker-push: ## the same
+	@printf '%s\n' "make docker-push is the original's, and pushes nothing here. Type:" \
+	  "  make images TO=registry PREFIX=registry.example/aion" >&2; exit 2
 
 bundle: ## images, manifests and aionctl in one signed file, for machines without internet; SERVICES=, WITH=, PLATFORM=, KEY=, FILE=, READY_MADE=
 	@scripts/bundle make $(if $(SERVICES),--services "$(SERVICES)") $(if $(FILE),--file "$(FILE)") $(if $(KEY),--key "$(KEY)") $(if $(WITH),--with "$(WITH)") $(if $(PLATFORM),--platform "$(PLATFORM)") $(if $(READY_MADE),--ready-made "$(READY_MADE)")

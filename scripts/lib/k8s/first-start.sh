@@ -1,0 +1,41 @@
+# shellcheck shell=bash
+# k8s/aion-start.sh on a cluster without AION: the steps of the quick start, as the original's script of that name applied everything.
+# Sourced by scripts/k8s.
+
+start_all() {
+  local found
+  found=$(workloads "$aion")
+  if [ -z "$found" ]; then first_start; else start all; fi
+}
+
+# first_start: applies the master if that was built last, else single mode, which it builds if nobody has.
+first_start() {
+  local mode=single sudo=()
+  case $namespace in prj | default) ;; *) fail "There is no AION in namespace $namespace." \
+    "  For a worker:  make build-worker HOST=node && make apply-worker HOST=node" ;; esac
+  [ "$namespace" != prj ] || [ ! "$generated/master.yml" -nt "$manifest" ] || mode=master
+  say "  There is no AION in namespace $namespace yet. Setting one up ($mode) ..."
+  place "$mode"
+  [ ! -f "$manifest" ] || rendered
+  node_is_there
+  [ -f "$manifest" ] || "$here/k8s" render single --namespace "$namespace"
+  # On any other node, apply says what is missing there.
+  if [ "$node" = "$(uname -n | tr '[:upper:]' '[:lower:]')" ]; then
+    [ "$(id -u)" -eq 0 ] || sudo=(sudo)
+    [ -e "$root/var/lib/aion/$namespace/token" ] || "${sudo[@]}" "$here/k8s" directories --namespace "$namespace" --root "$root"
+    [ -n "$load" ] || load=$(import_command "${sudo[@]}")
+  fi
+  "$here/k8s" apply "$mode" --namespace "$namespace" --load "$load"
+  [ "$namespace" = default ] || [ ! -e "$root/var/lib/aion/default/config/services.yml" ] ||
+    say "  AION reads services.yml in /var/lib/aion/$namespace/config. The original's is in /var/lib/aion/default/config: copy it."
+}
+
+# import_command [sudo]: for this node's container runtime; nothing if the images went to a registry or an engine.
+import_command() {
+  compgen -G "${AION_IMAGES:-$generated/images}/*/*.tar" >/dev/null || return 0
+  case $("$kubectl" get node "$node" -o 'jsonpath={.status.nodeInfo.containerRuntimeVersion}') in
+    containerd://*k3s*) echo "$@" k3s ctr images import ;;
+    containerd://*) echo "$@" ctr -n k8s.io images import ;;
+    docker://*) echo "$@" docker load -i ;;
+  esac
+}
