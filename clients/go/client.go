@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"os/signal"
+	"runtime"
 	"sync"
 	"syscall"
 	"time"
@@ -138,33 +139,8 @@ func (c *Client) FirstKanban() Kanban {
 // its id when RabbitMQ has taken it over. 32 may be on their way at once, from as many goroutines. It waits while RabbitMQ is slow, full or away: end ctx to
 // wait no longer, then it may have arrived or not. A *BadKanban says that it can't be sent.
 func (c *Client) Send(ctx context.Context, k Kanban, payloads ...Payload) (id string, err error) {
-	key, err := c.env.route(&k)
+	id, confirmed, err := c.begin(ctx, k, payloads)
 	if err != nil {
-		return "", err
-	}
-	attached, err := c.env.attach(&k, payloads, nil, c.settings.Now())
-	if err != nil {
-		return "", err
-	}
-	body, err := encode(k)
-	if err != nil {
-		return "", err
-	}
-	if len(attached) > 0 {
-		output := []finished{{key, body, attached}}
-		if err := c.payloads.write(ctx, output); err != nil {
-			return "", err
-		}
-		body = output[0].body
-	}
-	id = newID(c.settings.Now())
-	confirmed := make(chan error, 1)
-	err = c.sender.send(ctx, &outstanding{
-		exchange: c.env.Exchange, key: key, done: func(err error) { confirmed <- err },
-		message: func() amqp.Publishing { return c.env.first(id, body, c.settings.Now()) },
-	})
-	if err != nil {
-		c.payloads.discard(attached)
 		return "", err
 	}
 	select {
@@ -173,6 +149,49 @@ func (c *Client) Send(ctx context.Context, k Kanban, payloads ...Payload) (id st
 	case <-ctx.Done():
 		return id, fmt.Errorf("RabbitMQ has not confirmed it yet, it may have arrived or not: %w", ctx.Err())
 	}
+}
+
+// SendAsync is Send without the wait for RabbitMQ's confirm, for a source with a cycle. The kanban of one goroutine leave in
+// order. It waits only while 32 are unconfirmed, or RabbitMQ is full or away; after an error nothing was sent. The channel
+// gets one value, nil when RabbitMQ has taken the kanban over, and need not be read: Close waits for all confirms.
+func (c *Client) SendAsync(ctx context.Context, k Kanban, payloads ...Payload) (id string, confirmed <-chan error, err error) {
+	id, confirmed, err = c.begin(ctx, k, payloads)
+	runtime.Gosched() // the sender's goroutine writes it on this thread, before another thread has woken up
+	return id, confirmed, err
+}
+
+// begin hands the first kanban of a flow to the sender.
+func (c *Client) begin(ctx context.Context, k Kanban, payloads []Payload) (string, <-chan error, error) {
+	key, err := c.env.route(&k)
+	if err != nil {
+		return "", nil, err
+	}
+	attached, err := c.env.attach(&k, payloads, nil, c.settings.Now())
+	if err != nil {
+		return "", nil, err
+	}
+	body, err := encode(k)
+	if err != nil {
+		return "", nil, err
+	}
+	if len(attached) > 0 {
+		output := []finished{{key, body, attached}}
+		if err := c.payloads.write(ctx, output); err != nil {
+			return "", nil, err
+		}
+		body = output[0].body
+	}
+	id := newID(c.settings.Now())
+	confirmed := make(chan error, 1)
+	err = c.sender.send(ctx, &outstanding{
+		exchange: c.env.Exchange, key: key, done: func(err error) { confirmed <- err },
+		message: func() amqp.Publishing { return c.env.first(id, body, c.settings.Now()) },
+	})
+	if err != nil {
+		c.payloads.discard(attached)
+		return "", nil, err
+	}
+	return id, confirmed, nil
 }
 
 // Idle is for a microservice that is started when kanban wait and ends by itself: it waits until its queue has been empty

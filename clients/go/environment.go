@@ -51,6 +51,8 @@ type Environment struct {
 	PayloadInCache int
 	// PayloadKeep is how long a payload is kept, 1 min to 7 days; 0 means 24 h (AION_PAYLOAD_KEEP, in seconds).
 	PayloadKeep time.Duration
+	// Cycle is the microservice's cycle in services.yml; 0 where it has none (AION_CYCLE_MICROS).
+	Cycle time.Duration
 }
 
 // EnvironmentFrom reads the environment with getenv, such as [os.Getenv]. The error names the variable that is missing or
@@ -72,6 +74,13 @@ func EnvironmentFrom(getenv func(name string) string) (Environment, error) {
 	}
 	if err := env.payloadLimits(get); err != nil {
 		return Environment{}, err
+	}
+	if text := get("AION_CYCLE_MICROS"); text != "" {
+		micros, err := strconv.ParseUint(text, 10, 53)
+		if err != nil {
+			return Environment{}, fmt.Errorf("the environment variable AION_CYCLE_MICROS is %q; it must be a whole number of microseconds", text)
+		}
+		env.Cycle = time.Duration(micros) * time.Microsecond
 	}
 	for _, variable := range []struct {
 		name   string

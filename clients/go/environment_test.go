@@ -32,8 +32,8 @@ func TestEnvironment(t *testing.T) {
 	env, err = EnvironmentFrom(of("AION_AMQP_URL", url, "SERVICE_NAME", "a", "MS_NUMBER", "002", "MSNUMBER", "3",
 		"AION_SCALE", "4", "AION_QUEUE", "q", "AION_EXCHANGE", "e", "AION_ORDER", "strict", "DEVICE_NAME", "d",
 		"AION_HOME", "/h", "AION_KANBAN_URL", "http://k", "REDIS_HOST", "r", "REDIS_PORT", "tcp://r:1", "AION_PAYLOAD_IN_CACHE", "0",
-		"AION_PAYLOAD_KEEP", "60"))
-	if err != nil || env != (Environment{url, "a", 2, 4, "q", "e", true, "d", "/h", "http://k", "r", "tcp://r:1", -1, time.Minute}) {
+		"AION_PAYLOAD_KEEP", "60", "AION_CYCLE_MICROS", "3600000000"))
+	if err != nil || env != (Environment{url, "a", 2, 4, "q", "e", true, "d", "/h", "http://k", "r", "tcp://r:1", -1, time.Minute, time.Hour}) {
 		t.Errorf("%+v %v", env, err)
 	}
 	for names, get := range map[string]func(string) string{
@@ -43,6 +43,7 @@ func TestEnvironment(t *testing.T) {
 		`MS_NUMBER is "0"; it must be a whole nu`: of("SERVICE_NAME", "a", "AION_AMQP_URL", url, "MS_NUMBER", "0"),
 		`AION_PAYLOAD_KEEP is "59"; it must be a whole number from 60 to 604800`: of("SERVICE_NAME", "a", "AION_AMQP_URL", url,
 			"AION_PAYLOAD_KEEP", "59"),
+		`AION_CYCLE_MICROS is "1ms"`:       of("SERVICE_NAME", "a", "AION_AMQP_URL", url, "AION_CYCLE_MICROS", "1ms"),
 		`AION_PAYLOAD_IN_CACHE is "1 MiB"`: of("SERVICE_NAME", "a", "AION_AMQP_URL", url, "AION_PAYLOAD_IN_CACHE", "1 MiB"),
 	} {
 		if _, err := EnvironmentFrom(get); err == nil || !strings.Contains(err.Error(), names) || strings.Contains(err.Error(), "geheim") {

@@ -6,17 +6,28 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"time"
 
 	amqp "github.com/rabbitmq/amqp091-go"
 )
 
-// Those who read take no more in one.
-const maxReceipts = 2_000
+const (
+	// Those who read take no more in one.
+	maxReceipts = 2_000
+	// Up to this length of a cycle, a receipt waits for more kanban: it costs RabbitMQ about as much as a kanban does.
+	shortCycle = 10 * time.Millisecond
+	// A multiple of the usual cycles, so that the wait ends between two kanban.
+	gatherLimit = 20 * time.Millisecond
+	// The rest of the prefetch keeps kanban coming until the receipt is confirmed.
+	gatherCount = fullPrefetch / 4
+)
 
 // receipts tells the log of kanban that were handled without an output. One is on its way at a time, what is done meanwhile
-// shares the next one: a single kanban has its receipt at once.
+// shares the next one: a single kanban has its receipt at once, except in a short cycle.
 type receipts struct {
 	receiver *receiver
+	gathers  bool
+	enough   chan struct{} // gatherCount kanban wait
 
 	mu       sync.Mutex
 	waiting  []noted
@@ -34,14 +45,35 @@ func (r *receipts) add(k *held, what receipt) {
 	r.waiting = append(r.waiting, noted{k, what})
 	first := !r.underway
 	r.underway = true
+	if len(r.waiting) >= gatherCount && len(r.enough) == 0 {
+		r.enough <- struct{}{}
+	}
 	r.mu.Unlock()
-	if first {
+	if first && r.gathers {
+		go r.send()
+	} else if first {
 		r.send()
+	}
+}
+
+// gather returns when enough kanban wait, or after the limit.
+func (r *receipts) gather() {
+	limit := time.NewTimer(gatherLimit)
+	defer limit.Stop()
+	select {
+	case <-r.enough:
+	case <-limit.C:
 	}
 }
 
 func (r *receipts) send() {
 	r.mu.Lock()
+	// Redelivered kanban come one at a time, so no other one would join.
+	if r.gathers && len(r.waiting) > 0 && !r.waiting[0].kanban.repeated {
+		r.mu.Unlock()
+		r.gather()
+		r.mu.Lock()
+	}
 	count := len(r.waiting)
 	if count > maxReceipts {
 		count = maxReceipts
@@ -49,6 +81,9 @@ func (r *receipts) send() {
 	all := r.waiting[:count:count]
 	r.waiting = r.waiting[count:]
 	r.underway = count > 0
+	if len(r.enough) > 0 {
+		<-r.enough
+	}
 	r.mu.Unlock()
 	if count == 0 {
 		return

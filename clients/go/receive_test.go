@@ -69,8 +69,17 @@ func TestHandlerSeesWhatCame(t *testing.T) {
 }
 
 func TestNoOutputLeavesReceipts(t *testing.T) {
+	for _, cycle := range []time.Duration{0, time.Millisecond} {
+		cycle := cycle
+		t.Run("cycle "+cycle.String(), func(t *testing.T) { leavesReceipts(t, cycle) })
+	}
+}
+
+func leavesReceipts(t *testing.T, cycle time.Duration) {
 	b := newBroker(t)
-	b.start(b.environment(), func(context.Context, *Work) error { return nil })
+	env := b.environment()
+	env.Cycle = cycle
+	b.start(env, func(context.Context, *Work) error { return nil })
 	const count = 50
 	for i := 0; i < count; i++ {
 		b.put(fmt.Sprint("id-", i), nil)
@@ -82,6 +91,10 @@ func TestNoOutputLeavesReceipts(t *testing.T) {
 		b.must(json.Unmarshal(d.Body, &some))
 		if d.RoutingKey != "kanban.receipt.1" || d.ContentType != receiptType || d.AppId != service || d.MessageId != "" {
 			t.Errorf("%+v", d)
+		}
+		sent, _ := d.Headers["aion-sent"].(int64)
+		if waited := time.Duration(sent-some[0].Left) * time.Microsecond; cycle > 0 && len(some) < gatherCount && waited < gatherLimit/2 {
+			t.Errorf("a receipt of %d kanban has waited only %v", len(some), waited)
 		}
 		all = append(all, some...)
 	}

@@ -63,7 +63,7 @@ func newReceiver(env Environment, settings Settings, handler Handler, s *sender,
 		active:   make(chan struct{}, 1),
 	}
 	r.ctx, r.cancel = context.WithCancel(context.Background())
-	r.receipts = &receipts{receiver: r}
+	r.receipts = &receipts{receiver: r, gathers: env.Cycle > 0 && env.Cycle <= shortCycle, enough: make(chan struct{}, 1)}
 	r.progress = &progress{env: env, sender: s, now: settings.Now}
 	go r.run()
 	return r

@@ -52,6 +52,24 @@ func TestSendBeginsAFlow(t *testing.T) {
 	}
 }
 
+func TestSendAsyncKeepsTheOrder(t *testing.T) {
+	b := newBroker(t)
+	client, _ := b.start(b.environment(), nil)
+	ids := make([]string, 3*maxInFlight)
+	var confirmed <-chan error
+	for i := range ids {
+		var err error
+		ids[i], confirmed, err = client.SendAsync(context.Background(), Kanban{})
+		b.must(err)
+	}
+	b.must(<-confirmed)
+	for i, id := range ids {
+		if d, _ := b.next(b.after); d.MessageId != id {
+			t.Fatalf("kanban %d is %s, not %s", i, d.MessageId, id)
+		}
+	}
+}
+
 func TestARabbitMQThatTakesNothingIsNamed(t *testing.T) {
 	b := newBroker(t)
 	client, log := b.start(b.environment(), nil)

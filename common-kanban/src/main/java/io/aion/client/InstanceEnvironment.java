@@ -2,9 +2,11 @@ package io.aion.client;
 
 import io.aion.cache.CacheSettings;
 import io.aion.messaging.BrokerAddress;
+import io.aion.services.Cycle;
 import io.aion.topology.Names;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 
 /**
@@ -21,6 +23,7 @@ import java.util.Map;
  * @param home {@code AION_HOME}, else {@code /var/lib/aion}
  * @param kanbanUrl {@code AION_KANBAN_URL}: status-kanban over HTTP, for static kanban; empty where it is not set
  * @param cache {@code REDIS_HOST}, {@code REDIS_PORT}, and what of payloads goes there
+ * @param cycle {@code AION_CYCLE_MICROS}: the microservice's {@code cycle}; zero where it has none
  */
 public record InstanceEnvironment(
         BrokerAddress broker,
@@ -33,9 +36,38 @@ public record InstanceEnvironment(
         boolean strictOrder,
         Path home,
         String kanbanUrl,
-        CacheSettings cache) {
+        CacheSettings cache,
+        Duration cycle) {
 
     private static final String DEFAULT_HOME = "/var/lib/aion";
+
+    /** Without a cycle. */
+    public InstanceEnvironment(
+            BrokerAddress broker,
+            String service,
+            int number,
+            int scale,
+            String queue,
+            String exchange,
+            String deviceName,
+            boolean strictOrder,
+            Path home,
+            String kanbanUrl,
+            CacheSettings cache) {
+        this(
+                broker,
+                service,
+                number,
+                scale,
+                queue,
+                exchange,
+                deviceName,
+                strictOrder,
+                home,
+                kanbanUrl,
+                cache,
+                Duration.ZERO);
+    }
 
     /** Of this process. */
     public static InstanceEnvironment current() {
@@ -62,7 +94,8 @@ public record InstanceEnvironment(
                 optional(variables, "AION_ORDER", "").equals("strict"),
                 Path.of(optional(variables, "AION_HOME", DEFAULT_HOME)),
                 optional(variables, "AION_KANBAN_URL", ""),
-                cache(variables));
+                cache(variables),
+                cycle(variables));
     }
 
     /** The folder for this instance's files, {@code <home>/Data/<service>_<number>}. */
@@ -73,6 +106,19 @@ public record InstanceEnvironment(
     /** What that folder is called. */
     String folder() {
         return service + "_" + number;
+    }
+
+    boolean hasShortCycle() {
+        return cycle.isPositive() && cycle.compareTo(Duration.of(Cycle.SHORT_MICROS, ChronoUnit.MICROS)) <= 0;
+    }
+
+    private static Duration cycle(Map<String, String> variables) {
+        String micros = optional(variables, "AION_CYCLE_MICROS", "0");
+        if (!micros.matches("[0-9]{1,18}")) {
+            throw new IllegalArgumentException("the environment variable AION_CYCLE_MICROS is '" + micros
+                    + "'; it must be a whole number of microseconds");
+        }
+        return Duration.of(Long.parseLong(micros), ChronoUnit.MICROS);
     }
 
     private static CacheSettings cache(Map<String, String> variables) {

@@ -67,7 +67,9 @@ public final class MicroserviceClient implements AutoCloseable {
         cache = Cache.at(environment.cache());
         payloads = new Payloads(environment.folder(), environment.home(), cache, environment.cache(), clock);
         sending = BrokerConnection.open(environment.broker(), name + " send");
-        receiving = BrokerConnection.open(environment.broker(), name + " receive");
+        receiving = environment.hasShortCycle()
+                ? BrokerConnection.openDirect(environment.broker(), name + " receive")
+                : BrokerConnection.open(environment.broker(), name + " receive");
         sender = KanbanSender.open(
                 sending,
                 settings.withWaitForExchange(true).withStrictOrder(settings.strictOrder() || environment.strictOrder()),
@@ -132,8 +134,15 @@ public final class MicroserviceClient implements AutoCloseable {
         if (receiver != null) {
             throw new IllegalStateException("this client receives already; one queue has one handler");
         }
-        receiver =
-                KanbanReceiver.open(receiving, sender, environment.queue(), settings, logged(handler), payloads, clock);
+        receiver = KanbanReceiver.open(
+                receiving,
+                sender,
+                environment.queue(),
+                settings,
+                logged(handler),
+                payloads,
+                clock,
+                environment.hasShortCycle());
     }
 
     /** Whatever the handler logs names the kanban it is about ({@code kanban}, {@code flow}). */

@@ -10,6 +10,9 @@ import java.math.BigDecimal;
  */
 public record Cycle(long micros, double goal) {
 
+    /** Up to this length, waking a thread or waiting for a core takes a good part of a cycle. */
+    public static final long SHORT_MICROS = 10_000;
+
     static final TextRule LENGTH = TextRule.of(
                     "(?=.*[1-9])([0-9]{1,6}us|[0-9]{1,6}(\\.[0-9]{1,3})?(ms|s|m|h))",
                     12,
@@ -35,6 +38,11 @@ public record Cycle(long micros, double goal) {
         return new Cycle(
                 new BigDecimal(count).multiply(BigDecimal.valueOf(unit)).longValue(),
                 Double.parseDouble(goal.replace("%", "")));
+    }
+
+    /** Whether it is {@link #SHORT_MICROS} or shorter. */
+    public boolean isShort() {
+        return micros <= SHORT_MICROS;
     }
 
     /** The length as the file can have it: {@code 0.5ms}, {@code 2s}. */

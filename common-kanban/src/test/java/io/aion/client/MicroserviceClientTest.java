@@ -1,13 +1,17 @@
 package io.aion.client;
 
+import static io.aion.messaging.BrokerScene.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.GetResponse;
 import io.aion.kanban.Kanban;
+import io.aion.kanban.Trail;
 import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.SenderSettings;
+import io.aion.messaging.message.Receipt;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestBroker;
 import io.aion.testing.TestVirtualHost;
@@ -55,6 +59,41 @@ class MicroserviceClientTest {
             assertThat(channel.messageCount("done")).isEqualTo(1);
             assertThat(channel.messageCount(Names.deviceQueue("edge-2"))).isEqualTo(2);
             assertThat(channel.messageCount(Names.beforeQueue("b", 2))).isZero();
+        }
+    }
+
+    @Test
+    void inAShortCycleKanbanShareReceiptsAndNoThreadHandsThemOn() throws Exception {
+        int count = 40;
+        try (TestVirtualHost host = TestBroker.get().newVirtualHost();
+                var connection = host.connect();
+                Channel channel = connection.createChannel()) {
+            declare(channel);
+            channel.queueBind("done", Names.after("b"), Names.receiptKey(2));
+            List<String> threads = Collections.synchronizedList(new ArrayList<>());
+            InstanceEnvironment inCycle = InstanceEnvironment.of(Map.of(
+                    "AION_AMQP_URL", host.amqp(), "SERVICE_NAME", "b", "MS_NUMBER", "2", "AION_CYCLE_MICROS", "1000"));
+            try (MicroserviceClient first = connect(host, "a", 2);
+                    MicroserviceClient second =
+                            MicroserviceClient.connect(inCycle, SenderSettings.DEFAULT, Clock.systemUTC())) {
+                second.receive(_ -> threads.add(Thread.currentThread().getName()));
+                for (int i = 0; i < count; i++) {
+                    first.send(Kanban.empty().withConnectionKey("to-b"));
+                }
+                soon().until(() -> second.received().orElseThrow().handled() == count);
+            }
+            assertThat(threads).hasSize(count).allMatch(name -> !name.startsWith("kanban-"));
+            for (int told = 0; told < count; ) {
+                GetResponse message = channel.basicGet("done", true);
+                List<Trail> handled = Receipt.read(message.getProps(), message.getBody());
+                long waited = Long.parseLong(
+                                String.valueOf(message.getProps().getHeaders().get("aion-sent")))
+                        - handled.getFirst().left();
+                assertThat(handled.size() >= 16 || waited >= 10_000)
+                        .as("a receipt of %d kanban after %d us", handled.size(), waited)
+                        .isTrue();
+                told += handled.size();
+            }
         }
     }
 
@@ -110,6 +149,10 @@ class MicroserviceClientTest {
                 .isThrownBy(() -> InstanceEnvironment.of(
                         Map.of("AION_AMQP_URL", "amqp://h", "SERVICE_NAME", "a", "MS_NUMBER", "one")))
                 .withMessageContaining("MS_NUMBER is 'one'");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> InstanceEnvironment.of(
+                        Map.of("AION_AMQP_URL", "amqp://h", "SERVICE_NAME", "a", "AION_CYCLE_MICROS", "1ms")))
+                .withMessageContaining("AION_CYCLE_MICROS is '1ms'");
     }
 
     private static void declare(Channel channel) throws Exception {

@@ -48,7 +48,9 @@ class KillTest {
     private void nothingConfirmedIsLost(Random random) throws Exception {
         try (Device device = new Device(folder)) {
             // Middle has a quorum queue and sink a classic one, so each kill meets both types.
-            device.apply(Chain.services(RATE, 0).replace("  sink:\n", "  sink:\n    fast: yes\n"));
+            // A long run also has the client's ways for a short cycle.
+            String cycle = ROUNDS > 1 ? "    cycle: 5ms\n" : "";
+            device.apply(Chain.services(RATE, 0).replace("  sink:\n", "  sink:\n    fast: yes\n" + cycle));
             Chain chain = new Chain(device);
             chain.awaitHandled(FLOWING);
             List<Kill> kills = kills(device, chain).stream()

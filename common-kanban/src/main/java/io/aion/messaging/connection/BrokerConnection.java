@@ -92,8 +92,8 @@ public final class BrokerConnection implements AutoCloseable {
     }
 
     /**
-     * The same for readers whose consumers never block: they run on the thread that reads the socket. That saves waking a thread
-     * for each kanban, which on a busy device takes longer than the work itself.
+     * The same for readers whose consumers return soon: they run on the thread that reads the socket. That saves waking a thread
+     * for each kanban, which on a busy device takes longer than the work itself. While a consumer runs, the connection reads nothing.
      */
     public static BrokerConnection openDirect(BrokerAddress address, String name) {
         return open(address, name, new DirectExecutor());

@@ -70,14 +70,15 @@ public final class KanbanReceiver implements AutoCloseable {
             ReceiverSettings settings,
             Handler handler,
             Payloads payloads,
-            Clock clock) {
+            Clock clock,
+            boolean gatherReceipts) {
         this.sender = sender;
         this.settings = settings;
         this.handler = handler;
         this.payloads = payloads;
         this.clock = clock;
         outputs = new KanbanOutputs(settings);
-        receipts = new ReceiptSender(sender, settings);
+        receipts = new ReceiptSender(sender, settings, gatherReceipts);
         progress = new ProgressSender(sender, settings);
         marks = new CrashMarks(settings.marks());
         // Dead kanban get their own sender: a full queue "dead" must not block the outputs.
@@ -99,7 +100,20 @@ public final class KanbanReceiver implements AutoCloseable {
             Handler handler,
             Payloads payloads,
             Clock clock) {
-        return new KanbanReceiver(connection, sender, queue, settings, handler, payloads, clock);
+        return open(connection, sender, queue, settings, handler, payloads, clock, false);
+    }
+
+    /** The same; with {@code gatherReceipts}, a receipt waits up to 20 ms for more kanban. */
+    public static KanbanReceiver open(
+            BrokerConnection connection,
+            KanbanSender sender,
+            String queue,
+            ReceiverSettings settings,
+            Handler handler,
+            Payloads payloads,
+            Clock clock,
+            boolean gatherReceipts) {
+        return new KanbanReceiver(connection, sender, queue, settings, handler, payloads, clock, gatherReceipts);
     }
 
     /** Its reader's counters. */

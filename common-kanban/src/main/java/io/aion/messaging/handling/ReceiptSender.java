@@ -12,6 +12,7 @@ import io.aion.topology.Names;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,24 +20,33 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends a {@link Receipt} for kanban that were handled without an output, and acknowledges them when it is confirmed. One receipt
  * is in flight at a time, and kanban that finish meanwhile share the next one. The prefetch bounds how many wait.
+ *
+ * <p>In a short cycle, a receipt also waits for more kanban. It costs RabbitMQ about as much as a kanban does.
  */
 final class ReceiptSender {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReceiptSender.class);
+
+    /** A multiple of the usual cycles, so that the wait ends between two kanban. */
+    private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private record Handled(QueueDelivery kanban, Trail trail) {}
 
     private final KanbanSender sender;
     private final Target target;
     private final ReceiverSettings settings;
+    /** So many kanban end the wait of a receipt; 1 if it does not wait. */
+    private final int enough;
 
     private final Object lock = new Object();
     private List<Handled> waiting = new ArrayList<>();
     private boolean underway;
 
-    ReceiptSender(KanbanSender sender, ReceiverSettings settings) {
+    ReceiptSender(KanbanSender sender, ReceiverSettings settings, boolean gather) {
         this.sender = sender;
         this.settings = settings;
+        // The rest of the prefetch keeps kanban coming until the receipt is confirmed.
+        enough = gather ? Math.max(1, settings.reader().maxPrefetch() / 4) : 1;
         target = new Target(settings.exchange(), Names.receiptKey(settings.number()));
     }
 
@@ -49,11 +59,41 @@ final class ReceiptSender {
         synchronized (lock) {
             waiting.add(new Handled(kanban, trail));
             if (underway) {
+                if (waiting.size() == enough) {
+                    lock.notifyAll();
+                }
                 return;
             }
             underway = true;
         }
-        send();
+        if (enough > 1) {
+            sendInBackground();
+        } else {
+            send();
+        }
+    }
+
+    private void sendInBackground() {
+        Thread.ofVirtual().name("receipt").start(() -> {
+            gather();
+            send();
+        });
+    }
+
+    private void gather() {
+        long until = System.nanoTime() + GATHER_NANOS;
+        synchronized (lock) {
+            try {
+                // Redelivered kanban come one at a time, so no other one would join.
+                while (waiting.size() < enough
+                        && !waiting.getFirst().kanban().repeated()
+                        && until - System.nanoTime() > 0) {
+                    TimeUnit.NANOSECONDS.timedWait(lock, until - System.nanoTime());
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     private void send() {
@@ -93,7 +133,7 @@ final class ReceiptSender {
             }
             if (more) {
                 // This thread reads RabbitMQ's answers, and sending may have to wait for one.
-                Thread.ofVirtual().name("receipt").start(this::send);
+                sendInBackground();
             }
         } else {
             all.forEach(one -> one.kanban().giveBack());
