@@ -29,6 +29,7 @@ import io.aion.status.gateway.UnlistedSenders;
 import io.aion.status.history.BoardHistory;
 import io.aion.status.statics.StaticStore;
 import io.aion.status.statics.StaticTopics;
+import io.aion.status.watch.CyclePrecedence;
 import io.aion.status.watch.CycleWatch;
 import io.aion.status.watch.DepthWatch;
 import io.aion.status.watch.InstanceProcesses;
@@ -103,8 +104,19 @@ public class StatusKanbanConfiguration {
     }
 
     @Bean
-    CycleWatch cycleWatch(LiveBoard board, LogWatch log, ServicesView file, AionHome home, Clock clock) {
-        CycleWatch watch = new CycleWatch(board, log::reading, new InstanceProcesses(home.root()), clock);
+    CycleWatch cycleWatch(
+            LiveBoard board,
+            LogWatch log,
+            ServicesView file,
+            AionHome home,
+            StatusKanbanProperties properties,
+            Clock clock) {
+        CycleWatch watch = new CycleWatch(
+                board,
+                log::reading,
+                new InstanceProcesses(home.root()),
+                new CyclePrecedence(properties.storePidFile()),
+                clock);
         file.onChange(watch::file);
         return watch;
     }

@@ -10,6 +10,8 @@ import org.springframework.util.unit.DataSize;
  *
  * @param fileEvery how often status-kanban checks services.yml for a change. 1 s: it only reads the time of the last
  *     change
+ * @param storePidFile file with the process id and start time of the built-in store, which steps back for short cycles. The scripts
+ *     that start the store set it
  * @param grpc the gRPC server
  * @param gateway when a kanban that gRPC handed out counts as handled, and how long an answer may take
  * @param staticKanban limits of static kanban
@@ -18,6 +20,7 @@ import org.springframework.util.unit.DataSize;
 @ConfigurationProperties("aion.status-kanban")
 public record StatusKanbanProperties(
         @DefaultValue("1s") Duration fileEvery,
+        @DefaultValue("") String storePidFile,
         @DefaultValue Grpc grpc,
         @DefaultValue Gateway gateway,
         @DefaultValue StaticKanban staticKanban,

@@ -1,6 +1,8 @@
 package io.aion.status.watch;
 
 import io.aion.messaging.message.Micros;
+import io.aion.services.Cycle;
+import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.status.cycle.CycleState;
 import io.aion.status.cycle.DelayCause;
@@ -19,7 +21,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives the board's cycles the time and the waits of the processes, once a second. It runs only while the file has a cycle. */
+/**
+ * Once a second, gives the board's cycles the time and the waits of the processes, and gives short cycles their precedence. It runs only
+ * while the file has a cycle.
+ */
 public final class CycleWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CycleWatch.class);
@@ -31,9 +36,11 @@ public final class CycleWatch implements AutoCloseable {
     private final LiveBoard board;
     private final BooleanSupplier reading;
     private final InstanceProcesses processes;
+    private final CyclePrecedence precedence;
     private final Clock clock;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("cycles").factory());
+    private Set<String> withShortCycle = Set.of();
     private @Nullable Future<?> ticks;
     private @Nullable Reading last;
 
@@ -41,15 +48,28 @@ public final class CycleWatch implements AutoCloseable {
     private record Reading(long wall, long steady, long error) {}
 
     /** @param reading whether the board reads the log */
-    public CycleWatch(LiveBoard board, BooleanSupplier reading, InstanceProcesses processes, Clock clock) {
+    public CycleWatch(
+            LiveBoard board,
+            BooleanSupplier reading,
+            InstanceProcesses processes,
+            CyclePrecedence precedence,
+            Clock clock) {
         this.board = board;
         this.reading = reading;
         this.processes = processes;
+        this.precedence = precedence;
         this.clock = clock;
     }
 
     /** Starts or stops, as the file needs it. */
     public synchronized void file(ServicesFile file) {
+        withShortCycle = file.microservices().values().stream()
+                .filter(service -> service.cycle().filter(Cycle::isShort).isPresent())
+                .map(Microservice::name)
+                .collect(Collectors.toSet());
+        if (withShortCycle.isEmpty()) {
+            precedence.end();
+        }
         boolean needed = file.microservices().values().stream()
                 .anyMatch(service -> service.cycle().isPresent());
         if (needed && ticks == null && !timer.isShutdown()) {
@@ -78,6 +98,9 @@ public final class CycleWatch implements AutoCloseable {
             }
             boolean findRival = states.stream().anyMatch(this::lacksCores);
             board.tick(now.wall(), passed, reading.getAsBoolean(), processes.sample(instances, findRival));
+            if (!withShortCycle.isEmpty()) {
+                precedence.give(processes.of(withShortCycle));
+            }
         } catch (RuntimeException e) {
             LOG.warn("the cycles miss a second: {}", e, e);
         }
@@ -99,5 +122,7 @@ public final class CycleWatch implements AutoCloseable {
     @Override
     public synchronized void close() {
         timer.shutdownNow();
+        withShortCycle = Set.of();
+        precedence.end();
     }
 }

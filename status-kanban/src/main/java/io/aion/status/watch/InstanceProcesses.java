@@ -81,6 +81,14 @@ public final class InstanceProcesses {
         return waits;
     }
 
+    /** The processes of these microservices, as far as {@link #sample} has found them. */
+    List<String> of(Set<String> services) {
+        return owners.entrySet().stream()
+                .filter(owner -> services.contains(owner.getValue().service()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     private static ProcessWaits between(Counters before, Counters now, String rival) {
         long core = now.coreWaits().entrySet().stream()
                 .mapToLong(thread -> thread.getValue() - before.coreWaits().getOrDefault(thread.getKey(), 0L))

@@ -17,6 +17,7 @@ final class ProcFolder {
     private static final int USER_TIME = 11;
 
     private static final int SYSTEM_TIME = 12;
+    private static final int START_TIME = 19;
     private static final long MICROS_PER_TICK = 10_000;
 
     /** @param micros processor time since its start */
@@ -26,6 +27,21 @@ final class ProcFolder {
 
     static List<String> pids() {
         return numbered(PROC);
+    }
+
+    static List<String> threads(String pid) {
+        return numbered(PROC.resolve(pid, "task"));
+    }
+
+    static String name(String thread) {
+        return text(PROC.resolve(thread, "comm")).strip();
+    }
+
+    /** The process that a pid file of AION's scripts names by its id and start time, if it still runs. */
+    static Optional<String> pidIn(Path file) {
+        String[] noted = text(file).strip().split(" ", -1);
+        String stat = noted.length == 2 ? text(PROC.resolve(noted[0], "stat")) : "";
+        return stat.isEmpty() || !fields(stat)[START_TIME].equals(noted[1]) ? Optional.empty() : Optional.of(noted[0]);
     }
 
     /** The variables that it was started with. */
@@ -55,14 +71,18 @@ final class ProcFolder {
 
     static Optional<Usage> usage(String pid) {
         String stat = text(PROC.resolve(pid, "stat"));
-        // The name may hold spaces and brackets.
         int end = stat.lastIndexOf(") ");
         if (end < 0) {
             return Optional.empty();
         }
-        String[] fields = stat.substring(end + 2).split(" ", -1);
+        String[] fields = fields(stat);
         long ticks = Long.parseLong(fields[USER_TIME]) + Long.parseLong(fields[SYSTEM_TIME]);
         return Optional.of(new Usage(stat.substring(stat.indexOf('(') + 1, end), ticks * MICROS_PER_TICK));
+    }
+
+    /** Those after the name, which may hold spaces and brackets. */
+    private static String[] fields(String stat) {
+        return stat.substring(stat.lastIndexOf(") ") + 2).split(" ", -1);
     }
 
     private static List<String> numbered(Path folder) {

@@ -2,7 +2,9 @@ package io.aion.status.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.aion.services.ServicesFile;
 import io.aion.services.ServicesParser;
 import io.aion.status.board.Board;
 import io.aion.topology.Names.Instance;
@@ -10,12 +12,14 @@ import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -31,10 +35,9 @@ class CycleWatchTest {
         InstantSource source = () -> Instant.now().plus(Duration.ofHours(hours.get()));
         Clock clock = source.withZone(ZoneOffset.UTC);
         LiveBoard board = new LiveBoard(Board.Limits.DEFAULT, clock);
-        board.routes(ServicesParser.parse("microservices: {a: {cycle: 1ms}}".getBytes(StandardCharsets.UTF_8), "test")
-                .file()
-                .orElseThrow());
-        try (CycleWatch watch = new CycleWatch(board, () -> true, new InstanceProcesses(home), clock)) {
+        board.routes(file("microservices: {a: {cycle: 1ms}}"));
+        try (CycleWatch watch =
+                new CycleWatch(board, () -> true, new InstanceProcesses(home), new CyclePrecedence(""), clock)) {
             watch.tick();
             assertThat(board.cycles().getFirst().clockJumpedAt()).isNull();
             hours.set(1);
@@ -59,6 +62,52 @@ class CycleWatchTest {
             own.destroyForcibly();
             foreign.destroyForcibly();
         }
+    }
+
+    @Test
+    void aShortCycleGetsShortSlicesAndAionLongOnesUntilItIsGone(@TempDir Path home) throws Exception {
+        String own = Long.toString(ProcessHandle.current().pid());
+        long usual = TimeSlices.of(own);
+        assumeTrue(usual > 0, "time slices need Linux 6.12");
+        List<Process> all = List.of(start(home, "short"), start(home, "long"), start(home, "store"));
+        List<String> pids =
+                all.stream().map(process -> Long.toString(process.pid())).toList();
+        Path pidFile = home.resolve("store.pid");
+        Files.writeString(
+                pidFile,
+                pids.get(2) + " "
+                        + Files.readString(Path.of("/proc", pids.get(2), "stat"))
+                                .split(" ", -1)[21] + "\n");
+        Clock clock = Clock.systemUTC();
+        LiveBoard board = new LiveBoard(Board.Limits.DEFAULT, clock);
+        ServicesFile file = file("microservices: {short: {cycle: 10ms}, long: {cycle: 11ms}}");
+        board.routes(file);
+        try (CycleWatch watch = new CycleWatch(
+                board, () -> true, new InstanceProcesses(home), new CyclePrecedence(pidFile.toString()), clock)) {
+            watch.file(file);
+            await().atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() -> assertThat(pids)
+                            .map(TimeSlices::of)
+                            .containsExactly(CyclePrecedence.CYCLE_NANOS, usual, CyclePrecedence.BACKGROUND_NANOS));
+            watch.tick();
+            assertThat(TimeSlices.of(own)).isEqualTo(CyclePrecedence.BACKGROUND_NANOS);
+            Process child = start(home, "child");
+            long inherited = TimeSlices.of(Long.toString(child.pid()));
+            child.destroyForcibly();
+            assertThat(inherited).isEqualTo(usual);
+
+            watch.file(file("microservices: {short: {cycle: 1s}}"));
+            assertThat(pids).map(TimeSlices::of).containsOnly(usual);
+            assertThat(TimeSlices.of(own)).isEqualTo(usual);
+        } finally {
+            all.forEach(Process::destroyForcibly);
+        }
+    }
+
+    private static ServicesFile file(String text) {
+        return ServicesParser.parse(text.getBytes(StandardCharsets.UTF_8), "test")
+                .file()
+                .orElseThrow();
     }
 
     @Test
