@@ -21,7 +21,7 @@ public class {{Camel}}Service {
         ConfigurableApplicationContext application = SpringApplication.run({{Camel}}Service.class, arguments);
         MicroserviceClient client = application.getBean(MicroserviceClient.class);
         Ticker ticker = new Ticker(Duration.ofNanos(Long.parseLong(micros) * 1_000));
-        for (long cycle = ticker.await(); application.isRunning(); cycle = ticker.await()) {
+        for (long cycle = ticker.await(); !application.isClosed(); cycle = ticker.await()) {
             // Does not wait for RabbitMQ's confirm, unless 32 are outstanding.
             client.send(read(cycle));
         }
