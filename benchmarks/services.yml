@@ -40,3 +40,15 @@ microservices:
     nextService:
       default: [{name: bench-f}]
   bench-f: {startup: yes, always: yes, fast: yes}
+  # And a way to it through another fast one.
+  bench-g:
+    startup: yes
+    always: yes
+    nextService:
+      default: [{name: bench-h}]
+  bench-h:
+    startup: yes
+    always: yes
+    fast: yes
+    nextService:
+      default: [{name: bench-f}]

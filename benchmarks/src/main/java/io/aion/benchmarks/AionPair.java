@@ -9,6 +9,7 @@ import io.aion.messaging.SenderSettings;
 import io.aion.topology.Names;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
@@ -27,32 +28,37 @@ final class AionPair implements Pair {
 
     /** Two services of the applied file. */
     static AionPair between(BrokerAddress broker, String from, String to, int inFlight) {
-        return new AionPair(
-                client(broker, from, Names.after(from), inFlight), client(broker, to, Names.after(to), inFlight));
+        return new AionPair(client(broker, from, inFlight, Duration.ZERO), client(broker, to, inFlight, Duration.ZERO));
+    }
+
+    /** The same for two that have a {@code cycle}. */
+    static AionPair inCycle(BrokerAddress broker, String from, String to, Duration cycle) {
+        int inFlight = SenderSettings.DEFAULT.inFlight();
+        return new AionPair(client(broker, from, inFlight, cycle), client(broker, to, inFlight, cycle));
     }
 
     /** The same client on an exchange and a queue of the benchmark's own. */
     static AionPair over(BrokerAddress broker, String exchange, String queue, String done, int inFlight) {
         return new AionPair(
                 MicroserviceClient.connect(
-                        environment(broker, "from", exchange, "none"),
+                        environment(broker, "from", exchange, "none", Duration.ZERO),
                         SenderSettings.DEFAULT.withInFlight(inFlight),
                         Clock.systemUTC()),
                 MicroserviceClient.connect(
-                        environment(broker, "to", done, queue),
+                        environment(broker, "to", done, queue, Duration.ZERO),
                         SenderSettings.DEFAULT.withInFlight(inFlight),
                         Clock.systemUTC()));
     }
 
-    private static MicroserviceClient client(BrokerAddress broker, String service, String exchange, int inFlight) {
+    static MicroserviceClient client(BrokerAddress broker, String service, int inFlight, Duration cycle) {
         return MicroserviceClient.connect(
-                environment(broker, service, exchange, Names.beforeQueue(service, 1)),
+                environment(broker, service, Names.after(service), Names.beforeQueue(service, 1), cycle),
                 SenderSettings.DEFAULT.withInFlight(inFlight),
                 Clock.systemUTC());
     }
 
     private static InstanceEnvironment environment(
-            BrokerAddress broker, String service, String exchange, String queue) {
+            BrokerAddress broker, String service, String exchange, String queue, Duration cycle) {
         return new InstanceEnvironment(
                 broker,
                 service,
@@ -64,7 +70,8 @@ final class AionPair implements Pair {
                 false,
                 Path.of(System.getProperty("java.io.tmpdir")),
                 "",
-                CacheSettings.NONE);
+                CacheSettings.NONE,
+                cycle);
     }
 
     @Override

@@ -39,9 +39,9 @@ public final class Benchmarks {
     public static void main(String[] args) throws Exception {
         if (args.length < 2) {
             System.err.println(
-                    "usage: Benchmarks hop|fast-hop|rate|stream|cycles|loss|limit|plan|load|hops-meanwhile AMQP_URL,"
-                            + " or log|replication|receivers|device-*|forward-*|live AMQP_URL and what"
-                            + " benchmarks/store, benchmarks/receivers,"
+                    "usage: Benchmarks hop|fast-hop|rate|stream|loss|limit|plan|load|hops-meanwhile AMQP_URL,"
+                            + " or cycles|log|replication|receivers|device-*|forward-*|live AMQP_URL and what"
+                            + " benchmarks/cycles, benchmarks/store, benchmarks/receivers,"
                             + " benchmarks/two-devices.sh, benchmarks/forward and benchmarks/live give");
             System.exit(2);
         }
@@ -65,7 +65,13 @@ public final class Benchmarks {
             case "alone-bare" -> benchmarks.alone(false);
             case "load" -> benchmarks.load();
             case "limit" -> new Limit(benchmarks.url).run();
-            case "cycles" -> benchmarks.cycles();
+            case "cycles" ->
+                Cycles.run(
+                        benchmarks.broker,
+                        more.get(0),
+                        Duration.ofMillis(number(more, 1)),
+                        number(more, 2),
+                        number(more, 3));
             case "loss" -> new Loss(benchmarks.broker).run();
             case "job" ->
                 OnDemand.pods(benchmarks.factory(), benchmarks.broker, more.getFirst(), more.subList(1, more.size()));
@@ -88,6 +94,8 @@ public final class Benchmarks {
             case "device-out" -> TwoDevices.send(benchmarks.broker, Path.of(more.get(0)), more.get(1), number(more, 2));
             case "device-in" ->
                 TwoDevices.receive(benchmarks.broker, Path.of(more.get(0)), more.get(1), number(more, 2));
+            case "device-both" ->
+                TwoDevices.both(benchmarks.broker, URI.create(more.get(0)), Path.of(more.get(1)), number(more, 2));
             case "device-offer" -> DeviceKanban.offer(benchmarks.broker);
             case "device-arrive" -> DeviceKanban.arrive(benchmarks.broker);
             case "device-gather" -> DeviceKanban.gather(benchmarks.broker, number(more, 0));
@@ -253,28 +261,11 @@ public final class Benchmarks {
                 a.over(b).text("%.2f"));
     }
 
-    private void cycles() throws Exception {
-        Cycles.heading();
-        try (Pair fast = AionPair.between(broker, "bench-e", "bench-f", IN_FLIGHT)) {
-            new Cycles().run("`fast: yes`", fast, 1);
-        }
-        try (Pair bare = bareClassic()) {
-            new Cycles().run("bare client, classic queue", bare, 1);
-        }
-        try (Pair aion = AionPair.between(broker, "bench-a", "bench-b", IN_FLIGHT)) {
-            new Cycles().run("default", aion, 1, 10, 100);
-        }
-    }
-
     private void fastHop() throws Exception {
         try (Pair fast = AionPair.between(broker, "bench-e", "bench-f", IN_FLIGHT);
-                Pair bare = bareClassic()) {
+                Pair bare = new BarePair(factory(), "classic", IN_FLIGHT, BARE_PREFETCH, true, "classic")) {
             compareHops(100, 1_000, 256, fast, bare);
         }
-    }
-
-    private Pair bareClassic() throws Exception {
-        return new BarePair(factory(), "classic", IN_FLIGHT, BARE_PREFETCH, true, "classic");
     }
 
     /** Only a load, for those who measure something else meanwhile: connected at first, then at 200 a second. */

@@ -1,77 +1,99 @@
 package io.aion.benchmarks;
 
+import io.aion.client.MicroserviceClient;
+import io.aion.messaging.BrokerAddress;
 import java.time.Duration;
-import java.util.Locale;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.HdrHistogram.ConcurrentHistogram;
-import org.HdrHistogram.Histogram;
 
 /**
- * A kanban each 1, 10 and 100 ms. Times are from the moment at which a kanban was due, not from when it could be sent: a
- * sender that falls behind makes its kanban late, and is not forgiven for it.
+ * Sends a kanban in each cycle for {@code benchmarks/cycles}, and prints a line for each: the hop's number and its microseconds. The
+ * first hop counts from the moment at which the kanban was due, so a sender that falls behind makes its kanban late.
  */
 final class Cycles {
 
-    private static final double MILLION = 1_000_000.0;
-    private static final long HIGHEST_NANOS = Duration.ofSeconds(60).toNanos();
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int BYTES = 256;
-    private static final int WARM_UP_SECONDS = 10;
+    private static final int IN_FLIGHT = 32;
+    private static final int PATIENCE_SECONDS = 60;
 
-    private final long[] due = new long[1 << 20];
-    private final AtomicLong handled = new AtomicLong();
-    private volatile Histogram times = new ConcurrentHistogram(HIGHEST_NANOS, 3);
-    private long tag;
+    private final Duration cycle;
+    private final int warmUp;
+    /** When each kanban was due, and when each handler got it. */
+    private final long[][] times;
 
-    static void heading() {
-        System.out.println(
-                "| cycle | queue | kanban | kept pace | on time | p50 | p99 | most |\n|---|---|---|---|---|---|---|---|");
+    private final CountDownLatch handled;
+
+    private Cycles(Duration cycle, int count, int warmUp, int hops) {
+        this.warmUp = warmUp;
+        this.cycle = cycle;
+        times = new long[hops + 1][count];
+        handled = new CountDownLatch(hops * count);
     }
 
-    /** Prints a row for each length of a cycle. */
-    void run(String queue, Pair pair, int... cyclesMillis) throws Exception {
-        pair.receive(tag -> {
-            times.recordValue(Math.min(HIGHEST_NANOS, System.nanoTime() - due[(int) tag & (due.length - 1)]));
-            handled.incrementAndGet();
-        });
-        round(pair, WARM_UP_SECONDS, 1);
-        int seconds = Integer.getInteger("seconds", 60);
-        for (int millis : cyclesMillis) {
-            long start = System.nanoTime();
-            Histogram found = round(pair, seconds, millis);
-            double took = (System.nanoTime() - start) / 1e9;
-            System.out.printf(
-                    Locale.ROOT,
-                    "| %d ms | %s | %d | %.1f /s | %.2f %% | %.2f ms | %.2f ms | %.1f ms |%n",
-                    millis,
-                    queue,
-                    found.getTotalCount(),
-                    found.getTotalCount() / took,
-                    found.getPercentileAtOrBelowValue(millis * 1_000_000L),
-                    found.getValueAtPercentile(50) / MILLION,
-                    found.getValueAtPercentile(99) / MILLION,
-                    found.getMaxValue() / MILLION);
-        }
-    }
-
-    private Histogram round(Pair pair, int seconds, int millis) throws Exception {
-        System.err.println("cycles of " + millis + " ms for " + seconds + " s ...");
-        Histogram mine = new ConcurrentHistogram(HIGHEST_NANOS, 3);
-        times = mine;
-        long before = handled.get();
-        int count = seconds * 1_000 / millis;
-        long next = System.nanoTime();
-        for (int i = 0; i < count; i++) {
-            next += millis * 1_000_000L;
-            while (System.nanoTime() < next) {
-                LockSupport.parkNanos(next - System.nanoTime());
+    /** @param way {@code fast}, {@code chain}, {@code default} or {@code bare} */
+    static void run(BrokerAddress broker, String way, Duration cycle, int count, int warmUp) throws Exception {
+        Cycles cycles = new Cycles(cycle, count, warmUp, way.equals("chain") ? 2 : 1);
+        switch (way) {
+            case "fast" -> cycles.measure(AionPair.inCycle(broker, "bench-e", "bench-f", cycle));
+            case "default" -> cycles.measure(AionPair.inCycle(broker, "bench-a", "bench-b", cycle));
+            case "bare" ->
+                cycles.measure(new BarePair(broker.connections(), "cycle", IN_FLIGHT, IN_FLIGHT, true, "classic"));
+            case "chain" -> {
+                try (MicroserviceClient middle = AionPair.client(broker, "bench-h", IN_FLIGHT, cycle)) {
+                    middle.receive(work -> {
+                        if (work.kanban().metadata().get("tag") instanceof Number tag) {
+                            cycles.arrived(1, tag.longValue());
+                        }
+                        work.finish(work.kanban());
+                    });
+                    cycles.measure(AionPair.inCycle(broker, "bench-g", "bench-f", cycle));
+                }
             }
-            tag++;
-            due[(int) tag & (due.length - 1)] = next;
-            pair.send(tag, BYTES);
+            default -> throw new IllegalArgumentException("no way is called " + way);
         }
-        BoundedWait.until(() -> handled.get() - before >= count, PATIENCE, "all kanban of the round are handled");
-        return mine;
+        cycles.print();
+    }
+
+    private void measure(Pair pair) throws Exception {
+        try (pair) {
+            pair.receive(tag -> arrived(times.length - 1, tag));
+            long due = System.nanoTime();
+            for (int i = 0; i < times[0].length; i++) {
+                if (i == warmUp) {
+                    // The rest must not queue behind what the start has delayed.
+                    long rest = (long) (times.length - 1) * (times[0].length - warmUp);
+                    BoundedWait.until(
+                            () -> handled.getCount() <= rest,
+                            Duration.ofSeconds(PATIENCE_SECONDS),
+                            "the warm-up is handled");
+                    due = System.nanoTime();
+                }
+                due += cycle.toNanos();
+                while (System.nanoTime() < due) {
+                    LockSupport.parkNanos(due - System.nanoTime());
+                }
+                times[0][i] = due;
+                pair.send(i, BYTES);
+            }
+            if (!handled.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+                throw new IllegalStateException(handled.getCount() + " hops have not ended");
+            }
+        }
+    }
+
+    private void arrived(int hop, long tag) {
+        times[hop][(int) tag] = System.nanoTime();
+        handled.countDown();
+    }
+
+    private void print() {
+        StringBuilder lines = new StringBuilder();
+        for (int i = 0; i < times[0].length; i++) {
+            for (int hop = 1; hop < times.length; hop++) {
+                lines.append(hop + " " + (times[hop][i] - times[hop - 1][i]) / 1_000 + "\n");
+            }
+        }
+        System.out.print(lines);
     }
 }

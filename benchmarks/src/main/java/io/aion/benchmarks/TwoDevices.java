@@ -18,6 +18,8 @@ import io.aion.services.ServicesFile;
 import io.aion.services.ServicesParser;
 import io.aion.topology.Names;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -91,6 +93,48 @@ final class TwoDevices {
             receiver.start();
             new CountDownLatch(1).await();
         }
+    }
+
+    /** Both devices in this process and on one virtual host, with the microservices of {@link DeviceKanban}, until standard input ends. */
+    static void both(BrokerAddress broker, URI management, Path homes, int port) throws Exception {
+        Path first = homes.resolve("edge-1");
+        Path second = homes.resolve("edge-2");
+        // Before the two would each make both keys.
+        links(first, "edge-1", "edge-2").close();
+        String services = """
+                devices: {edge-2: {addr: 127.0.0.1}}
+                microservices:
+                  sensor: {startup: yes, always: yes, nextService: {default: [{name: recorder, device: edge-2}]}}
+                  recorder: {startup: yes, always: yes}
+                """;
+        try (BenchmarkVirtualHost host =
+                BenchmarkVirtualHost.wired(management, broker, "two-devices", services, Set.of())) {
+            List<Thread> parts = List.of(
+                    start(() -> receive(host.broker(), second, "127.0.0.1", port)),
+                    start(() -> send(host.broker(), first, "127.0.0.1", port)),
+                    start(() -> DeviceKanban.arrive(host.broker())));
+            DeviceKanban.offer(host.broker());
+            for (Thread part : parts) {
+                part.interrupt();
+                part.join();
+            }
+        }
+    }
+
+    private interface UntilInterrupted {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private static Thread start(UntilInterrupted part) {
+        return Thread.ofPlatform().daemon().start(() -> {
+            try {
+                part.run();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
     }
 
     private static ServicesFile file(String yaml) {

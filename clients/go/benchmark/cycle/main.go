@@ -1,0 +1,74 @@
+//go:build linux
+
+// Command cycle is a microservice of benchmarks/cycles: "cycle send COUNT" sends a kanban in each cycle, and "cycle receive COUNT"
+// prints for each the microseconds from when it was due until its handler had it.
+package main
+
+import (
+	"context"
+	"fmt"
+	"log"
+	"os"
+	"strconv"
+	"strings"
+	"syscall"
+	"time"
+
+	"aion.io/kanban"
+)
+
+func main() {
+	if len(os.Args) != 3 {
+		log.Fatal("usage: cycle send|receive COUNT")
+	}
+	count, err := strconv.Atoi(os.Args[2])
+	must(err)
+	client, err := kanban.Connect()
+	must(err)
+	defer client.Close()
+	if os.Args[1] == "send" {
+		send(client, count)
+	} else {
+		receive(client, count)
+	}
+}
+
+func send(client *kanban.Client, count int) {
+	fill := strings.Repeat("x", 60)
+	// The first one waits for the connection.
+	_, err := client.Send(context.Background(), kanban.Kanban{Metadata: map[string]any{"due": time.Now().UnixMicro()}})
+	must(err)
+	due := time.Now()
+	for i := 1; i < count; i++ {
+		due = due.Add(client.Environment().Cycle)
+		// On Linux, time.Sleep wakes up to a millisecond late.
+		for left := time.Until(due); left > 0; left = time.Until(due) {
+			pause := syscall.NsecToTimespec(int64(left))
+			_ = syscall.Nanosleep(&pause, nil) // after a signal the loop sleeps the rest
+		}
+		_, _, err := client.SendAsync(context.Background(), kanban.Kanban{Metadata: map[string]any{"due": due.UnixMicro(), "fill": fill}})
+		must(err)
+	}
+}
+
+func receive(client *kanban.Client, count int) {
+	delays := make([]int64, 0, count)
+	done := make(chan struct{})
+	must(client.Receive(func(_ context.Context, work *kanban.Work) error {
+		due, _ := work.Kanban.Metadata["due"].(float64)
+		if delays = append(delays, time.Now().UnixMicro()-int64(due)); len(delays) == count {
+			close(done)
+		}
+		return nil
+	}))
+	<-done
+	for _, delay := range delays {
+		fmt.Println(delay)
+	}
+}
+
+func must(err error) {
+	if err != nil {
+		log.Fatal(err)
+	}
+}

@@ -1,0 +1,46 @@
+"""A microservice of benchmarks/cycles.
+
+``cycle send COUNT`` sends a kanban in each cycle. ``cycle receive COUNT`` prints for each the microseconds from when it was due until
+its handler had it.
+"""
+
+import asyncio
+import os
+import sys
+import time
+
+import aion
+
+
+def micros() -> int:
+    """Of a clock that is the same for all processes of a machine."""
+    return time.monotonic_ns() // 1000
+
+
+async def send(count: int) -> None:
+    cycle = int(os.environ["AION_CYCLE_MICROS"])
+    async with aion.Client() as client, asyncio.TaskGroup() as unconfirmed:
+        await client.send(aion.Kanban(metadata={"due": micros()}))  # waits for the connection
+        begin = micros()
+        for due in range(begin, begin + (count - 1) * cycle, cycle):
+            # The event loop's own sleep is exact to a millisecond only.
+            await asyncio.sleep(max(0, due - micros() - 2000) / 1e6)
+            time.sleep(max(0, due - micros()) / 1e6)  # noqa: ASYNC251
+            unconfirmed.create_task(client.send(aion.Kanban(metadata={"due": due, "fill": "x" * 60})))
+
+
+async def receive(count: int) -> None:
+    delays: list[int] = []
+    async with aion.Client() as client:
+
+        async def handler(work: aion.Work) -> None:
+            delays.append(micros() - work.kanban.metadata["due"])
+            if len(delays) == count:
+                client.stop()
+
+        await client.receive(handler)
+    print(*delays, sep="\n")
+
+
+if __name__ == "__main__":
+    asyncio.run({"send": send, "receive": receive}[sys.argv[1]](int(sys.argv[2])))
