@@ -25,6 +25,17 @@ export async function send(service: string, number: number, metadata: Record<str
   return (JSON.parse(text) as { flow: string }).flow;
 }
 
+/** Answers each call in AION's place, by its path below `api/`, for states that no machine for tests has. A test may change `answers` meanwhile. */
+export async function answerWith(page: Page, answers: Record<string, unknown>) {
+  await page.route("**/api/**", (route) => {
+    const call = new URL(route.request().url()).pathname.replace(/^.*?\/api\//, "");
+    if (call === "session") return route.fulfill({ json: { here: true, name: "", role: "", csrf: "", obstacle: "", providers: [] } });
+    const answer = answers[call];
+    if (answer === undefined) return route.fulfill({ status: 404, json: { detail: `nothing at ${call}` } });
+    return route.fulfill(typeof answer === "string" ? { body: answer } : { json: answer });
+  });
+}
+
 /** The box of a service in the graph. */
 export const box = (page: Page, service: string) => page.locator(`#box-${service}`);
 

@@ -38,11 +38,11 @@ export class SecondDevice {
     throw new Error(`the second AION did not start; its logs are in ${state}`);
   }
 
-  async join(code: string, allow: string[]) {
+  async join(code: string, allow: string[], manage = false) {
     const answer = await fetch(`http://127.0.0.1:${base + 80}/api/trust`, {
       method: "POST",
       headers: { Authorization: `Bearer ${readFileSync(join(this.state, "home/token"), "utf8").trim()}`, "Content-Type": "application/json" },
-      body: JSON.stringify({ code, allow }),
+      body: JSON.stringify({ code, allow, manage }),
     });
     if (!answer.ok) throw new Error(await answer.text());
   }

@@ -14,6 +14,8 @@ import "./signin.css";
 import "./queue.css";
 import "./history.css";
 import "./cycle.css";
+import "./fleet.css";
+import "./rollout.css";
 import { App } from "./view/App";
 import { otherPages } from "./view/otherPages";
 

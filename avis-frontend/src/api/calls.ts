@@ -1,4 +1,5 @@
 import { storedLanguage, wordsOf } from "../words";
+import { addressOf, throughMaster } from "./address";
 import { askWho, proof, refused } from "./session";
 import type { Explanation, Found, FoundLines, KanbanDetail, LoggedKanban, LogLag, Parked, ParkedQueue, Service, Stretch, Trace, Writer } from "./records";
 
@@ -23,7 +24,7 @@ const TIMEOUT = 20_000;
 export async function call(path: string, options: RequestInit = {}): Promise<Response> {
   let response: Response;
   try {
-    response = await fetch(path, { cache: "no-store", signal: AbortSignal.timeout(TIMEOUT), ...options });
+    response = await fetch(addressOf(path), { cache: "no-store", signal: AbortSignal.timeout(TIMEOUT), ...options });
   } catch (reason) {
     // What browsers say here tells people nothing.
     const words = wordsOf(storedLanguage());
@@ -96,7 +97,7 @@ export const output = async (service: string, number: number, lines: number) =>
   (await call(outputAddress(service, number, lines))).text();
 
 export const outputAddress = (service: string, number: number, lines: number) =>
-  `api/services/${part(service)}/${number}/log?lines=${lines}`;
+  addressOf(`api/services/${part(service)}/${number}/log?lines=${lines}`);
 
 export const file = async () => (await call("api/file")).text();
 
@@ -120,7 +121,12 @@ export const linesAround = async (id: string, page = "") =>
 
 export const writers = async () => (await (await call("api/logs/services")).json()) as Writer[];
 
-export const kanban = async (id: string) => (await (await call(`api/kanban/${part(id)}`)).json()) as KanbanDetail;
+/** @param device whose log has it, if that is not the shown one */
+export async function kanban(id: string, device?: string): Promise<KanbanDetail> {
+  const detail = (await (await call(addressOf(`api/kanban/${part(id)}`, device))).json()) as KanbanDetail;
+  // Relative, so that they also hold below a path prefix.
+  return { ...detail, files: detail.files.map(({ name, link }) => ({ name, link: addressOf(link.replace(/^\//, ""), device) })) };
+}
 
 /** Null where the log has nothing of the flow (yet). */
 export async function trace(flow: string): Promise<Trace | null> {
@@ -136,12 +142,12 @@ export async function trace(flow: string): Promise<Trace | null> {
 export const isMissing = async (failure: unknown) =>
   failure instanceof CallFailed && (failure.status === 404 || (failure.status === 503 && (await logLag()) > 0));
 
-/** Type and size of a file of a kanban. Where there is none to show, fails with the reason. */
-export async function fileFacts(address: string): Promise<{ type: string; bytes: number }> {
+/** Type and size of a file of a kanban. A master does not hand on a worker's size. Where there is no file to show, fails with the reason. */
+export async function fileFacts(address: string): Promise<{ type: string; bytes: number | null }> {
   const head = await fetch(address, { method: "HEAD", cache: "no-store", signal: AbortSignal.timeout(TIMEOUT) });
   // An answer to HEAD has no words.
   if (!head.ok) await call(address);
-  return { type: head.headers.get("content-type") ?? "", bytes: Number(head.headers.get("content-length") ?? 0) };
+  return { type: head.headers.get("content-type") ?? "", bytes: throughMaster(address) ? null : Number(head.headers.get("content-length") ?? 0) };
 }
 
 /**

@@ -8,6 +8,7 @@ afterEach(() => vi.unstubAllGlobals());
 function answers(of: Record<string, number>) {
   const asked: string[] = [];
   vi.stubGlobal("sessionStorage", { getItem: () => null });
+  vi.stubGlobal("location", { search: "" });
   vi.stubGlobal("fetch", (path: string) => {
     const id = path.split("/")[2] ?? "";
     asked.push(id);

@@ -35,7 +35,9 @@ export interface PipelineEntry {
 export interface Difference {
   changed: boolean;
   faults: FileFault[];
+  /** Those of this device, and one with the key `part` for each of `workers`. */
   changes: FileChange[];
+  workers?: { name: string; changes: FileChange[] }[];
   pipelineBefore: PipelineEntry[];
   pipelineAfter: PipelineEntry[];
   /** None of the microservices that run now would remain. */

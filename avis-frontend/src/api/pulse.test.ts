@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 
 /** An AION whose parts answer or keep silent, and a page that is seen or not. */
-const aion = { silent: new Set<string>(), gone: false };
+const aion = { silent: new Set<string>(), gone: false, workers: [] as unknown[], asked: [] as string[] };
 const boardNow = () => ({ at: new Date(), services: [], totals: { kanban: 0, lost: 0, waiting: 0, dead: 0, unrouted: 0 } });
 /** A stream of boards, twice a second. */
 class Boards extends EventTarget {
@@ -19,6 +19,8 @@ const page = Object.assign(new EventTarget(), { visibilityState: "visible" });
 beforeEach(() => {
   aion.silent.clear();
   aion.gone = false;
+  aion.workers = [];
+  aion.asked = [];
   vi.stubGlobal("EventSource", Boards);
   vi.useFakeTimers({ now: Date.parse("2026-01-02T03:04:05Z") });
   vi.stubGlobal("window", globalThis);
@@ -26,9 +28,10 @@ beforeEach(() => {
   vi.stubGlobal("navigator", { languages: ["en"] });
   vi.stubGlobal("location", { host: "device" });
   vi.stubGlobal("fetch", (path: string) => {
+    aion.asked.push(path);
     if (aion.silent.has(path)) return new Promise(() => {});
     if (aion.gone) return Promise.reject(new TypeError("Failed to fetch"));
-    return Promise.resolve(Response.json(path === "api/board" ? boardNow() : []));
+    return Promise.resolve(Response.json(path.endsWith("api/board") ? boardNow() : path === "api/workers" ? aion.workers : []));
   });
 });
 
@@ -58,6 +61,25 @@ it("shows no old board as live when only the services answer", async () => {
   await vi.advanceTimersByTimeAsync(30_000);
   expect(phases).not.toContain("live");
   expect(pulse.currentPulse().heard).toBe(heard);
+  end();
+});
+
+it("knows the workers of a master with its first news, and does not show them as live when they no longer come", async () => {
+  aion.workers = [{ name: "press-1" }];
+  const { pulse, end } = await watched();
+  expect(pulse.currentPulse().workers).toEqual(aion.workers);
+  aion.silent.add("api/workers");
+  await vi.advanceTimersByTimeAsync(12_000);
+  expect(pulse.currentPulse().phase).toBe("lost");
+  end();
+});
+
+it("asks the master for all about a worker, without streams", async () => {
+  vi.stubGlobal("location", { host: "master", search: "?worker=press%2F1" });
+  vi.stubGlobal("EventSource", undefined);
+  const { end } = await watched(true);
+  expect(aion.asked).toContain("api/workers/press%2F1/api/board");
+  expect(aion.asked.filter((path) => !path.startsWith("api/workers/press%2F1/api/"))).toEqual([]);
   end();
 });
 

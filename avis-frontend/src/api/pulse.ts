@@ -1,10 +1,12 @@
 import { alertOf, type DiskAlert } from "../model/disk";
 import { graphOf, type Graph } from "../model/graph";
 import { liveOf, type Live } from "../model/live";
+import { shownWorker } from "./address";
 import * as calls from "./calls";
 import { disks } from "./disk";
 import type { Board, Service } from "./records";
 import { pollBoard, watchBoard } from "./watch";
+import { workers as askedWorkers, type WorkerStatus } from "./workers";
 
 /** What the page knows now. It is replaced, never changed, at most once a second. */
 export interface Pulse {
@@ -14,6 +16,8 @@ export interface Pulse {
   heard: number | null;
   failure: string;
   services: readonly Service[];
+  /** Empty unless the shown device is a master. */
+  workers: readonly WorkerStatus[];
   /** The same object as long as services and edges are the same: the layout is worked out anew only with another one. */
   graph: Graph;
   live: Live | null;
@@ -23,6 +27,8 @@ export interface Pulse {
 const SERVICES_EVERY = 2_000;
 const SHOWN_EVERY = 1_000;
 const DISK_EVERY = 60_000;
+/** While there are none. */
+const WORKERS_EVERY = 10_000;
 const LAG_EVERY = 5_000;
 /** A single late answer is no lost connection. */
 const PATIENCE = 8_000;
@@ -31,9 +37,11 @@ const BACK = 2_000;
 
 const listeners = new Set<() => void>();
 let graph: Graph = { nodes: [], edges: [] };
-let pulse: Pulse = { phase: "asking", heard: null, failure: "", services: [], graph, live: null };
+let pulse: Pulse = { phase: "asking", heard: null, failure: "", services: [], workers: [], graph, live: null };
 let services: readonly Service[] | null = null;
 let servicesHeard = 0;
+let workers: readonly WorkerStatus[] = [];
+let workersAsked = -Infinity;
 let board: Board | null = null;
 /** Long ago: one from before a pause is no news. */
 let boardHeard = -Infinity;
@@ -60,7 +68,7 @@ function publish(next: Pulse) {
 function show() {
   if (!services || !board) return;
   const live = liveOf(graph, services, board, pulse.live);
-  publish({ phase: "live", heard: Date.now(), failure: "", services, graph, live: { ...live, facts: { ...live.facts, disk, logLag } } });
+  publish({ phase: "live", heard: Date.now(), failure: "", services, workers, graph, live: { ...live, facts: { ...live.facts, disk, logLag } } });
   expectNews(PATIENCE);
 }
 
@@ -76,13 +84,23 @@ function lose(failure: string) {
   if (phase !== pulse.phase || failure !== pulse.failure) publish({ ...pulse, phase, failure });
 }
 
+/** They come with the services, so that a master never says "all is well" before it knows of them, nor from old news. */
+async function askWorkers(): Promise<readonly WorkerStatus[]> {
+  if (workers.length > 0) return askedWorkers();
+  if (shownWorker() || performance.now() - workersAsked < WORKERS_EVERY) return [];
+  const found = await askedWorkers().catch(() => []);
+  if (services) workersAsked = performance.now();
+  return found;
+}
+
 /** @param failed whether the call before has failed */
 async function askServices(own: number, failed = false) {
   try {
-    const answer = await calls.services();
+    const [answer, itsWorkers] = await Promise.all([calls.services(), askWorkers()]);
     if (own !== round) return;
     const first = !services;
     services = answer;
+    workers = itsWorkers;
     servicesHeard = performance.now();
     const made = graphOf(answer);
     if (JSON.stringify(made) !== JSON.stringify(graph)) graph = made;

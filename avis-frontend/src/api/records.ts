@@ -232,6 +232,8 @@ export interface Hop {
   workMs: number | null;
   metadata: Record<string, unknown>;
   files: number;
+  /** Only in a flow across devices. */
+  device?: string;
 }
 
 export interface Trace {
@@ -254,4 +256,6 @@ export interface Parked {
   trail: { id: string; flow: string };
   kanban: { metadata: Record<string, unknown>; fileList: string[] } | null;
   text: string;
+  /** Only in a flow across devices. Empty for the master. */
+  device?: string;
 }

@@ -119,7 +119,7 @@ export async function signOut(): Promise<void> {
 export function signInAt(provider: string) {
   packDrafts();
   try {
-    sessionStorage.setItem(BACK, location.hash);
+    sessionStorage.setItem(BACK, location.search + location.hash);
   } catch {
     // Then it ends at the beginning.
   }
@@ -128,9 +128,9 @@ export function signInAt(provider: string) {
 
 function backFromProvider() {
   try {
-    const hash = sessionStorage.getItem(BACK);
+    const address = sessionStorage.getItem(BACK);
     sessionStorage.removeItem(BACK);
-    if (hash && !location.hash) location.hash = hash;
+    if (address && !location.hash) location.assign(address);
   } catch {
     // It ends at the beginning.
   }

@@ -1,3 +1,4 @@
+import { addressOf, shownWorker } from "./address";
 import type { Traffic } from "./devices";
 import type { Board, WrittenLine } from "./records";
 
@@ -19,8 +20,31 @@ interface Stream {
   lost: () => void;
 }
 
+const POLLED_EVERY = 2_000;
+
+/** Asks now and then, which holds no connection, until the returned function is called. */
+function poll(ask: () => Promise<void>, lost: () => void): () => void {
+  let timer = 0;
+  let ended = false;
+  const go = async () => {
+    try {
+      await ask();
+    } catch {
+      if (!ended) lost();
+    }
+    if (!ended) timer = window.setTimeout(() => void go(), POLLED_EVERY);
+  };
+  void go();
+  return () => {
+    ended = true;
+    window.clearTimeout(timer);
+  };
+}
+
 /** Follows server-sent events until the returned function is called. */
 function follow({ address, event, heard, silence, ask, asksFirst, lost }: Stream): () => void {
+  // The link between master and worker carries no streams.
+  if (shownWorker()) return poll(ask, lost);
   let source: EventSource | undefined;
   let timer = 0;
   let failures = 0;
@@ -71,7 +95,7 @@ function follow({ address, event, heard, silence, ask, asksFirst, lost }: Stream
 const SLOW = 8_000;
 
 async function askBoard(): Promise<string> {
-  const answer = await fetch("api/board", { cache: "no-store", signal: AbortSignal.timeout(SLOW) });
+  const answer = await fetch(addressOf("api/board"), { cache: "no-store", signal: AbortSignal.timeout(SLOW) });
   if (!answer.ok) throw new Error(answer.statusText);
   return answer.text();
 }
@@ -83,25 +107,16 @@ interface BoardListener {
 
 /** Asks for the board now and then, which holds no connection. */
 export function pollBoard({ heard, lost }: BoardListener): () => void {
-  let timer = 0;
   let ended = false;
-  const ask = async () => {
-    try {
-      const board = JSON.parse(await askBoard()) as Board;
-      if (!ended) heard(board);
-    } catch {
-      if (!ended) lost();
-    }
-    if (!ended) timer = window.setTimeout(() => void ask(), POLLED_EVERY);
-  };
-  void ask();
+  const end = poll(async () => {
+    const board = JSON.parse(await askBoard()) as Board;
+    if (!ended) heard(board);
+  }, lost);
   return () => {
     ended = true;
-    window.clearTimeout(timer);
+    end();
   };
 }
-
-const POLLED_EVERY = 2_000;
 
 /** Watches the board, which comes twice a second. */
 export function watchBoard({ heard, lost }: BoardListener): () => void {

@@ -48,8 +48,8 @@ export interface Answer {
   /** Answers "is all well?" */
   strong: string;
   quiet: string;
-  /** The service that it names first, `parked` where it is about lost, dead or unrouted kanban, or `disk`: the sentence leads there. */
-  about: { service: string; cycle?: true } | "parked" | "disk" | null;
+  /** The service that it names first, `parked` where it is about lost, dead or unrouted kanban, `disk` or `fleet`: the sentence leads there. */
+  about: { service: string; cycle?: true } | "parked" | "disk" | "fleet" | null;
   /** It tells of something else every few seconds, so that a screen reader says it only once. */
   changing?: boolean | undefined;
 }

@@ -6,27 +6,7 @@ import { answerOf } from "./answer";
 import { gapAround, restOf } from "./cycle";
 import { graphOf } from "./graph";
 import { liveOf } from "./live";
-import { board, line, service } from "./samples";
-
-const cycle = (of: Partial<Cycle>): Cycle => ({
-  service: "control",
-  number: 1,
-  source: false,
-  cycleMs: 1,
-  goal: 99.9,
-  onTime: 100,
-  belowGoal: false,
-  seconds: 60,
-  late: 0,
-  causes: [],
-  rival: "",
-  processSeen: true,
-  delays: null,
-  stepSeconds: 60,
-  lateByStep: [],
-  clockJumpedAt: null,
-  ...of,
-});
+import { board, cycle, line, service } from "./samples";
 
 function facts(...cycles: Cycle[]) {
   const services = [service("sensor", "control"), service("control")];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Difference, FileChange, PipelineEntry } from "../api/file";
 import { closed, opened } from "./breaks";
-import { changedGraph, partsOf } from "./difference";
+import { changedGraph, partsOf, plansOf } from "./difference";
 
 const change = (kind: FileChange["kind"], subject: FileChange["subject"], name: string, key = "", before = "", after = ""): FileChange => ({
   kind,
@@ -12,6 +12,31 @@ const change = (kind: FileChange["kind"], subject: FileChange["subject"], name: 
   after,
 });
 const service = (name: string, ...next: string[]): PipelineEntry => ({ name, nextService: next.length > 0 ? { default: next } : {} });
+
+describe("the difference of a file with workers", () => {
+  const [model, address] = [change("CHANGED", "microservice", "press", "env.MODEL", "7", "8"), change("CHANGED", "microservice", "press", "env.PLC", "a", "b")];
+  const workers = [
+    { name: "press-1", changes: [model] },
+    { name: "press-2", changes: [model, address] },
+    { name: "press-3", changes: [model] },
+  ];
+  const parts = workers.map(({ name }) => change("ADDED", "device", name, "part", "", "1 change"));
+
+  it("says what changes on each device, and names those together that change alike", () => {
+    const own = change("ADDED", "microservice", "recorder");
+    expect(plansOf({ changes: [own, ...parts], workers })).toEqual([
+      { workers: [], changes: [own] },
+      { workers: ["press-1", "press-3"], changes: [model] },
+      { workers: ["press-2"], changes: [model, address] },
+    ]);
+  });
+
+  it("marks a microservice that changes only on workers", () => {
+    const pipeline = [service("press")];
+    const { marks } = changedGraph({ changed: true, faults: [], changes: parts, workers, pipelineBefore: pipeline, pipelineAfter: pipeline });
+    expect(marks.get("press")).toBe("changed");
+  });
+});
 
 describe("the difference as a graph", () => {
   const difference: Difference = {

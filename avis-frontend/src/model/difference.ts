@@ -7,8 +7,27 @@ export interface ChangedGraph extends Graph {
   marks: ReadonlyMap<string, Mark>;
 }
 
+/** What changes alike on these workers. Without workers: on the device that has the file. */
+export interface DevicePlan {
+  workers: string[];
+  changes: FileChange[];
+}
+
+/** The changes by device, as `aionctl diff` has them. Workers with the same changes share an entry. */
+export function plansOf({ changes, workers = [] }: Pick<Difference, "changes" | "workers">): DevicePlan[] {
+  const own = changes.filter(({ subject, key }) => subject !== "device" || key !== "part");
+  const plans = new Map<string, DevicePlan>();
+  for (const worker of workers) {
+    const same = JSON.stringify(worker.changes);
+    plans.set(same, { workers: [...(plans.get(same)?.workers ?? []), worker.name], changes: worker.changes });
+  }
+  return [...(own.length > 0 ? [{ workers: [], changes: own }] : []), ...plans.values()];
+}
+
 /** Two pipelines as one graph. Those parts that no change touches are left out. */
-export function changedGraph({ pipelineBefore, pipelineAfter, changes }: Difference): ChangedGraph {
+export function changedGraph(difference: Difference): ChangedGraph {
+  const { pipelineBefore, pipelineAfter } = difference;
+  const changes = plansOf(difference).flatMap((plan) => plan.changes);
   const renamed = new Map(changes.filter(({ kind }) => kind === "RENAMED").map(({ before, after }) => [before, after]));
   const named = (id: string) => renamed.get(id) ?? id;
   const earlier = pipelineBefore.map(({ name, nextService }) => ({

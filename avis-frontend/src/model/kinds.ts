@@ -8,3 +8,11 @@ export type Mark = "added" | "removed" | "changed" | "same";
 
 /** What a change does to what runs, beyond what it says. */
 export type Effect = "restarts" | "restartsPods" | "restartsAll" | "moves" | "ends" | "endsNumbers" | "pauses";
+
+/** What is wrong with a worker: by its own report, by its connection, or with its part of services.yml. */
+export type WorkerTrouble = "gives-up" | "lost" | "blocked" | "down" | "crashing" | "stuck" | "disk" | "behind" | "unknown" | "away" | "refused" | "held" | "removed";
+
+/** What a roll-out is judged by. */
+export type Figure = "givenUp" | "rate" | "time" | "restarts" | "errors";
+export type RolloutStepName = "one" | "tenth" | "all";
+export type RolloutStepState = "waiting" | "running" | "passed" | "stopped";

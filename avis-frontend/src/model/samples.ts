@@ -1,4 +1,6 @@
-import type { Board, Instance, Line, Service } from "../api/records";
+import type { Board, Cycle, Instance, Line, Service } from "../api/records";
+import type { Evidence, Rollout } from "../api/rollout";
+import type { WorkerHealth, WorkerStatus } from "../api/workers";
 
 /** Answers of AION for tests: each function fills in what a test does not care about. */
 
@@ -46,6 +48,74 @@ export const board = (services: Line[], at = "2026-01-31T12:00:00Z"): Board => (
   at,
   services,
   totals: { kanban: 0, lost: 0, waiting: 0, dead: 0, unrouted: 0 },
+});
+
+export const cycle = (of: Partial<Cycle>): Cycle => ({
+  service: "control",
+  number: 1,
+  source: false,
+  cycleMs: 1,
+  goal: 99.9,
+  onTime: 100,
+  belowGoal: false,
+  seconds: 60,
+  late: 0,
+  causes: [],
+  rival: "",
+  processSeen: true,
+  delays: null,
+  stepSeconds: 60,
+  lateByStep: [],
+  clockJumpedAt: null,
+  ...of,
+});
+
+export const worker = (name: string, health: Partial<WorkerHealth> = {}, of: Partial<WorkerStatus> = {}): WorkerStatus => ({
+  name,
+  state: "current",
+  why: "",
+  ageMs: 2_000,
+  health: { trouble: "", service: "", reason: "", troubleMs: 0, waiting: 0, dead: 0, lost: 0, ...health },
+  ...of,
+});
+
+/** Sixty workers that are well, except for these. */
+export const plant = (...unwell: WorkerStatus[]): WorkerStatus[] =>
+  Object.entries({ press: 30, gate: 20, shop: 10 })
+    .flatMap(([group, size]) => Array.from({ length: size }, (_, index) => `${group}-${`${index + 1}`.padStart(2, "0")}`))
+    .map((name) => unwell.find((one) => one.name === name) ?? worker(name));
+
+export const evidence = (figure: Evidence["figure"], now: number, before: number | null, others: number | null, of: Partial<Evidence> = {}): Evidence => ({
+  figure,
+  microservice: "surface-inspection",
+  devices: ["press-01"],
+  worse: false,
+  now,
+  before,
+  others,
+  text: "",
+  reason: "",
+  ...of,
+});
+
+/** A roll-out to sixty workers whose three steps are in these states. */
+export const rollout = (state: Rollout["state"], steps: Rollout["steps"][number]["state"][], of: Partial<Rollout> = {}): Rollout => ({
+  state,
+  summary: "",
+  revision: "43",
+  startedAt: "2026-01-31T13:43:00Z",
+  endedAt: null,
+  secondsLeft: 0,
+  steps: (["one", "tenth", "all"] as const).map((name, index) => {
+    const [from, to] = [[0, 1, 7][index] ?? 0, [1, 7, 60][index] ?? 0];
+    const reached = steps[index] ?? "waiting";
+    const devices = reached === "waiting" ? [] : plant().slice(from, to);
+    return { name, state: reached, size: to - from, devices: devices.map((one) => one.name), note: "" };
+  }),
+  evidence: [],
+  givenUp: {},
+  away: [],
+  ...of,
 });
 
 /** The pipeline of the pictures. */

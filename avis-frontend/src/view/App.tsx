@@ -1,7 +1,9 @@
 import { Suspense, useEffect, useEffectEvent, useLayoutEffect, useMemo, useState, useSyncExternalStore, type ReactNode } from "react";
+import { shownWorker } from "../api/address";
 import { currentPulse, onPulse, streamBoard, type Pulse } from "../api/pulse";
 import { currentVisitor, onSignIn, signedIn, signOut, type SignIn, type Visitor } from "../api/session";
 import { answerOf, type Answer } from "../model/answer";
+import { answerOfMaster } from "../model/fleet";
 import { namesLike } from "../model/search";
 import { storeLanguage, storedLanguage, useWords, wordsOf, WordsContext, type Words } from "../words";
 import { Empty } from "./Empty";
@@ -9,7 +11,7 @@ import { Header } from "./Header";
 import { loaded } from "./loaded";
 import { otherPages } from "./otherPages";
 import { Pipeline } from "./Pipeline";
-import { behind, boxOf, open, routeOf, rowOf, toKanban, toPipeline, toSearch, useHash } from "./route";
+import { behind, boxOf, open, routeOf, rowOf, toFleet, toKanban, toPipeline, toSearch, toService, toWorker, useHash } from "./route";
 import { Quiet } from "./Quiet";
 import { SignInPage } from "./SignInPage";
 import { TellContext } from "./tell";
@@ -22,15 +24,16 @@ const OtherPage = loaded(otherPages);
 /** The sentence at the top, with what the connection has to say first. */
 function sentence(pulse: Pulse, words: Words): Answer {
   const quiet = words.tryingAgain;
+  const worker = shownWorker();
   switch (pulse.phase) {
     case "asking":
       return { tone: "rest", strong: words.asking, quiet: "", about: null };
     case "silent":
-      return { tone: "stale", strong: words.noAnswer, quiet, about: null };
+      return { tone: "stale", strong: worker ? words.fleet.noAnswerFrom(worker) : words.noAnswer, quiet, about: null };
     case "lost":
       return { tone: "stale", strong: words.noNews(words.format.when(pulse.heard ?? 0)), quiet, about: null };
     case "live":
-      return pulse.live ? answerOf(pulse.live.facts, words) : { tone: "rest", strong: words.asking, quiet: "", about: null };
+      return pulse.live ? answerOfMaster(answerOf(pulse.live.facts, words), pulse.workers, words) : { tone: "rest", strong: words.asking, quiet: "", about: null };
   }
 }
 
@@ -77,10 +80,16 @@ function Page({ language, session, visitor }: { language: ReactNode; session: Si
   const words = useWords();
   const pulse = useSyncExternalStore(onPulse, currentPulse);
   const hash = useHash();
+  const worker = shownWorker();
+  const master = pulse.workers.length > 0;
   useRest(() => {
-    if (location.hash) open(toPipeline);
+    if (worker) open(toWorker("", toFleet));
+    else if (master) open(toFleet);
+    else if (location.hash) open(toPipeline);
   });
-  const route = useMemo(() => routeOf(hash), [hash]);
+  // A master that runs nothing itself has no pipeline to open with.
+  const onlyManages = master && pulse.services.length === 0;
+  const route = useMemo(() => routeOf(onlyManages && routeOf(hash).page === "pipeline" ? toFleet : hash), [hash, onlyManages]);
   useEffect(() => streamBoard(route.page !== "logs" && route.page !== "picks" && route.page !== "devices"), [route.page]);
   const [search, setSearch] = useState("");
   const [told, tell] = useState<Answer | null>(null);
@@ -90,14 +99,19 @@ function Page({ language, session, visitor }: { language: ReactNode; session: Si
   const asked = route.page === "kanban" ? toSearch(route.search) : searched;
   if (asked !== searched) setSearched(asked);
   const lastSearch = useEffectEvent(() => searched);
-  const hits = useMemo(() => new Set(namesLike(search, pulse.graph.nodes.map(({ id }) => id))), [search, pulse.graph]);
+  const workers = route.page === "fleet" ? pulse.workers : null;
+  const hits = useMemo(() => new Set(namesLike(search, workers?.map(({ name }) => name) ?? pulse.graph.nodes.map(({ id }) => id))), [search, workers, pulse.graph]);
 
   useEffect(() => {
-    document.title = `${answer.strong.replace(/\.$/, "")} – AION`;
-  }, [answer.strong]);
+    document.title = `${answer.strong.replace(/\.$/, "")} – ${worker ?? "AION"}`;
+  }, [answer.strong, worker]);
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
-      if (event.key !== "Escape" || !location.hash || event.defaultPrevented) return;
+      if (event.key !== "Escape" || event.defaultPrevented) return;
+      if (!location.hash) {
+        if (shownWorker()) location.assign(toWorker("", toFleet));
+        return;
+      }
       // Back to the box or row that was open.
       const open = routeOf(location.hash);
       location.hash = behind(open, lastSearch());
@@ -112,12 +126,21 @@ function Page({ language, session, visitor }: { language: ReactNode; session: Si
   const parked = (pulse.live?.facts.dead ?? 0) + (pulse.live?.facts.unrouted ?? 0);
   return (
     <TellContext value={tell}>
-      <Header answer={answer} page={route.page} parked={parked} search={search} setSearch={setSearch} hits={[...hits]}>
+      <Header
+        answer={answer}
+        page={route.page}
+        master={master}
+        onlyManages={onlyManages}
+        parked={parked}
+        search={search}
+        setSearch={setSearch}
+        hits={[...hits].map((name) => (workers ? toWorker(name) : toService(name)))}
+      >
         {!phone && language}
       </Header>
       {route.page !== "pipeline" ? (
         <Suspense fallback={<main />}>
-          <OtherPage route={route} pulse={pulse} searched={searched} changes={session === "in"} />
+          <OtherPage route={route} pulse={pulse} searched={searched} hits={hits} changes={session === "in"} />
         </Suspense>
       ) : pulse.live && pulse.services.length > 0 ? (
         <Pipeline pulse={pulse} live={pulse.live} route={route} hits={hits} />

@@ -1,15 +1,27 @@
 import { useSyncExternalStore } from "react";
-import type { FileChange } from "../api/file";
+import type { Difference, FileChange } from "../api/file";
 import { currentPulse, onPulse } from "../api/pulse";
-import { partsOf, type ChangedPart } from "../model/difference";
+import { partsOf, plansOf, type ChangedPart } from "../model/difference";
 import { useWords, type Words } from "../words";
 import { SIGNS } from "./ChangeGraph";
 import { Commands } from "./Commands";
 
 const SIGN_OF = { ADDED: "+", REMOVED: "−", CHANGED: "~", RENAMED: "~" } as const;
 
-/** What changes, in words: as `aionctl diff` says it, by microservice, with what that does to what runs. */
-export function ChangeList({ changes }: { changes: readonly FileChange[] }) {
+/** What changes, in words: as `aionctl diff` says it, by device and microservice, with what that does to what runs. */
+export function ChangeList({ difference }: { difference: Pick<Difference, "changes" | "workers"> }) {
+  const words = useWords();
+  if (!difference.workers?.length) return <Parts changes={difference.changes} here />;
+  return plansOf(difference).map(({ workers, changes }) => (
+    <div key={workers[0] ?? ""} className="device-plan">
+      <h3>{workers.length > 0 ? words.file.onWorkers(workers) : words.file.onThisDevice}</h3>
+      {changes.length > 0 ? <Parts changes={changes} here={workers.length === 0} /> : <p className="quiet">{words.file.noDifference}</p>}
+    </div>
+  ));
+}
+
+/** @param here whether they are those of this device, whose queues the page knows */
+function Parts({ changes, here }: { changes: readonly FileChange[]; here: boolean }) {
   const words = useWords();
   return (
     <ul className="changes">
@@ -31,7 +43,7 @@ export function ChangeList({ changes }: { changes: readonly FileChange[] }) {
               ))}
             </ul>
           )}
-          <Effects part={part} />
+          <Effects part={part} here={here} />
         </li>
       ))}
     </ul>
@@ -72,10 +84,10 @@ function textOf({ subject, key, before, after }: FileChange, words: Words): stri
   return `${key}: ${[before, after].filter(Boolean).join(" → ")}`;
 }
 
-function Effects({ part }: { part: ChangedPart }) {
+function Effects({ part, here }: { part: ChangedPart; here: boolean }) {
   const words = useWords();
   const { live } = useSyncExternalStore(onPulse, currentPulse);
-  const waiting = part.mark === "removed" ? (live?.nodes.get(part.name)?.counts.waiting ?? 0) : 0;
+  const waiting = here && part.mark === "removed" ? (live?.nodes.get(part.name)?.counts.waiting ?? 0) : 0;
   const said = part.effects.map((effect) => words.file.effect[effect]);
   if (waiting > 0) said.push(words.file.stillWait(words.format.count(waiting), part.name));
   return (

@@ -9,6 +9,7 @@ beforeEach(() => {
   log.pages.clear();
   log.asked = [];
   vi.useFakeTimers();
+  vi.stubGlobal("location", { search: "" });
   vi.stubGlobal("fetch", (path: string) => {
     const query = new URLSearchParams(path.split("?")[1]);
     // What the sender has finished last is something else.

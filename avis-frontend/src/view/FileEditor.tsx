@@ -3,6 +3,7 @@ import { whyFailed } from "../api/calls";
 import { draftOn, keepDraft } from "../api/drafts";
 import { apply, changedMeanwhile, storedFaults, type Difference, type StoredFile } from "../api/file";
 import { closed, opened } from "../model/breaks";
+import { plansOf } from "../model/difference";
 import { answerOfFile, draftOf, meets, type Draft } from "../model/edited";
 import { partOf } from "../model/file";
 import { faultsNow } from "../model/rules";
@@ -66,7 +67,7 @@ export function FileEditor({ part, stored, failure: lost, changes, again }: File
   const read = useAsked(`faults ${writes}`, async () => (writes ? [] : storedFaults()), 0).value;
   const faults = useMemo(() => (writes ? (compared ? faultsNow(compared.difference.faults, compared.text, text) : []) : (read ?? [])), [writes, compared, text, read]);
   const wrong = faults.some(({ severity }) => severity === "ERROR");
-  useTell(answerOfFile({ stored, same, checked: writes ? current && { faults, changes: current.changes.length } : { faults, changes: 0 }, failure: lost }, words));
+  useTell(answerOfFile({ stored, same, checked: writes ? current && { faults, changes: plansOf(current).flatMap((plan) => plan.changes).length } : { faults, changes: 0 }, failure: lost }, words));
 
   const [led, setLed] = useState<string | null>(null);
   if (part !== led) {
@@ -218,7 +219,7 @@ export function FileEditor({ part, stored, failure: lost, changes, again }: File
             {compared.difference.changes.length > 0 ? (
               <>
                 <ChangeGraph difference={compared.difference} />
-                <ChangeList changes={compared.difference.changes} />
+                <ChangeList difference={compared.difference} />
               </>
             ) : (
               <p className="quiet">{words.file.noDifference}</p>

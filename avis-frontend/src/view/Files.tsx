@@ -12,8 +12,8 @@ export function Files({ files }: { files: readonly { name: string; link: string 
   return (
     <ul className="files">
       {files.slice(0, MOST).map(({ name, link }, place) => (
-        // Relative, so that it also holds below a path prefix. Those of the next kanban take the places of these.
-        <File key={place} name={visible(name.split("/").at(-1) || name)} link={link.replace(/^\//, "")} />
+        // Those of the next kanban take the places of these.
+        <File key={place} name={visible(name.split("/").at(-1) || name)} link={link} />
       ))}
       {files.length > MOST && <li className="quiet">{words.andMore(words.format.count(files.length - MOST))}</li>}
     </ul>
@@ -40,7 +40,7 @@ function File(file: { name: string; link: string }) {
     );
   }
   const { name, link } = value;
-  const size = <span className="quiet">{words.format.bytes(value.bytes)}</span>;
+  const size = value.bytes !== null && <span className="quiet">{words.format.bytes(value.bytes)}</span>;
   if (value.type.startsWith("image/")) {
     return (
       <li className="picture">

@@ -1,7 +1,10 @@
 import { useState } from "react";
+import { shownWorker } from "../api/address";
 import * as calls from "../api/calls";
 import type { Parked, Service, Trace } from "../api/records";
+import { fleetServices, fleetTrace, type DeviceServices } from "../api/workers";
 import type { Answer } from "../model/answer";
+import { joinedServices } from "../model/fleet";
 import { BY_HAND, byHandOf, longest, timelineOf, type Timeline as Line } from "../model/timeline";
 import { useWords, type Words } from "../words";
 import { KanbanPanel } from "./KanbanPanel";
@@ -18,6 +21,8 @@ interface FlowPageProps {
   flow: string;
   chosen: string | null;
   services: readonly Service[];
+  /** Whether the device is a master or one of its workers. */
+  acrossDevices: boolean;
   /** By the clock of the device, which has also stamped the kanban. Null before it is known. */
   now: number | null;
   /** How far the log is behind, in milliseconds. */
@@ -26,14 +31,18 @@ interface FlowPageProps {
 }
 
 /** One flow: where its kanban went, how long each step took, and what they carried. */
-export function FlowPage({ flow, chosen, services, now, logLag, back }: FlowPageProps) {
+export function FlowPage({ flow, chosen, services, acrossDevices, now, logLag, back }: FlowPageProps) {
   const words = useWords();
   const [ended, setEnded] = useState("");
-  const { value, failure, heard } = useAsked(`flow ${flow}`, () => followed(flow), ended === flow ? 0 : EVERY);
+  const { value, failure, heard } = useAsked<Followed>(
+    `flow ${flow} ${acrossDevices}`,
+    (before) => (acrossDevices ? followedAcross(flow, before) : followed(flow)),
+    ended === `${flow} ${acrossDevices}` ? 0 : EVERY,
+  );
   const trace = value?.trace;
-  const line = trace || value?.parked.length ? timelineOf(trace ?? NOTHING, services, value?.parked ?? [], now ?? heard ?? 0) : null;
+  const line = trace || value?.parked.length ? timelineOf(trace ?? NOTHING, value?.devices ? joinedServices(value.devices) : services, value?.parked ?? [], now ?? heard ?? 0) : null;
   const ends = line !== null && line.open.length === 0;
-  if (ends && ended !== flow) setEnded(flow);
+  if (ends && ended !== `${flow} ${acrossDevices}`) setEnded(`${flow} ${acrossDevices}`);
   // The log may lack the rest of the flow, or all of it.
   const late = logLag > 0 && !ends && !line?.open.some(({ parked }) => parked);
   useTell(late ? logBehind(logLag, words) : line ? answerOf(line, words) : none(value !== undefined, failure, words));
@@ -53,11 +62,19 @@ export function FlowPage({ flow, chosen, services, now, logLag, back }: FlowPage
         </p>
         {line && <Timeline line={line} chosen={shown?.id} />}
         {trace?.complete === false && <p className="quiet">{words.cut}</p>}
+        {value?.missing && <p className="quiet">{words.fleet.notAsked(value.missing)}</p>}
         <NoNews failure={failure} heard={heard} />
         {!line && value && !late && <p className="quiet">{`${words.notInLogYet} ${words.kept}`}</p>}
       </div>
       {shown && line && (
-        <KanbanPanel key={shown.id} hop={shown} index={line.steps.findIndex(({ hop }) => hop === shown)} of={line.steps.length} picked={chosen === shown.id} />
+        <KanbanPanel
+          key={shown.id}
+          hop={shown}
+          device={shown.device === (shownWorker() ?? value?.devices?.[0]?.device) ? undefined : shown.device}
+          index={line.steps.findIndex(({ hop }) => hop === shown)}
+          of={line.steps.length}
+          picked={chosen === shown.id}
+        />
       )}
     </main>
   );
@@ -65,7 +82,23 @@ export function FlowPage({ flow, chosen, services, now, logLag, back }: FlowPage
 
 const NOTHING: Trace = { flow: "", hops: [], complete: true };
 
-async function followed(flow: string): Promise<{ trace: Trace | null; parked: Parked[] }> {
+interface Followed {
+  trace: Trace | null;
+  parked: Parked[];
+  /** In a flow across devices: the microservices of each, and the names of those that did not answer. */
+  devices?: DeviceServices[];
+  missing?: string;
+}
+
+async function followedAcross(flow: string, before: Followed | undefined): Promise<Followed> {
+  const [found, devices] = await Promise.all([fleetTrace(flow), before?.devices ?? fleetServices()]);
+  const parked = (found?.parked ?? []).map((one) => (one.device === devices[0]?.device ? { ...one, device: "" } : one));
+  const trace = found?.hops.length ? found : null;
+  if (!trace && parked.length === 0) await lookForKanban(flow);
+  return { trace, parked, devices, missing: found?.missing.map(({ device }) => device).join(", ") };
+}
+
+async function followed(flow: string): Promise<Followed> {
   const [trace, dead, unrouted] = await Promise.all([calls.trace(flow), calls.parked("dead"), calls.parked("unrouted")]);
   const parked = [...dead, ...unrouted].filter(({ trail }) => trail.flow === flow);
   if (!trace && parked.length === 0) await lookForKanban(flow);
@@ -97,8 +130,10 @@ export function answerOf(line: Line, words: Words): Answer {
   const tell = (tone: Answer["tone"], strong: string, quiet = "", about: Answer["about"] = null): Answer => ({ tone, strong, quiet, about });
   const stuck = line.open.find(({ parked }) => parked);
   const after = line.steps.length > 0 ? words.after(time(line.length)) : "";
-  if (stuck?.parked?.queue === "dead") return tell("bad", words.flowGivenUp(stuck.service), after, "parked");
-  if (stuck) return tell("warn", words.flowUnrouted(line.steps[stuck.parent ?? -1]?.hop.service ?? ""), after, "parked");
+  // In a flow across devices, the row of the parked kanban leads to its device.
+  const about = stuck?.parked?.device === undefined ? "parked" : null;
+  if (stuck?.parked?.queue === "dead") return tell("bad", words.flowGivenUp(stuck.service), after, about);
+  if (stuck) return tell("warn", words.flowUnrouted(line.steps[stuck.parent ?? -1]?.hop.service ?? ""), after, about);
   const [next] = line.open;
   if (next) {
     const sent = line.steps[next.parent ?? 0]?.work.to ?? 0;

@@ -1,17 +1,23 @@
 import { useEffect, useRef } from "react";
+import { shownWorker } from "../api/address";
 import type { Answer } from "../model/answer";
 import { useWords } from "../words";
 import { Icon, markOf } from "./Icon";
-import { open, toCycle, toDevices, toDisk, toHistory, toKanban, toLogs, toParked, toPicks, toPipeline, toService, type Route } from "./route";
+import { open, toCycle, toDevices, toDisk, toFleet, toHistory, toKanban, toLogs, toParked, toPicks, toPipeline, toRollout, toService, toWorker, type Route } from "./route";
 import { LOG_TEXT } from "./Fields";
 import { useSpoken } from "./tell";
 
 interface HeaderProps {
   answer: Answer;
   page: Route["page"];
+  /** Whether the device has workers. */
+  master: boolean;
+  /** Whether it has no microservices besides. */
+  onlyManages: boolean;
   parked: number;
   search: string;
   setSearch: (text: string) => void;
+  /** The addresses of what the search has found. */
   hits: readonly string[];
   children: React.ReactNode;
 }
@@ -19,8 +25,11 @@ interface HeaderProps {
 /** Characters that fit the header of a small screen in its full size. */
 const LONG = 66;
 
+const addressAbout = (about: NonNullable<Answer["about"]>) =>
+  typeof about === "string" ? { parked: toParked, disk: toDisk, fleet: toFleet }[about] : (about.cycle ? toCycle : toService)(about.service);
+
 /** The answer to "is all well?", and the ways to everything else. */
-export function Header({ answer, page, parked, search, setSearch, hits, children }: HeaderProps) {
+export function Header({ answer, page, master, onlyManages, parked, search, setSearch, hits, children }: HeaderProps) {
   const words = useWords();
   const field = useRef<HTMLInputElement>(null);
   /** How often Enter was pressed for this text: each time opens the next hit. */
@@ -42,12 +51,14 @@ export function Header({ answer, page, parked, search, setSearch, hits, children
     window.addEventListener("keydown", onKey);
     return () => window.removeEventListener("keydown", onKey);
   }, [page]);
-  const leads = answer.about === "parked" ? toParked : answer.about === "disk" ? toDisk : answer.about ? (answer.about.cycle ? toCycle : toService)(answer.about.service) : null;
+  const leads = answer.about && addressAbout(answer.about);
+  const worker = shownWorker();
   const strong = <b>{answer.strong}</b>;
   const quiet = <span className="quiet">{answer.quiet}</span>;
   return (
     <header className="top">
       <h1 className={answer.strong.length > LONG ? `${answer.tone} long` : answer.tone}>
+        {worker && <span className="shown-worker">{worker}</span>}
         <Icon mark={markOf[answer.tone]} />
         <span role="status" aria-live={spoken} title={`${answer.strong} ${answer.quiet}`.trim()}>
           {leads && answer.about !== "parked" ? <a href={leads}>{strong}</a> : strong}{" "}
@@ -55,9 +66,22 @@ export function Header({ answer, page, parked, search, setSearch, hits, children
         </span>
       </h1>
       <nav>
-        <a href={toPipeline} aria-current={page === "pipeline" || page === "queue" || page === "cycle" ? "page" : undefined}>
-          {words.pipeline}
-        </a>
+        {(master || worker) && (
+          <a className="to-fleet" href={worker ? toWorker("", toFleet) : toFleet} aria-current={page === "fleet" ? "page" : undefined}>
+            {worker && <span aria-hidden="true">← </span>}
+            {words.fleet.title}
+          </a>
+        )}
+        {master && (
+          <a className="only-wide" href={toRollout} aria-current={page === "rollout" ? "page" : undefined}>
+            {words.rollout.title}
+          </a>
+        )}
+        {!onlyManages && (
+          <a href={toPipeline} aria-current={page === "pipeline" || page === "queue" || page === "cycle" ? "page" : undefined}>
+            {words.pipeline}
+          </a>
+        )}
         <a className="not-on-phone" href={toHistory} aria-current={page === "history" ? "page" : undefined}>
           {words.history.title}
         </a>
@@ -77,11 +101,11 @@ export function Header({ answer, page, parked, search, setSearch, hits, children
         <form
           role="search"
           // The log has a search of its own.
-          className={`${search ? "find active" : "find"} ${page === "pipeline" || page === "parked" ? "" : "away"}`}
+          className={`${search ? "find active" : "find"} ${page === "pipeline" || page === "parked" || page === "fleet" ? "" : "away"}`}
           onSubmit={(event) => {
             event.preventDefault();
             const next = hits[entered.current++ % hits.length];
-            if (next) location.hash = toService(next);
+            if (next) open(next);
           }}
         >
           <input

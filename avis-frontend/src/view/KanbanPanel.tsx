@@ -12,6 +12,8 @@ import { useAsked } from "./useAsked";
 
 interface KanbanPanelProps {
   hop: Hop;
+  /** Whose log has it, if that is not the shown device. */
+  device: string | undefined;
   index: number;
   of: number;
   /** Whether somebody has chosen it; else it is the one that the page shows first. */
@@ -19,9 +21,9 @@ interface KanbanPanelProps {
 }
 
 /** What one kanban of a flow carries: pictures, files, metadata. */
-export function KanbanPanel({ hop, index, of, picked }: KanbanPanelProps) {
+export function KanbanPanel({ hop, device, index, of, picked }: KanbanPanelProps) {
   const words = useWords();
-  const { value, failure } = useAsked(`kanban ${hop.id}`, () => calls.kanban(hop.id), 0);
+  const { value, failure } = useAsked(`kanban ${hop.id}`, () => calls.kanban(hop.id, device), 0);
   const title = hop.service === BY_HAND ? words.sentByHand : words.kanbanOf(visible(hop.service));
   const payloads = payloadsOf(hop.metadata);
   const files = value?.files ?? [];

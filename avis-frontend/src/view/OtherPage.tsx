@@ -1,8 +1,10 @@
 import { Suspense } from "react";
+import { shownWorker } from "../api/address";
 import type { Pulse } from "../api/pulse";
 import { CyclePage } from "./CyclePage";
 import { DevicesPage } from "./DevicesPage";
 import { DiskPage } from "./DiskPage";
+import { FleetPage } from "./FleetPage";
 import { FlowPage } from "./FlowPage";
 import { HistoryPage } from "./HistoryPage";
 import { KanbanPage } from "./KanbanPage";
@@ -12,6 +14,7 @@ import { LogsPage } from "./LogsPage";
 import { ParkedPage } from "./ParkedPage";
 import { PicksPage } from "./PicksPage";
 import { QueuePage } from "./QueuePage";
+import { RolloutPage } from "./RolloutPage";
 import type { Route } from "./route";
 import { RulesPage } from "./RulesPage";
 import { SendPage } from "./SendPage";
@@ -24,11 +27,13 @@ interface OtherPageProps {
   pulse: Pulse;
   /** The address of the last search for kanban. */
   searched: string;
+  /** The names that the search has found. */
+  hits: ReadonlySet<string>;
   changes: boolean;
 }
 
 /** All pages but the pipeline, which comes first and is there sooner without them. */
-export default function OtherPage({ route, pulse, searched, changes }: OtherPageProps) {
+export default function OtherPage({ route, pulse, searched, hits, changes }: OtherPageProps) {
   const { services, live } = pulse;
   switch (route.page) {
     case "parked":
@@ -43,10 +48,24 @@ export default function OtherPage({ route, pulse, searched, changes }: OtherPage
       return <CyclePage key={route.service} name={route.service} pulse={pulse} />;
     case "history":
       return <HistoryPage services={services} />;
+    case "fleet":
+      return <FleetPage pulse={pulse} hits={hits} />;
+    case "rollout":
+      return <RolloutPage changes={changes} />;
     case "kanban":
       return <KanbanPage search={route.search} services={services} facts={live?.facts} changes={changes} />;
     case "flow":
-      return <FlowPage flow={route.flow} chosen={route.kanban} services={services} now={live?.at ?? null} logLag={live?.facts.logLag ?? 0} back={searched} />;
+      return (
+        <FlowPage
+          flow={route.flow}
+          chosen={route.kanban}
+          services={services}
+          acrossDevices={pulse.workers.length > 0 || shownWorker() !== null}
+          now={live?.at ?? null}
+          logLag={live?.facts.logLag ?? 0}
+          back={searched}
+        />
+      );
     case "send":
       return <SendPage services={live && services} chosen={route.service} changes={changes} />;
     case "logs":
@@ -62,7 +81,8 @@ export default function OtherPage({ route, pulse, searched, changes }: OtherPage
     case "file":
       return (
         <Suspense fallback={<main />}>
-          <FilePage part={route.part} revision={route.revision} changes={changes} />
+          {/* The master would replace what is changed in a worker's part. */}
+          <FilePage part={route.part} revision={route.revision} changes={changes && !shownWorker()} />
         </Suspense>
       );
   }

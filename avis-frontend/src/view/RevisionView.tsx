@@ -83,7 +83,7 @@ export function RevisionView({ id, stored, changes, again }: RevisionViewProps) 
             {difference.changes.length > 0 ? (
               <>
                 <ChangeGraph difference={difference} />
-                <ChangeList changes={difference.changes} />
+                <ChangeList difference={difference} />
               </>
             ) : (
               <p className="quiet">{words.file.noDifference}</p>

@@ -1,5 +1,6 @@
 import { useSyncExternalStore } from "react";
 import * as calls from "../api/calls";
+import { currentPulse } from "../api/pulse";
 import type { Service } from "../api/records";
 import { onSignIn, signedIn } from "../api/session";
 import { worstOf } from "../model/cycle";
@@ -16,7 +17,7 @@ import { LatestPicture } from "./LatestPicture";
 import { LiveVideo } from "./LiveVideo";
 import { Output } from "./Output";
 import { Panel, Part } from "./Panel";
-import { toCycle, toEdge, toFile, toFlow, toQueue, toSearch, toSend } from "./route";
+import { toCycle, toEdge, toFile, toFlow, toQueue, toSearch, toSend, toService, toWorker } from "./route";
 import { saysNode, saysState, saysWaiting } from "./says";
 import { ServiceCurve } from "./ServiceCurve";
 import { AskedSlowness } from "./Slowness";
@@ -36,11 +37,17 @@ export function ServicePanel({ id, services, graph, live }: ServicePanelProps) {
   const words = useWords();
   const session = useSyncExternalStore(onSignIn, signedIn);
   const node = live.nodes.get(id);
-  const device = id.split("@")[1];
+  const [own = id, device] = id.split("@");
   if (device) {
     return (
       <Panel title={id}>
-        <p>{words.otherDevice(device)}</p>
+        {currentPulse().workers.some(({ name }) => name === device) ? (
+          <a className="link" href={toWorker(device, toService(own))}>
+            {words.fleet.serviceOn(own, device)}
+          </a>
+        ) : (
+          <p>{words.otherDevice(device)}</p>
+        )}
         <Ways graph={graph} live={live} id={id} />
       </Panel>
     );

@@ -3,7 +3,7 @@ import { byHandOf, ticksOf, type Open, type Step, type Timeline as Line } from "
 import { useWords } from "../words";
 import { Icon } from "./Icon";
 import { nameOf } from "./KanbanPage";
-import { toFlow, toParked } from "./route";
+import { toFlow, toParked, toWorker } from "./route";
 
 /** Percent of the width in which the words about a bar have room. */
 const ROOM = 36;
@@ -58,7 +58,7 @@ function StepRow({ step: { hop, wait, work, parent }, index, steps, share, curre
   return (
     <li>
       <a href={toFlow(hop.flow, hop.id)} aria-current={current ? "true" : undefined}>
-        <Who name={nameOf(hop.service, words)} below={hop.number > 1 ? words.instance(hop.number) : hop.toDevice && words.on(hop.toDevice)} />
+        <Who name={nameOf(hop.service, words)} below={[hop.device, hop.number > 1 ? words.instance(hop.number) : hop.toDevice && words.on(hop.toDevice)].filter(Boolean).join(", ")} />
         <span className="track">
           <Joint from={parent} row={index} to={start} steps={steps} share={share} />
           {wait && <i className="wait" style={{ left: share(wait.from), right: `calc(100% - ${share(wait.to)})` }} />}
@@ -80,8 +80,8 @@ function OpenRow({ open, row, steps, share }: { open: Open; row: number; steps: 
   const failed = parked?.queue === "dead";
   return (
     <li className={parked ? "stuck" : "open"}>
-      <a href={parked ? toParked : undefined}>
-        <Who name={(failed || !parked) && service ? service : "?"} below={parked ? (failed ? words.givenUpHere : words.noNextHere) : words.notThereYet} mark={parked ? "failed" : "waiting"} />
+      <a href={parked ? (parked.device === undefined ? toParked : toWorker(parked.device, toParked)) : undefined}>
+        <Who name={(failed || !parked) && service ? service : "?"} below={parked ? (failed ? words.givenUpHere : words.noNextHere) + (parked.device ? `, ${parked.device}` : "") : words.notThereYet} mark={parked ? "failed" : "waiting"} />
         <span className="track">
           <Joint from={parent} row={row} to={sent} steps={steps} share={share} />
           {!parked && <i className="wait" style={{ left: share(sent), right: 0 }} />}

@@ -10,6 +10,9 @@ export type Route =
   /** How a microservice keeps its cycle. */
   | { page: "cycle"; service: string }
   | { page: "history" }
+  /** The workers of a master, and the newest change on its way to them. */
+  | { page: "fleet" }
+  | { page: "rollout" }
   | { page: "kanban"; search: Search }
   /** `kanban`: the one of the flow that somebody looks at. */
   | { page: "flow"; flow: string; kanban: string | null }
@@ -35,6 +38,10 @@ export const toParked = "#parked";
 export const toQueue = (service: string) => `#queue/${part(service)}`;
 export const toCycle = (service: string) => `#cycle/${part(service)}`;
 export const toHistory = "#history";
+export const toFleet = "#fleet";
+export const toRollout = "#rollout";
+/** A page of a worker, through its master. With an empty name: that page of the master, also from one of a worker. */
+export const toWorker = (name: string, page = toPipeline) => `./${name && `?worker=${part(name)}`}${page}`;
 export const toKanban = "#kanban";
 export const toSearch = (search: Search) => withQuery(toKanban, search);
 export const toPicks = "#logs";
@@ -71,7 +78,7 @@ function decoded(text: string | undefined): string | null {
 export function routeOf(hash: string): Route {
   const [path = "", query = ""] = hash.replace(/^#/, "").split(/\?(.*)/s);
   const [page, first, second] = path.split("/");
-  if (page === "parked" || page === "history") return { page };
+  if (page === "parked" || page === "history" || page === "fleet" || page === "rollout") return { page };
   if (page === "kanban") return { page, search: searchOf(query) };
   const [one, other] = [decoded(first), decoded(second)];
   if (page === "logs") return logsOf(one, other, query);
@@ -106,6 +113,8 @@ export function behind(route: Route, lastSearch: string): string {
     case "queue":
     case "cycle":
       return toService(route.service);
+    case "rollout":
+      return toFleet;
     case "rules":
       return toPicks;
     case "file":
@@ -120,7 +129,7 @@ export function behind(route: Route, lastSearch: string): string {
 
 /** Opens another page. */
 export function open(address: string) {
-  location.hash = address;
+  location.assign(address);
 }
 
 function onHash(listener: () => void) {

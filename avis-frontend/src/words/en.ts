@@ -3,9 +3,11 @@ import { cycleInEnglish } from "./cycle";
 import { devicesInEnglish } from "./devices";
 import { diskInEnglish } from "./disk";
 import { fileInEnglish } from "./file";
+import { fleetInEnglish } from "./fleet";
 import { historyInEnglish } from "./history";
 import { picksInEnglish } from "./picks";
 import { queueInEnglish } from "./queue";
+import { rolloutInEnglish } from "./rollout";
 import { signInInEnglish } from "./signin";
 import type { Words } from "./words";
 
@@ -198,6 +200,8 @@ export const en: Words = {
   picks: picksInEnglish,
   queue: queueInEnglish,
   cycle: cycleInEnglish,
+  fleet: fleetInEnglish,
+  rollout: rolloutInEnglish,
   history: historyInEnglish,
 
   device: "Device",

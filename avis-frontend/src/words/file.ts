@@ -46,6 +46,8 @@ export interface FileWords {
   mark: Record<Mark, string>;
   file: string;
   device: (name: string) => string;
+  onThisDevice: string;
+  onWorkers: (names: readonly string[]) => string;
   renamedFrom: (name: string) => string;
   handsTo: (key: string, target: string) => string;
   effect: Record<Effect, string>;
@@ -111,6 +113,8 @@ export const fileInEnglish: FileWords = {
   mark: { added: "new", removed: "gone", changed: "changed", same: "as before" },
   file: "Whole device",
   device: (name) => `Device ${name}`,
+  onThisDevice: "On this device",
+  onWorkers: (names) => `On ${names.join(", ")}`,
   renamedFrom: (name) => `was ${name}`,
   handsTo: (key, target) => `${key} → ${target}`,
   effect: {
@@ -183,6 +187,8 @@ export const fileInJapanese: FileWords = {
   mark: { added: "新規", removed: "削除", changed: "変更", same: "変更なし" },
   file: "デバイス全体",
   device: (name) => `デバイス ${name}`,
+  onThisDevice: "このデバイスの変更",
+  onWorkers: (names) => `${names.join("、")} の変更`,
   renamedFrom: (name) => `旧名 ${name}`,
   handsTo: (key, target) => `${key} → ${target}`,
   effect: {

@@ -3,6 +3,8 @@ export interface Format {
   count: (value: number) => string;
   /** 9,999 and 12K, where there is little room. */
   short: (value: number) => string;
+  /** 0.012, 9.9, 120: a figure that is compared with another one. */
+  amount: (value: number) => string;
   /** Kanban a second, so coarse that it does not waver. */
   rate: (value: number) => string;
   /** 14:07, or the day where that is further away: there is little room in a box. */
@@ -43,6 +45,7 @@ export function formatOf(language: string, units: { ms: string; s: string; min: 
   const whole = numbers({ maximumFractionDigits: 0 });
   const coarse = numbers({ maximumFractionDigits: 1 });
   const fine = numbers({ maximumFractionDigits: 2 });
+  const twoDigits = numbers({ maximumSignificantDigits: 2 });
   const compact = numbers({ notation: "compact", maximumFractionDigits: 0 });
   /** A date that no calendar has, as a sender may write it, must not end the page. */
   const dates = (parts: Intl.DateTimeFormatOptions) => {
@@ -63,6 +66,7 @@ export function formatOf(language: string, units: { ms: string; s: string; min: 
   return {
     count: (value) => whole.format(value),
     short: (value) => (value < 10_000 ? whole : compact).format(value),
+    amount: (value) => (value < 1 ? twoDigits : value < 100 ? coarse : whole).format(value),
     rate: (value) => (value < 3 ? coarse.format(value) : whole.format(value)) + "/s",
     clock: (at, now) => (Math.abs(now - at) < NEAR ? clock : day).format(at),
     moment: (at) => `${day.format(at)} ${clock.format(at)}`,

@@ -3,9 +3,11 @@ import { cycleInJapanese } from "./cycle";
 import { devicesInJapanese } from "./devices";
 import { diskInJapanese } from "./disk";
 import { fileInJapanese } from "./file";
+import { fleetInJapanese } from "./fleet";
 import { historyInJapanese } from "./history";
 import { picksInJapanese } from "./picks";
 import { queueInJapanese } from "./queue";
+import { rolloutInJapanese } from "./rollout";
 import { signInInJapanese } from "./signin";
 import type { Words } from "./words";
 
@@ -198,6 +200,8 @@ export const ja: Words = {
   picks: picksInJapanese,
   queue: queueInJapanese,
   cycle: cycleInJapanese,
+  fleet: fleetInJapanese,
+  rollout: rolloutInJapanese,
   history: historyInJapanese,
 
   device: "デバイス",

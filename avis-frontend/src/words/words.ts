@@ -4,9 +4,11 @@ import type { CycleWords } from "./cycle";
 import type { DeviceWords } from "./devices";
 import type { DiskWords } from "./disk";
 import type { FileWords } from "./file";
+import type { FleetWords } from "./fleet";
 import type { HistoryWords } from "./history";
 import type { PickWords } from "./picks";
 import type { QueueWords } from "./queue";
+import type { RolloutWords } from "./rollout";
 import type { SignInWords } from "./signin";
 
 export type Language = "en" | "ja";
@@ -202,6 +204,8 @@ export interface Words {
   picks: PickWords;
   queue: QueueWords;
   cycle: CycleWords;
+  fleet: FleetWords;
+  rollout: RolloutWords;
   history: HistoryWords;
 
   /** This device, with a page for each of the first three. */

@@ -1,0 +1,51 @@
+import { expect, test, type Page } from "@playwright/test";
+import { board, cycle, line, service } from "../src/model/samples";
+import { accessible, answerWith, box, inEveryLook } from "./aion";
+
+const answer = (page: Page) => page.getByRole("status").first();
+
+const LATE = cycle({
+  number: 2,
+  onTime: 99.1,
+  belowGoal: true,
+  late: 540,
+  causes: [
+    { cause: "core", late: 405 },
+    { cause: "collector", late: 135 },
+  ],
+  rival: "ffmpeg",
+  delays: { p50Ms: 0.2, p99Ms: 0.9, p999Ms: 4, longestMs: 12, longestAt: "2026-01-31T11:59:30Z", longestCause: "core", nearbyMs: [-1.8, -0.8, 12, 12.1, 12.2, 13.2] },
+  stepSeconds: 1,
+  lateByStep: Array.from({ length: 60 }, (_, step) => (step === 30 ? 500 : step % 15 === 1 ? 10 : 0)),
+});
+
+/** Of the two instances of `control`, the second misses its goal. */
+const controlled = (page: Page) =>
+  answerWith(page, {
+    services: [service("sensor", "control"), service("control", "", {}, { number: 2 })],
+    board: { ...board([line("sensor"), line("control"), line("control", { number: 2 })]), cycles: [cycle({}), LATE] },
+    file: "microservices:\n  control:\n    cycle: 1ms\n",
+  });
+
+test("leads from the sentence to the late cycles of the worst instance, and to their causes", async ({ page }) => {
+  await controlled(page);
+  await page.goto("./");
+  await expect(box(page, "control")).toContainText("99.1 % on time");
+  await answer(page).getByRole("link", { name: "control is on time in 99.1 % of its cycles." }).click();
+  await expect(page.getByRole("heading", { name: /The longest delay: 12 ms/ })).toContainText("No free core");
+  await expect(page.getByRole("row")).toHaveText([/No free core.*ffmpeg.*405.*75 %/, /A collector's pause.*135.*25 %/]);
+  await expect(page.getByRole("region", { name: "control" })).toContainText("Give it a core of its own");
+
+  await page.getByRole("combobox", { name: "control" }).selectOption("1");
+  await expect(answer(page)).toContainText("control is on time in 100 % of its cycles.");
+  await expect(page.getByRole("row")).toHaveCount(0);
+  await page.keyboard.press("Escape");
+  await expect(page).toHaveURL(/#service\/control$/);
+});
+
+inEveryLook("is accessible", async (page) => {
+  await controlled(page);
+  await page.goto("./#cycle/control");
+  await expect(page.getByRole("row")).toHaveCount(2);
+  await accessible(page);
+});

@@ -1,0 +1,112 @@
+import { expect, test, type Page } from "@playwright/test";
+import { board, line, plant, service, worker } from "../src/model/samples";
+import { accessible, answerWith, box, inEveryLook, picture } from "./aion";
+
+const answer = (page: Page) => page.getByRole("status").first();
+const boxes = (page: Page) => page.locator(".worst > li");
+
+const TROUBLED = plant(
+  worker("press-22", {}, { state: "away", ageMs: 240_000 }),
+  worker("shop-03", {}, { state: "away", ageMs: 43_200_000 }),
+  worker("gate-04", { trouble: "blocked", reason: "disk alarm: 48 MB are free", troubleMs: 900_000, waiting: 1_204 }, { ageMs: 5_000 }),
+  worker("press-17", { trouble: "gives-up", service: "surface-inspection", reason: "got 640 x 640, want 320", troubleMs: 1_560_000, dead: 214, waiting: 3 }),
+  worker("press-09", {}, { ageMs: 20_000 }),
+);
+
+/** A master with a recorder of its own, and press-17 as seen through it. */
+async function master(page: Page, workers = TROUBLED) {
+  const queued = (device: string, count: number) => ({ device, state: "waiting", why: "", queued: count, limit: null, rate: 0, transfers: [] });
+  const answers: Record<string, unknown> = {
+    workers,
+    file: "deviceName: plant-north\n",
+    services: [service("recorder")],
+    board: board([line("recorder")]),
+    transfers: [queued("shop-03", 18_220), queued("press-22", 38)],
+    "workers/press-17/api/services": [service("surface-inspection", "recorder@plant-north")],
+    "workers/press-17/api/board": board([line("surface-inspection")]),
+  };
+  await answerWith(page, answers);
+  return answers;
+}
+
+test("shows the worst of sixty workers first, each with the age of its news", async ({ page }) => {
+  await master(page);
+  await page.goto("./");
+  await answer(page).getByRole("link", { name: "press-17 gives up kanban, gate-04 takes no kanban." }).click();
+  await expect(answer(page)).toContainText("2 are away, 56 are well.");
+  await expect(boxes(page)).toHaveText([
+    /214 given up.*press-17.*surface-inspection gives up kanban.*got 640 x 640, want 320.*2 s ago/,
+    /1,204 wait.*gate-04.*disk alarm.*5 s ago/,
+    /18,220 wait.*shop-03.*12 h ago/,
+    /38 wait.*press-22.*4 min ago/,
+  ]);
+  await expect(page.locator(".cells a")).toHaveCount(60);
+  await expect(page.locator(".cells small:not(:empty)")).toHaveText(["20 s", "4 min", "12 h"]);
+});
+
+test("moves no number when trouble ends, and says when it has no news", async ({ page }) => {
+  const answers = await master(page);
+  await page.goto("./#fleet");
+  const place = async () => (await page.getByRole("link", { name: /^press-22, / }).boundingBox())?.x;
+  const before = await place();
+  answers.workers = plant();
+  await expect(answer(page)).toHaveText("All is well. All 60 workers are connected.");
+  expect(await place()).toBe(before);
+  delete answers.workers;
+  await expect(answer(page)).toContainText("No news since");
+});
+
+test("leads to a worker's pipeline and back, without a mouse", async ({ page }) => {
+  await master(page);
+  await page.goto("./#fleet");
+  await expect(boxes(page)).toHaveCount(4);
+  await page.keyboard.press("/");
+  await page.keyboard.type("press-17");
+  await page.keyboard.press("Enter");
+  await expect(box(page, "surface-inspection")).toBeVisible();
+  await expect(page.getByRole("heading", { level: 1 })).toContainText("press-17");
+  await accessible(page);
+  await page.keyboard.press("Escape");
+  await expect(boxes(page)).toHaveCount(4);
+});
+
+test("says why a worker that is away shows nothing", async ({ page }) => {
+  await master(page);
+  await page.route("**/api/workers/shop-03/**", (route) => route.fulfill({ status: 503, json: { detail: "shop-03 is not connected" } }));
+  await page.goto("./?worker=shop-03");
+  await expect(answer(page)).toContainText("shop-03 does not answer.");
+  await expect(page.locator("main")).toContainText("shop-03 is not connected");
+});
+
+test("opens with the workers on a master that runs nothing itself", async ({ page }) => {
+  const answers = await master(page, plant());
+  answers.services = [];
+  await page.goto("./");
+  await expect(page.locator(".cells a")).toHaveCount(60);
+  await expect(answer(page)).toContainText("All is well.");
+});
+
+test("has all sixty on a wall screen, and returns to them by itself", async ({ browser }) => {
+  const size = { width: 1920, height: 1080 };
+  const page = await browser.newPage({ viewport: size, screen: size });
+  await page.clock.install();
+  await master(page);
+  await page.goto("./");
+  await expect(box(page, "recorder")).toBeVisible();
+  await page.clock.runFor(61_000);
+  await expect(boxes(page)).toHaveCount(4);
+  await expect(page.locator(".cells a").last()).toBeInViewport({ ratio: 1 });
+  await page.close();
+});
+
+inEveryLook("is accessible", async (page, pictured) => {
+  const long = "the-gateway-of-the-second-press-in-hall-number-four";
+  const more = [worker(long, { trouble: "stuck", service: "uploader", waiting: 12 }), ...["a-1", "a-2"].map((name) => worker(name, {}, { state: "held", why: "<b>line 4</b>" }))];
+  await master(page, pictured ? TROUBLED : [...TROUBLED, ...more]);
+  await page.goto("about:blank");
+  await page.goto("./#fleet");
+  await expect(boxes(page).nth(3)).toBeVisible();
+  await expect(page.getByText("18,220")).toBeVisible();
+  await accessible(page);
+  if (pictured) await picture(page, "fleet");
+});

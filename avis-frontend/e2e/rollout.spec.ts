@@ -1,0 +1,83 @@
+import { expect, test, type Page } from "@playwright/test";
+import { board, evidence, plant, rollout } from "../src/model/samples";
+import { accessible, answerWith, inEveryLook, signIn } from "./aion";
+
+const answer = (page: Page) => page.getByRole("status").first();
+
+const ALIKE = [evidence("rate", 10, 10, 9.9), evidence("time", 61, 83, 84), evidence("restarts", 0, 0, 0.02), evidence("errors", 0, 0, null)];
+const RUNNING = rollout("running", ["passed", "running"], { secondsLeft: 360, evidence: [evidence("givenUp", 0, 0, 0), ...ALIKE], away: ["shop-03"] });
+const STOPPED = rollout("stopped", ["stopped"], {
+  endedAt: "2026-01-31T13:43:25Z",
+  evidence: [
+    evidence("givenUp", 0.1, 0, 0.0001, { worse: true, text: "surface-inspection gave up 41 of 410 kanban on press-01; before, 0 of 3000", reason: "got 640 x 640, want 320" }),
+    ...ALIKE,
+  ],
+  givenUp: { "press-01": 41 },
+});
+
+async function master(page: Page, state = RUNNING) {
+  const answers: Record<string, unknown> = {
+    rollout: state,
+    workers: plant(),
+    services: [],
+    board: board([]),
+    "file/revisions/43/changes": [
+      { kind: "CHANGED", subject: "microservice", name: "surface-inspection", key: "env.MODEL", before: "die-7.onnx", after: "die-8.onnx" },
+      { kind: "ADDED", subject: "device", name: "press-01", key: "part", before: "", after: "1 change" },
+    ],
+  };
+  await answerWith(page, answers);
+  return answers;
+}
+
+test("shows how far a change has come and how it compares, without buttons for who only looks", async ({ page }) => {
+  await master(page);
+  await page.goto("./#fleet");
+  await page.locator("main").getByRole("link", { name: "The change has reached 7 of 60 devices." }).click();
+  await expect(answer(page)).toContainText("This step takes at least 6 min more.");
+  await expect(page.locator(".steps > li")).toHaveText([/One device.*passed.*press-01/, /A tenth.*6 devices.*being judged/, /All.*53 devices.*not begun/]);
+  await expect(page.getByRole("row", { name: /Time for a kanban/ }).getByRole("cell")).toHaveText(["61 ms", "83 ms", "84 ms"]);
+  const panel = page.getByRole("region", { name: "What changes" });
+  await expect(panel).toContainText("env.MODEL: die-7.onnx → die-8.onnx");
+  await expect(panel).not.toContainText("part:");
+  await expect(panel).toContainText("Away: shop-03.");
+  await expect(page.locator("main").getByRole("button")).toHaveCount(0);
+});
+
+test("pauses, goes on, and takes back after a question", async ({ page }) => {
+  await signIn(page);
+  const answers = await master(page);
+  const after: Record<string, string> = { pause: "paused", resume: "running", undo: "undone" };
+  await page.route("**/api/rollout/*", (route) => {
+    answers.rollout = { ...RUNNING, state: after[route.request().url().split("/").at(-1) ?? ""] };
+    return route.fulfill({ json: answers.rollout });
+  });
+  await page.goto("./#rollout");
+  await page.getByRole("button", { name: "Pause" }).click();
+  await expect(answer(page)).toContainText("The roll-out is paused at 7 of 60 devices.");
+  await page.getByRole("button", { name: "Go on" }).click();
+  await expect(answer(page)).toContainText("The change has reached");
+  await page.getByRole("button", { name: "Take it back" }).click();
+  await expect(page.getByText("Return all devices to the earlier file?")).toBeVisible();
+  await page.getByRole("button", { name: "Take it back" }).click();
+  await expect(answer(page)).toContainText("A person took the change back. 53 devices never had it.");
+});
+
+test("says why it stopped, marks only that figure, and leads to the kanban that were given up", async ({ page }) => {
+  await master(page, STOPPED);
+  await page.goto("./#rollout");
+  await expect(answer(page)).toContainText("The change gave up kanban, and was taken back. 59 devices never had it.");
+  await expect(page.getByRole("row", { name: /worse/ }).getByRole("cell")).toHaveText(["10 %", "0 %", "0.01 %"]);
+  const panel = page.getByRole("region", { name: "Why it stopped" });
+  await expect(panel).toContainText("got 640 x 640, want 320");
+  await panel.getByRole("link", { name: "press-01", exact: true }).click();
+  await expect(page).toHaveURL(/\?worker=press-01#parked$/);
+});
+
+inEveryLook("is accessible", async (page) => {
+  await signIn(page);
+  await master(page, STOPPED);
+  await page.goto("./#rollout");
+  await expect(page.getByText("die-8.onnx")).toBeVisible();
+  await accessible(page);
+});

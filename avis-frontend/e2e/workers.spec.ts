@@ -1,0 +1,64 @@
+import { readFileSync } from "node:fs";
+import { expect, test, type Page } from "@playwright/test";
+import { box, send, signIn, token } from "./aion";
+import { address, SecondDevice } from "./second";
+
+const answer = (page: Page) => page.getByRole("status").first();
+
+const original = readFileSync("e2e/services.yml", "utf8");
+/** The camera also hands its pictures to a microservice on the worker, which fails with each. */
+const withWorker = `${original.replace(/(camera:.*\n.*nextService:\n.*default:\n)/, "$1        - name: stamp\n")}
+  stamp:
+    targetNode: packing-line
+    scale: \${value:copies}
+    command: [sh, -c, 'echo "ERROR out of ink" >&2; exit 1']
+devices:
+  packing-line: {values: {copies: 1}}
+`;
+
+test("shows a real worker through its master: plan, flow, dead kanban, logs and roll-out", async ({ page, request }) => {
+  test.setTimeout(400_000);
+  const headers = { Authorization: `Bearer ${token()}` };
+  const put = (data: string) => request.put("./api/file", { headers: { ...headers, "Content-Type": "application/yaml" }, data });
+  const second = await SecondDevice.start("packing-line");
+  try {
+    const invited = await request.post("./api/trust/invitations", { headers, data: { allow: [], address } });
+    await second.join(((await invited.json()) as { code: string }).code, [], true);
+    await signIn(page);
+    await page.goto("./#fleet");
+    await expect(page.getByRole("link", { name: "packing-line, well" })).toBeVisible();
+
+    await page.goto("./#file");
+    await page.getByRole("textbox", { name: "services.yml" }).focus();
+    await page.keyboard.press("ControlOrMeta+a");
+    await page.keyboard.insertText(withWorker);
+    await expect(page.locator(".device-plan").filter({ hasText: "On packing-line" })).toContainText("stamp");
+    await page.getByRole("button", { name: "Apply", exact: true }).click();
+    await expect(page.getByText("In effect since")).toBeVisible();
+
+    await page.goto(`./#flow/${await send("camera", 1, { bottle: 1 })}`);
+    await expect(page.locator(".timeline li").filter({ hasText: "camera" })).toContainText("press-line-2");
+    await page.locator(".timeline .stuck a").filter({ hasText: "packing-line" }).click({ timeout: 120_000 });
+    await expect(page.getByRole("region", { name: "Dead" })).toContainText("stamp");
+
+    await page.getByRole("link", { name: "Logs" }).click();
+    await expect(page.locator("main")).toContainText("out of ink");
+    await page.getByRole("link", { name: "Pipeline" }).click();
+    await box(page, "stamp").click();
+    await expect(page.getByRole("region", { name: "Output" })).toContainText("out of ink");
+    await page.getByRole("link", { name: "Workers" }).click();
+    await expect(page.locator(".worst")).toContainText("stamp gives up kanban.");
+
+    // A worker's first part needs no roll-out, but a change of it does.
+    await put(withWorker.replace("out of ink", "out of paper"));
+    await page.getByRole("link", { name: "Roll-out", exact: true }).click();
+    await expect(page.locator(".steps")).toContainText("packing-line");
+    await page.getByRole("button", { name: "Take it back" }).click();
+    await page.getByRole("button", { name: "Take it back" }).click();
+    await expect(answer(page)).toContainText("A person took the change back.");
+  } finally {
+    await second.end();
+    await request.delete("./api/trust/packing-line", { headers });
+    await put(original);
+  }
+});

@@ -1,0 +1,104 @@
+import { describe, expect, it } from "vitest";
+import type { WorkerStatus } from "../api/workers";
+import { en } from "../words/en";
+import { ja } from "../words/ja";
+import type { Answer } from "./answer";
+import { answerOfMaster, joinedServices, troubleOf, troublesOf, workerGroupsOf } from "./fleet";
+import { plant, service, worker } from "./samples";
+import { timelineOf } from "./timeline";
+
+const away = (name: string) => worker(name, {}, { state: "away", ageMs: 240_000 });
+const givesUp = (name: string, of = "inspect") => worker(name, { trouble: "gives-up", service: of });
+const WELL: Answer = { tone: "ok", strong: en.well, quiet: "9 kanban a second, none waits.", about: null };
+const DOWN: Answer = { tone: "bad", strong: "recorder is down.", quiet: en.everythingElse, about: { service: "recorder" } };
+const said = (own: Answer, workers: WorkerStatus[], words = en) => {
+  const { tone, strong, quiet } = answerOfMaster(own, workers, words);
+  return `${tone}: ${strong} ${quiet}`;
+};
+
+describe("a worker", () => {
+  it("is well only by a recent report", () => {
+    expect(troubleOf(worker("a"))).toBeNull();
+    expect(troubleOf(worker("a", {}, { ageMs: 61_000 }))).toBe("unknown");
+    expect(troubleOf(worker("a", {}, { ageMs: null, health: null }))).toBe("unknown");
+    expect(troubleOf(worker("a", { trouble: "of-a-newer-aion" }))).toBe("unknown");
+  });
+
+  it("is away, not failed, whatever it said last", () => {
+    expect(troubleOf({ ...givesUp("a"), state: "away" })).toBe("away");
+  });
+
+  it("is in trouble while it can't get its part, but not while it waits for its turn", () => {
+    expect(["refused", "held", "removed", "pending", "waiting", "unused"].map((state) => troubleOf(worker("a", {}, { state })))).toEqual([
+      ...["refused", "held", "removed"],
+      ...[null, null, null],
+    ]);
+  });
+});
+
+describe("the workers in trouble", () => {
+  const boxes = (workers: WorkerStatus[]) => troublesOf(workers).map((shared) => shared.workers.map(({ name }) => name).join(" "));
+
+  it("stand worst first, and share a box where the reason is the same", () => {
+    const workers = plant(away("gate-01"), worker("gate-04", { trouble: "blocked" }), givesUp("press-17"), givesUp("press-03"), givesUp("shop-02", "till"));
+    expect(boxes(workers)).toEqual(["press-03 press-17", "shop-02", "gate-04", "gate-01"]);
+  });
+
+  it("share one box once many are away", () => {
+    expect(boxes([away("a"), { ...away("b"), ageMs: 3_600_000 }, away("c")])).toEqual(["b", "a", "c"]);
+    expect(boxes(["a", "b", "c", "d"].map(away))).toEqual(["a b c d"]);
+  });
+});
+
+describe("the groups", () => {
+  it("have workers whose names differ in their last number, in the order of the numbers", () => {
+    const groups = workerGroupsOf(["press-10", "office", "press-9", "line2-cam1", "line2-cam2", "gate-1", "7"].map((name) => worker(name)));
+    expect(groups.map(({ name, members }) => [name, ...members.map(({ label }) => label)])).toEqual([
+      ["line2-cam", "1", "2"],
+      ["press", "9", "10"],
+      ["", "7", "gate-1", "office"],
+    ]);
+  });
+});
+
+describe("the sentence of a master", () => {
+  it("is the device's own without workers", () => {
+    expect(answerOfMaster(WELL, [], en)).toBe(WELL);
+  });
+
+  it("says that all is well only if the master and each worker are", () => {
+    expect(said(WELL, plant())).toBe("ok: All is well. All 60 workers are connected.");
+    expect(said(WELL, plant(away("shop-03")))).toBe("stale: shop-03 is away. 59 are well.");
+    expect(answerOfMaster(DOWN, plant(), en)).toBe(DOWN);
+  });
+
+  it("names the two worst troubles, and counts the rest", () => {
+    const workers = plant(givesUp("press-17"), worker("gate-04", { trouble: "disk" }), away("shop-03"), away("press-22"));
+    expect(said(WELL, workers)).toBe("bad: press-17 gives up kanban, gate-04 has a full disk. 2 are away, 56 are well.");
+    expect(said(WELL, workers, ja)).toBe("bad: press-17 は処理に失敗、gate-04 はディスク満杯 未接続 2 台、正常 56 台");
+    expect(said(WELL, [givesUp("a"), givesUp("b"), worker("c", { trouble: "down" }), worker("d", { trouble: "behind" })])).toBe(
+      "bad: a and 1 more give up kanban, c has a service down. 1 is in other trouble.",
+    );
+  });
+
+  it("begins with the worse of master and workers, and names the other", () => {
+    expect(said(DOWN, plant(away("shop-03")))).toBe("bad: recorder is down. shop-03 is away.");
+    expect(said({ ...DOWN, tone: "warn" }, plant(givesUp("press-17")))).toBe("bad: press-17 gives up kanban. recorder is down.");
+  });
+});
+
+describe("a flow across devices", () => {
+  it("is under way until it has reached the next of these devices, but does not wait for any other device", () => {
+    const services = joinedServices([
+      { device: "office", status: 200, body: [service("recorder")] },
+      { device: "press-1", status: 200, body: [service("press", "recorder@office archive@elsewhere")] },
+      { device: "press-2", status: 503, body: null },
+    ]);
+    const times = { sent: "2026-01-31T12:00:00Z", entered: null, left: null, hopMs: null, workMs: null };
+    const first = { id: "a", flow: "a", parents: [], service: "press", number: 1, key: "default", toDevice: "", metadata: {}, files: 0, device: "press-1", ...times };
+    const second = { ...first, id: "b", parents: ["a"], service: "recorder", key: "", device: "office" };
+    const open = (...hops: (typeof second)[]) => timelineOf({ flow: "a", hops, complete: true }, services, [], 0).open.map((one) => one.service);
+    expect(open(first)).toEqual(["recorder"]);
+    expect(open(first, second)).toEqual([]);
+  });
+});

@@ -1,0 +1,130 @@
+import type { Service } from "../api/records";
+import type { DeviceServices, WorkerStatus } from "../api/workers";
+import type { Words } from "../words/words";
+import type { Answer, Tone } from "./answer";
+import type { WorkerTrouble } from "./kinds";
+
+/** How each trouble is drawn, the worst first. */
+export const LEVELS: Record<WorkerTrouble, "bad" | "warn" | "away"> = {
+  "gives-up": "bad",
+  lost: "bad",
+  blocked: "bad",
+  down: "bad",
+  crashing: "warn",
+  stuck: "warn",
+  disk: "warn",
+  behind: "warn",
+  unknown: "warn",
+  away: "away",
+  refused: "warn",
+  held: "warn",
+  removed: "warn",
+};
+const ORDER = Object.keys(LEVELS) as WorkerTrouble[];
+
+/** A connected worker reports every 2 s. After so many milliseconds its last report no longer says how it is. */
+const TOO_OLD = 60_000;
+
+export const aboutPart = (state: string): state is "refused" | "held" | "removed" => ["refused", "held", "removed"].includes(state);
+
+/** Null while it is well. */
+export function troubleOf({ state, health, ageMs }: WorkerStatus): WorkerTrouble | null {
+  if (state === "away") return state;
+  const reported = health && (ageMs ?? 0) < TOO_OLD ? health.trouble : null;
+  // A newer worker may name a trouble that this page does not know.
+  if (reported) return ORDER.find((one) => one === reported) ?? "unknown";
+  if (aboutPart(state)) return state;
+  return reported === null ? "unknown" : null;
+}
+
+/** Workers with the same trouble, by name. They share a box. */
+export interface SharedTrouble {
+  trouble: WorkerTrouble;
+  /** The microservice that it is about; may be empty. */
+  service: string;
+  workers: [WorkerStatus, ...WorkerStatus[]];
+}
+
+const byName = new Intl.Collator("en", { numeric: true });
+const sorted = (workers: readonly WorkerStatus[]) => [...workers].sort((one, other) => byName.compare(one.name, other.name));
+
+/** So many workers that are away have a box each, because their ages and queues differ. */
+const AWAY_APART = 3;
+
+/** The worst first, and of those that are away the longest one. No figure that wavers decides the order, so boxes keep their places. */
+export function troublesOf(workers: readonly WorkerStatus[]): SharedTrouble[] {
+  const apart = workers.filter((worker) => troubleOf(worker) === "away").length <= AWAY_APART;
+  const shared = new Map<string, SharedTrouble>();
+  for (const worker of sorted(workers)) {
+    const trouble = troubleOf(worker);
+    if (!trouble) continue;
+    const service = worker.health?.trouble === trouble ? worker.health.service : "";
+    const key = `${trouble} ${trouble === "away" && apart ? worker.name : service}`;
+    const known = shared.get(key);
+    if (known) known.workers.push(worker);
+    else shared.set(key, { trouble, service, workers: [worker] });
+  }
+  const awayFor = ({ trouble, workers: [first] }: SharedTrouble) => (trouble === "away" ? (first.ageMs ?? Number.MAX_SAFE_INTEGER) : 0);
+  return [...shared.values()].sort((one, other) => ORDER.indexOf(one.trouble) - ORDER.indexOf(other.trouble) || awayFor(other) - awayFor(one));
+}
+
+/** Workers whose names differ only in the number at their end. Those that are like no other have the empty name, and come last. */
+export interface WorkerGroup {
+  name: string;
+  members: { label: string; worker: WorkerStatus }[];
+}
+
+export function workerGroupsOf(workers: readonly WorkerStatus[]): WorkerGroup[] {
+  const parts = sorted(workers).map((worker) => {
+    const [, name = "", label = ""] = /^(.*?\D)(\d+)$/.exec(worker.name) ?? [];
+    return { name, label, worker };
+  });
+  const groups = new Map<string, WorkerGroup["members"]>();
+  const others: WorkerGroup["members"] = [];
+  for (const { name, label, worker } of parts) {
+    if (name && parts.some((other) => other.name === name && other.worker !== worker)) groups.set(name, [...(groups.get(name) ?? []), { label, worker }]);
+    else others.push({ label: worker.name, worker });
+  }
+  return [...[...groups].map(([name, members]) => ({ name: name.replace(/(?<=.)[-_.]$/, ""), members })), ...(others.length > 0 ? [{ name: "", members: others }] : [])];
+}
+
+/** The answer to "are all workers well?". It names the two worst troubles. */
+function answerOfWorkers(workers: readonly WorkerStatus[], { fleet: words, well: allWell }: Words): Answer {
+  const having = (trouble: WorkerTrouble | null) => sorted(workers).filter((worker) => troubleOf(worker) === trouble);
+  const present = ORDER.filter((trouble) => having(trouble).length > 0);
+  const notAway = present.filter((trouble) => trouble !== "away");
+  const named = (notAway.length > 0 ? notAway : present).slice(0, 2);
+  const [worst] = named;
+  if (!worst) return { tone: "ok", strong: allWell, quiet: words.allConnected(workers.length), about: null };
+  const clauses = named.map((trouble) => words.has(having(trouble).map(({ name }) => name), trouble));
+  const more = notAway.slice(2).flatMap(having).length;
+  return {
+    tone: LEVELS[worst] === "bad" ? "bad" : worst === "away" ? "stale" : "note",
+    strong: words.sentence(clauses),
+    quiet: words.rest(more, worst === "away" ? 0 : having("away").length, having(null).length),
+    about: "fleet",
+  };
+}
+
+const WEIGHT: Record<Tone, number> = { bad: 3, warn: 2, note: 2, stale: 1, ok: 0, rest: 0 };
+
+/** The sentence at the top of a master: the worse of its own answer and that of its workers, with the other one behind it. */
+export function answerOfMaster(own: Answer, workers: readonly WorkerStatus[], words: Words): Answer {
+  if (workers.length === 0) return own;
+  const fleet = answerOfWorkers(workers, words);
+  if (fleet.tone === "ok") return WEIGHT[own.tone] > 0 || own.about ? own : fleet;
+  if (WEIGHT[own.tone] >= WEIGHT[fleet.tone]) return { ...own, quiet: fleet.strong, about: own.about === "parked" ? null : own.about };
+  return WEIGHT[own.tone] > 0 ? { ...fleet, quiet: own.strong } : fleet;
+}
+
+/** The microservices of all devices as one pipeline: a next service on one of them loses its `@device`. */
+export function joinedServices(devices: readonly DeviceServices[]): Service[] {
+  const known = new Set(devices.map(({ device }) => device));
+  const plain = (next: string) => {
+    const [name = "", device = ""] = next.split("@");
+    return known.has(device) ? name : next;
+  };
+  return devices
+    .flatMap(({ status, body }) => (status === 200 && body) || [])
+    .map((service) => ({ ...service, nextService: Object.fromEntries(Object.entries(service.nextService).map(([key, to]) => [key, [...new Set(to.map(plain))]])) }));
+}

@@ -1,0 +1,38 @@
+import { describe, expect, it } from "vitest";
+import type { Rollout } from "../api/rollout";
+import { en } from "../words/en";
+import { answerOfRollout, byMicroservice, figureText } from "./rollout";
+import { evidence, rollout } from "./samples";
+
+const said = (of: Rollout) => {
+  const { tone, strong, quiet } = answerOfRollout(of, en);
+  return `${tone}: ${strong} ${quiet}`.trim();
+};
+
+describe("a roll-out", () => {
+  it("says how far it has come, and calls itself well only with evidence", () => {
+    expect(said(rollout("running", ["running"]))).toBe("rest: The change has reached 1 of 60 devices. AION waits for more evidence.");
+    expect(said(rollout("running", ["passed", "running"], { secondsLeft: 40, evidence: [evidence("rate", 10, 10, 10)] }))).toBe(
+      "ok: The change has reached 7 of 60 devices. This step takes at least 40 s more.",
+    );
+  });
+
+  it("says what harm stopped it, and how many devices it spared", () => {
+    const rows = [evidence("givenUp", 0, 0, 0), evidence("rate", 5, 10, 10, { worse: true })];
+    expect(said(rollout("stopped", ["stopped"], { evidence: rows }))).toBe("bad: The change lowered the rate, and was taken back. 59 devices never had it.");
+    expect(said(rollout("stopped", ["passed", "passed", "stopped"]))).toBe("bad: The roll-out stopped, and was taken back.");
+  });
+
+  it("shows a small figure as more than none, and an unknown one as unknown", () => {
+    expect([0, 0.0001, 0.1, null].map((share) => figureText("givenUp", share, en))).toEqual(["0 %", "0.01 %", "10 %", "–"]);
+    expect([figureText("rate", 9.94, en), figureText("time", 61.2, en), figureText("errors", 0.333, en)]).toEqual(["9.9/s", "61 ms", "0.33/min"]);
+  });
+
+  it("puts the microservice that got worse first, and keeps its figures in one order", () => {
+    const rows = [evidence("time", 9, 1, 1, { microservice: "z", worse: true }), evidence("rate", 1, 1, 1, { microservice: "a" }), evidence("rate", 1, 1, 1, { microservice: "z" })];
+    expect(byMicroservice(rows).map(({ name, rows: its }) => [name, ...its.map(({ figure }) => figure)])).toEqual([
+      ["z", "rate", "time"],
+      ["a", "rate"],
+    ]);
+  });
+});

@@ -1,0 +1,65 @@
+import type { Evidence, Rollout } from "../api/rollout";
+import type { Words } from "../words/words";
+import type { Answer } from "./answer";
+
+/** How many devices have or had the change, and how many it is meant for. */
+export function reachOf({ steps }: Rollout): { changed: number; all: number } {
+  const sum = (some: Rollout["steps"]) => some.reduce((count, { size }) => count + size, 0);
+  return { changed: sum(steps.filter(({ state }) => state !== "waiting")), all: sum(steps) };
+}
+
+export const isUnderWay = ({ state }: Rollout) => state === "running" || state === "paused";
+
+/** The answer to "how does the roll-out go?". */
+export function answerOfRollout(rollout: Rollout, { rollout: words, format }: Words): Answer {
+  const { changed, all } = reachOf(rollout);
+  const tell = (tone: Answer["tone"], strong: string, quiet = ""): Answer => ({ tone, strong, quiet, about: null });
+  const spared = all > changed ? words.neverHadIt(all - changed) : "";
+  switch (rollout.state) {
+    case "none":
+      return tell("rest", words.none);
+    case "running":
+      return tell(
+        rollout.evidence.length > 0 ? "ok" : "rest",
+        words.reached(changed, all),
+        rollout.secondsLeft > 0 ? words.stepEndsIn(format.span(rollout.secondsLeft * 1_000)) : words.needsMore,
+      );
+    case "paused":
+      return tell("note", words.pausedAt(changed, all), words.stillJudged);
+    case "done":
+      return tell("ok", words.done, rollout.away.length > 0 ? words.awayCount(rollout.away.length) : "");
+    case "stopped": {
+      const cause = rollout.evidence.find(({ worse }) => worse);
+      return tell("bad", cause ? words.harm[cause.figure] : words.stopped, spared);
+    }
+    case "undone":
+      return tell("rest", words.undone, spared);
+  }
+}
+
+/** A value of the evidence with its unit. */
+export function figureText(figure: Evidence["figure"], value: number | null, { rollout: words, format }: Words): string {
+  if (value === null) return "–";
+  switch (figure) {
+    case "givenUp":
+      return `${format.amount(value * 100)} %`;
+    case "rate":
+      return `${format.amount(value)}/s`;
+    case "time":
+      return format.time(value);
+    case "restarts":
+    case "errors":
+      return words.perMinute(format.amount(value));
+  }
+}
+
+const ORDER: Evidence["figure"][] = ["givenUp", "rate", "time", "restarts", "errors"];
+
+/** The evidence by microservice, first those that got worse. The figures of each keep one order, so that rows stay in place. */
+export function byMicroservice(evidence: readonly Evidence[]): { name: string; rows: Evidence[] }[] {
+  const isWorse = ({ rows }: { rows: Evidence[] }) => Number(rows.some(({ worse }) => worse));
+  return [...new Set(evidence.map(({ microservice }) => microservice))]
+    .sort()
+    .map((name) => ({ name, rows: ORDER.flatMap((one) => evidence.filter(({ microservice, figure }) => microservice === name && figure === one)) }))
+    .sort((one, other) => isWorse(other) - isWorse(one));
+}

@@ -1,0 +1,96 @@
+import * as calls from "../api/calls";
+import { traffic } from "../api/devices";
+import type { Pulse } from "../api/pulse";
+import { rollout } from "../api/rollout";
+import { deviceOf } from "../model/file";
+import { LEVELS, troubleOf, troublesOf, workerGroupsOf, type WorkerGroup } from "../model/fleet";
+import { answerOfRollout } from "../model/rollout";
+import { useWords } from "../words";
+import { Commands } from "./Commands";
+import { Icon, markOf } from "./Icon";
+import { toRollout, toWorker } from "./route";
+import { useAsked } from "./useAsked";
+import { WorkerTroubleRow } from "./WorkerTroubleRow";
+
+const EVERY = 5_000;
+const FILE_EVERY = 60_000;
+/** Younger news, in milliseconds, is not worth a look. */
+const FRESH = 10_000;
+
+/** All workers of a master: those in trouble as large boxes, the worst first, and then each one as a number. */
+export function FleetPage({ pulse: { workers, live, phase, failure }, hits }: { pulse: Pulse; hits: ReadonlySet<string> }) {
+  const words = useWords();
+  const master = useAsked("device", async () => deviceOf(await calls.file()), FILE_EVERY).value;
+  const queues = useAsked("traffic", traffic, EVERY).value;
+  if (!live || workers.length === 0) {
+    return (
+      <main>
+        <p className="failure quiet">{live ? <Commands text={words.fleet.none} /> : failure}</p>
+      </main>
+    );
+  }
+  const stale = phase === "lost";
+  const troubles = troublesOf(workers);
+  const groups = workerGroupsOf(workers);
+  return (
+    <main className={stale ? "fleet stale" : "fleet"}>
+      <p className="where">
+        {master && <b>{master}</b>}
+        <span className="quiet">{stale ? words.asOf(words.format.when(live.at)) : `${words.live}, ${words.format.seconds(live.at)}`}</span>
+        <RolloutLink />
+        <span className="quiet legend">{words.fleet.ages}</span>
+      </p>
+      {troubles.length > 0 && (
+        <ol className="worst" aria-label={words.fleet.inTrouble}>
+          {troubles.map((shared) => (
+            <WorkerTroubleRow key={shared.workers[0].name} shared={shared} traffic={queues ?? []} now={live.at} stale={stale} />
+          ))}
+        </ol>
+      )}
+      {groups.map((group) => (
+        <Group key={group.members[0]?.worker.name} group={group} title={group.name || (groups.length > 1 ? words.fleet.others : words.fleet.title)} hits={hits} />
+      ))}
+    </main>
+  );
+}
+
+/** The way to the roll-out. It says how that stands. */
+function RolloutLink() {
+  const words = useWords();
+  const { value } = useAsked("rollout", rollout, EVERY);
+  if (!value || value.state === "none") return null;
+  const { tone, strong } = answerOfRollout(value, words);
+  return (
+    <a className="link to-rollout" href={toRollout}>
+      <Icon mark={markOf[tone]} className={tone} />
+      {strong}
+    </a>
+  );
+}
+
+function Group({ group: { name, members }, title, hits }: { group: WorkerGroup; title: string; hits: ReadonlySet<string> }) {
+  const words = useWords();
+  return (
+    <section className="worker-group">
+      <div>
+        <h2>{title}</h2>
+        <p className="quiet">{words.fleet.wellOf(members.filter(({ worker }) => !troubleOf(worker)).length, members.length)}</p>
+      </div>
+      <ol className={name ? "cells" : "cells named"}>
+        {members.map(({ label, worker }) => {
+          const trouble = troubleOf(worker);
+          const age = worker.ageMs !== null && worker.ageMs >= FRESH && words.format.span(worker.ageMs);
+          const says = `${worker.name}, ${words.fleet.state(trouble)}`;
+          return (
+            <li key={worker.name} className={trouble ? `is-${LEVELS[trouble]}` : undefined}>
+              <a className={hits.has(worker.name) ? "hit" : undefined} href={toWorker(worker.name)} title={says} aria-label={says}>
+                {label}
+              </a>
+              <small>{age}</small>
+            </li>
+          );
+        })}
+      </ol>
+    </section>
+  );
+}

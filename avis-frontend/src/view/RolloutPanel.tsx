@@ -1,0 +1,119 @@
+import { revisionChanges } from "../api/file";
+import { steer, type Rollout } from "../api/rollout";
+import { plansOf } from "../model/difference";
+import { readable } from "../model/readable";
+import { isUnderWay } from "../model/rollout";
+import { useWords } from "../words";
+import { CallButton } from "./CallButton";
+import { ChangeLines } from "./ChangeList";
+import { Panel, Part } from "./Panel";
+import { toFile, toParked, toRevision, toService, toWorker } from "./route";
+import { SureButton } from "./SureButton";
+import { useAsked } from "./useAsked";
+
+interface RolloutPanelProps {
+  rollout: Rollout;
+  changes: boolean;
+  /** Somebody has paused it, let it go on, or taken it back. */
+  changed: () => void;
+}
+
+/** What a roll-out changes or why it stopped, and what a person can do. */
+export function RolloutPanel({ rollout, changes, changed }: RolloutPanelProps) {
+  const words = useWords();
+  const { state, summary, evidence, away } = rollout;
+  const stopped = state === "stopped";
+  const cause = evidence.find(({ worse }) => worse);
+  const [device] = cause?.devices ?? [];
+  const givenUp = Object.entries(rollout.givenUp).filter(([, count]) => count > 0);
+  return (
+    <Panel title={stopped ? words.rollout.whyStopped : words.rollout.whatChanges} close={null} opened={false}>
+      {(stopped || isUnderWay(rollout)) && (
+        <div>
+          {stopped && (
+            <p className="why" lang="en">
+              {readable(cause?.text ?? summary)}
+            </p>
+          )}
+          {stopped && cause?.reason && <pre className="said">{readable(cause.reason)}</pre>}
+          {stopped && cause && device && (
+            <p className="do">
+              <a className="link" href={toWorker(device, toService(cause.microservice))}>
+                {words.fleet.serviceOn(cause.microservice, device)}
+              </a>
+            </p>
+          )}
+          <p className="do quiet">{stopped ? words.rollout.mendIt : words.rollout.stopsByItself}</p>
+        </div>
+      )}
+      {changes && state !== "done" && <Actions key={state} rollout={rollout} changed={changed} />}
+      <Changes revision={rollout.revision} />
+      {givenUp.length > 0 && (
+        <Part title={words.rollout.figure.givenUp}>
+          <ul className="ways">
+            {givenUp.map(([name, count]) => (
+              <li key={name}>
+                <a className="link" href={toWorker(name, toParked)}>
+                  {name}
+                </a>
+                <span className="quiet">{words.rollout.keptOn(words.format.count(count))}</span>
+              </li>
+            ))}
+          </ul>
+        </Part>
+      )}
+      {away.length > 0 && (
+        <Part title={words.rollout.notCompared} beside={words.fleet.devices(away.length)}>
+          <p>{words.rollout.getItLater(away.join(", "))}</p>
+        </Part>
+      )}
+      <Part title={words.cycle.inTerminal}>
+        <code>aionctl rollout status</code>
+      </Part>
+    </Panel>
+  );
+}
+
+function Actions({ rollout, changed }: Omit<RolloutPanelProps, "changes">) {
+  const { rollout: words, file } = useWords();
+  const paused = rollout.state === "paused";
+  return isUnderWay(rollout) ? (
+    <p className="act steer">
+      <CallButton main call={() => steer(paused ? "resume" : "pause")} done={changed}>
+        {paused ? words.goOn : words.pause}
+      </CallButton>
+      <SureButton call={() => steer("undo")} done={changed} asks={words.takeBackAsks} no={file.no} danger={false}>
+        {words.takeBack}
+      </SureButton>
+    </p>
+  ) : (
+    <p className="act steer">
+      <a className="link" href={toFile()}>
+        {words.edit}
+      </a>
+      <SureButton call={() => steer("resume")} done={changed} asks={words.beginAgainAsks} no={file.no} danger={false}>
+        {words.beginAgain}
+      </SureButton>
+    </p>
+  );
+}
+
+/** Nothing where AION no longer keeps the revision, or only a program has changed. */
+function Changes({ revision }: { revision: string }) {
+  const words = useWords();
+  const { value } = useAsked(revision, () => revisionChanges(revision), 0);
+  const [plan] = plansOf({ changes: value ?? [] });
+  if (!plan) return null;
+  return (
+    <Part
+      title={words.file.title}
+      beside={
+        <a className="link" href={toRevision(revision)}>
+          {words.queue.changeFile}
+        </a>
+      }
+    >
+      <ChangeLines changes={plan.changes} />
+    </Part>
+  );
+}

@@ -1,0 +1,110 @@
+import type { Traffic } from "../api/devices";
+import type { WorkerStatus } from "../api/workers";
+import { aboutPart, LEVELS, type SharedTrouble } from "../model/fleet";
+import { readable } from "../model/readable";
+import { useWords, type Words } from "../words";
+import { Icon, type Mark } from "./Icon";
+import { Name } from "./Name";
+import { toDevices, toDisk, toFile, toParked, toPipeline, toService, toWorker } from "./route";
+
+interface WorkerTroubleRowProps {
+  shared: SharedTrouble;
+  /** What the master holds for each device. */
+  traffic: readonly Traffic[];
+  /** By the clock of the master. */
+  now: number;
+  /** The page has no news from the master. */
+  stale: boolean;
+}
+
+const MARKS: Record<"bad" | "warn" | "away", Mark> = { bad: "failed", warn: "warning", away: "stale" };
+/** More names than these would push the next box off the screen. All of them stand among the numbers. */
+const NAMED = 8;
+/** Characters that fit in the largest type. */
+const LONG_NAME = 11;
+const LONG_FIGURE = 12;
+/** Pixels that the narrowest box has for a name. */
+const ROOM = 190;
+
+/** One trouble: what stands before the door, the box of the workers that have it, why, and how old this news is. */
+export function WorkerTroubleRow({ shared, traffic, now, stale }: WorkerTroubleRowProps) {
+  const words = useWords();
+  const { trouble, service, workers } = shared;
+  const [{ name, health, ageMs, why }] = workers;
+  const level = LEVELS[trouble];
+  const away = trouble === "away";
+  const lasted = ageMs === null ? null : away ? ageMs : health?.trouble === trouble ? ageMs + health.troubleMs : null;
+  const state = words.fleet.state(trouble);
+  const reason = aboutPart(trouble) ? why : away ? "" : health?.reason;
+  const { figure, waiting } = doorOf(shared, traffic, words);
+  const title = workers.length > 1 ? words.fleet.devices(workers.length) : name;
+  const twoLines = title.length > 1.5 * LONG_NAME;
+  const cure = cureOf(shared, words);
+  return (
+    <li className={`is-${level}`}>
+      <div className="door">
+        <strong className={figure.length > LONG_FIGURE ? "long" : undefined}>{figure}</strong>
+        <svg aria-hidden="true">
+          <path className={away ? "rail still" : "rail"} d="M0 8H184" />
+          {waiting > 0 && <path className="queue" d={`M184 8h-${Math.min(184, 9 * Math.ceil(2 * Math.log2(waiting + 1)))}`} strokeDasharray="6 3" />}
+        </svg>
+      </div>
+      <a className="worker" href={toWorker(name, service ? toService(service) : toPipeline)}>
+        <b className={title.length > LONG_NAME ? (twoLines ? "two-lines" : "long") : undefined}>
+          <Name name={title} room={ROOM} long={twoLines} />
+        </b>
+        <span>
+          <Icon mark={MARKS[level]} />
+          <span>{lasted === null || workers.length > 1 ? state : words.fleet.since(state, words.format.clock(now - lasted, now))}</span>
+        </span>
+      </a>
+      <div className="cause">
+        <p className="why">{away && ageMs !== null ? words.fleet.unheardFor(words.format.span(youngest(workers))) : words.fleet.means[trouble](service)}</p>
+        {away && <p className="quiet">{words.fleet.checkIt}</p>}
+        {reason && (
+          <p className="quiet reason" lang="en" title={readable(reason)}>
+            {readable(reason)}
+          </p>
+        )}
+        {workers.length > 1 && (
+          <p className="names">
+            {workers.slice(0, NAMED).map((worker) => (
+              <a key={worker.name} className="link" href={toWorker(worker.name, service ? toService(service) : toPipeline)}>
+                {worker.name}
+              </a>
+            ))}
+            {workers.length > NAMED && <span className="quiet">{words.andMore(words.format.count(workers.length - NAMED))}</span>}
+          </p>
+        )}
+      </div>
+      <p className="known quiet">
+        <span>{ageMs !== null && (stale ? words.asOf(words.format.clock(now - ageMs, now)) : words.fleet.ago(words.format.span(ageMs)))}</span>
+        <a className="link" href={cure.address}>
+          {cure.title}
+        </a>
+      </p>
+    </li>
+  );
+}
+
+const youngest = (workers: readonly WorkerStatus[]) => Math.min(...workers.map(({ ageMs }) => ageMs ?? Infinity));
+
+/** The figure that says most about this trouble, and how many kanban wait. */
+function doorOf({ trouble, workers }: SharedTrouble, traffic: readonly Traffic[], words: Words): { figure: string; waiting: number } {
+  const sum = (of: (worker: WorkerStatus) => number | null | undefined) => workers.reduce((all, worker) => all + (of(worker) ?? 0), 0);
+  const { short } = words.format;
+  const queued = sum(({ name }) => traffic.find(({ device }) => device === name)?.queued);
+  const waiting = trouble === "away" ? queued : queued + sum(({ health }) => health?.waiting);
+  const [dead, lost] = [sum(({ health }) => health?.dead), sum(({ health }) => health?.lost)];
+  if (trouble === "gives-up" && dead > 0) return { figure: words.fleet.givenUp(short(dead)), waiting };
+  if (trouble === "lost") return { figure: words.fleet.lost(short(lost)), waiting };
+  return { figure: waiting > 0 ? words.waits(words.format.count(waiting)) : "", waiting };
+}
+
+/** The page that helps most. A worker that is away can't show one, and a part is corrected on the master. */
+function cureOf({ trouble, workers: [{ name }] }: SharedTrouble, words: Words): { address: string; title: string } {
+  if (trouble === "gives-up" || trouble === "lost") return { address: toWorker(name, toParked), title: words.parked };
+  if (trouble === "disk") return { address: toWorker(name, toDisk), title: words.disk.title };
+  if (trouble === "away") return { address: toDevices, title: words.devices.title };
+  return trouble === "held" || trouble === "removed" ? { address: toFile(), title: words.file.title } : { address: toWorker(name), title: words.pipeline };
+}

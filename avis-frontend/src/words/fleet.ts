@@ -1,0 +1,148 @@
+import type { WorkerTrouble } from "../model/kinds";
+
+/** What a master says of its workers. */
+export interface FleetWords {
+  title: string;
+  /** The sentence at the top: one clause for each trouble, then the workers that it does not name. */
+  has: (names: readonly string[], trouble: WorkerTrouble) => string;
+  sentence: (clauses: readonly string[]) => string;
+  rest: (troubled: number, away: number, well: number) => string;
+  allConnected: (count: number) => string;
+  noAnswerFrom: (name: string) => string;
+
+  none: string;
+  ages: string;
+  inTrouble: string;
+  /** In the box. */
+  state: (trouble: WorkerTrouble | null) => string;
+  since: (state: string, clock: string) => string;
+  /** Beside the box. */
+  means: Record<WorkerTrouble, (service: string) => string>;
+  unheardFor: (span: string) => string;
+  checkIt: string;
+  givenUp: (count: string) => string;
+  lost: (count: string) => string;
+  ago: (span: string) => string;
+  wellOf: (well: number, all: number) => string;
+  others: string;
+  devices: (count: number) => string;
+  serviceOn: (service: string, device: string) => string;
+  notAsked: (names: string) => string;
+}
+
+/** For one worker, and for several. */
+const HAS: Record<WorkerTrouble, readonly [string, string]> = {
+  "gives-up": ["gives up kanban", "give up kanban"],
+  lost: ["loses kanban", "lose kanban"],
+  blocked: ["takes no kanban", "take no kanban"],
+  down: ["has a service down", "have a service down"],
+  crashing: ["has a failing service", "have a failing service"],
+  stuck: ["has a stuck service", "have a stuck service"],
+  disk: ["has a full disk", "have a full disk"],
+  behind: ["falls behind", "fall behind"],
+  unknown: ["does not report", "do not report"],
+  away: ["is away", "are away"],
+  refused: ["refuses its part", "refuse their parts"],
+  held: ["gets no part", "get no part"],
+  removed: ["was removed", "were removed"],
+};
+const are = (count: number, what: string) => (count > 0 ? [`${count} ${count === 1 ? "is" : "are"} ${what}`] : []);
+const itOr = (service: string) => service || "It";
+
+export const fleetInEnglish: FleetWords = {
+  title: "Workers",
+  has: ([first = "", ...more], trouble) => (more.length === 0 ? `${first} ${HAS[trouble][0]}` : `${first} and ${more.length} more ${HAS[trouble][1]}`),
+  sentence: (clauses) => `${clauses.join(", ")}.`,
+  rest: (troubled, away, well) => [...are(troubled, "in other trouble"), ...are(away, "away"), ...are(well, "well")].join(", ").replace(/.$/, "$&."),
+  allConnected: (count) => (count === 1 ? "The worker is connected." : `All ${count} workers are connected.`),
+  noAnswerFrom: (name) => `${name} does not answer.`,
+
+  none: "This device has no workers. A device becomes one with `aionctl device join CODE --manage`.",
+  ages: "Below a number stands the age of its news, from 10 s on.",
+  inTrouble: "In trouble or away",
+  state: (trouble) => (trouble === "away" ? "away" : trouble ? HAS[trouble][0].replace(/^has an? /, "") : "well"),
+  since: (state, clock) => `${state} since ${clock}`,
+  means: {
+    "gives-up": (service) => `${itOr(service)} gives up kanban.`,
+    lost: () => "Kanban left a microservice, and are in no queue.",
+    blocked: () => "Its RabbitMQ takes no kanban.",
+    down: (service) => `${itOr(service)} is down.`,
+    crashing: (service) => `${itOr(service)} keeps ending.`,
+    stuck: (service) => `${itOr(service)} runs, but handles nothing.`,
+    disk: () => "Its disk stays full.",
+    behind: (service) => `${itOr(service)} falls behind.`,
+    unknown: () => "It is connected, but the master does not know how it is.",
+    away: () => "The master has heard nothing from it since it started.",
+    refused: () => "It does not take its part of services.yml, and runs its earlier file.",
+    held: () => "Its part of services.yml has an error, so the master does not send it.",
+    removed: () => "It was removed, but services.yml still needs it.",
+  },
+  unheardFor: (span) => `Nothing heard for ${span}.`,
+  checkIt: "See whether it has power and network. Kanban for it wait until it is back.",
+  givenUp: (count) => `${count} given up`,
+  lost: (count) => `${count} lost`,
+  ago: (span) => `${span} ago`,
+  wellOf: (well, all) => `${well} of ${all} ${well === 1 ? "is" : "are"} well`,
+  others: "Others",
+  devices: (count) => (count === 1 ? "1 device" : `${count} devices`),
+  serviceOn: (service, device) => `${service} on ${device}`,
+  notAsked: (names) => `Steps may be missing. These devices did not answer: ${names}.`,
+};
+
+const STATES: Record<WorkerTrouble, string> = {
+  "gives-up": "処理に失敗",
+  lost: "かんばん消失",
+  blocked: "受付停止",
+  down: "サービス停止",
+  crashing: "異常終了が続く",
+  stuck: "処理が停滞",
+  disk: "ディスク満杯",
+  behind: "処理に遅れ",
+  unknown: "状態不明",
+  away: "未接続",
+  refused: "設定を拒否",
+  held: "設定を保留",
+  removed: "削除済み",
+};
+const counted = (count: number, what: string) => (count > 0 ? [`${what} ${count} 台`] : []);
+const subject = (service: string) => (service ? `${service} が` : "");
+
+export const fleetInJapanese: FleetWords = {
+  title: "ワーカー",
+  has: ([first = "", ...more], trouble) => `${first}${more.length > 0 ? ` ほか ${more.length} 台` : " "}は${STATES[trouble]}`,
+  sentence: (clauses) => clauses.join("、"),
+  rest: (troubled, away, well) => [...counted(troubled, "ほかの異常"), ...counted(away, "未接続"), ...counted(well, "正常")].join("、"),
+  allConnected: (count) => `ワーカー ${count} 台が接続中`,
+  noAnswerFrom: (name) => `${name} が応答しません`,
+
+  none: "このデバイスにワーカーはありません。`aionctl device join CODE --manage` で追加できます。",
+  ages: "番号の下は、最後の報告からの時間です (10 秒以上のとき)。",
+  inTrouble: "異常または未接続",
+  state: (trouble) => (trouble ? STATES[trouble] : "正常"),
+  since: (state, clock) => `${clock} から${state}`,
+  means: {
+    "gives-up": (service) => `${subject(service)}かんばんの処理に失敗しています。`,
+    lost: () => "送り出されたかんばんが、どのキューにもありません。",
+    blocked: () => "RabbitMQ がかんばんを受け付けません。",
+    down: (service) => `${subject(service)}停止しています。`,
+    crashing: (service) => `${subject(service)}異常終了を繰り返しています。`,
+    stuck: (service) => `${subject(service)}動いていますが、何も処理していません。`,
+    disk: () => "ディスクの空きが足りません。",
+    behind: (service) => `${subject(service)}処理に追いついていません。`,
+    unknown: () => "接続していますが、状態がわかりません。",
+    away: () => "マスターの起動後、一度も報告がありません。",
+    refused: () => "services.yml の担当部分を受け付けず、以前のファイルで動いています。",
+    held: () => "services.yml の担当部分にエラーがあるため、マスターは送信しません。",
+    removed: () => "削除されましたが、services.yml ではまだ必要です。",
+  },
+  unheardFor: (span) => `最後の報告は ${span}前です。`,
+  checkIt: "電源とネットワークを確認してください。宛先がこのデバイスのかんばんは、再接続まで待機します。",
+  givenUp: (count) => `${count} 件失敗`,
+  lost: (count) => `${count} 件消失`,
+  ago: (span) => `${span}前`,
+  wellOf: (well, all) => `${all} 台中 ${well} 台が正常`,
+  others: "その他",
+  devices: (count) => `${count} 台`,
+  serviceOn: (service, device) => `${device} の ${service}`,
+  notAsked: (names) => `応答のないデバイスがあるため、一部が欠けている可能性があります: ${names}`,
+};
