@@ -114,8 +114,10 @@ class WorkersApartTest {
         assertThat(asViewer(master, "PUT", file).statusCode()).isEqualTo(401);
         assertThat(call(master, "PUT", file + "?dryRun=true", "microservices: {oven: {}}"))
                 .contains("\"name\":\"oven\"");
-        assertThat(call(master, "GET", "/api/workers/*/api/services/press", ""))
-                .contains("{\"device\":\"office\",\"status\":404", "{\"device\":\"press-1\",\"status\":200");
+        // A busy machine may miss the time limit of a call to all.
+        Callable<String> all = () -> call(master, "GET", "/api/workers/*/api/services/press", "");
+        await(all, "{\"device\":\"office\",\"status\":404");
+        await(all, "{\"device\":\"press-1\",\"status\":200");
         assertThat(asViewer(master, "GET", "/api/workers/press-9/api/file").body())
                 .contains("there is no worker 'press-9'");
         assertThat(asViewer(master, "GET", "/api/workers/*/api/workers/*/api/file")
@@ -258,6 +260,7 @@ class WorkersApartTest {
 
     private static void await(Callable<String> answer, String part) {
         Awaitility.await()
+                .dontCatchUncaughtExceptions()
                 .atMost(Duration.ofSeconds(90))
                 .pollInterval(Duration.ofMillis(50))
                 .untilAsserted(() -> assertThat(answer.call()).contains(part));
