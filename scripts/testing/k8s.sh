@@ -75,7 +75,7 @@ test_k8s_applies_the_name_that_the_originals_workers_dial() {
   has "$(objects Service)" "externalName: aion-original-tools.default.svc.cluster.local"
 }
 
-# first_start_with NODES RUNTIME: prints what k8s/aion-start.sh has scripts/k8s do on an empty cluster, which has these nodes.
+# first_start_with NODES RUNTIME: prints what k8s/aion-start.sh has scripts/k8s do on an empty cluster, which has these nodes. For a subshell.
 first_start_with() {
   mkdir -p "$own/bin"
   cat >"$own/bin/kubectl" <<T
@@ -90,17 +90,15 @@ T
   printf '#!/bin/sh\necho Edge\n' >"$own/bin/uname"
   printf '#!/bin/sh\necho 1000\n' >"$own/bin/id"
   chmod +x "$own"/bin/*
-  (
-    PATH=$own/bin:$PATH AION_GENERATED=$own/generated AION_IMAGES=$own/images KUBECTL=kubectl
-    for part in place render cluster first-start; do
-      # shellcheck source=/dev/null
-      . "$here/lib/k8s/$part.sh"
-    done
-    # shellcheck disable=SC2034 # for what was sourced
-    here=$own/bin command=start host='' namespace='' load='' root=$own/disk
-    place single
-    first_start 2>"$own/said"
-  )
+  local PATH=$own/bin:$PATH AION_GENERATED=$own/generated AION_IMAGES=$own/images KUBECTL=kubectl part
+  for part in place render cluster first-start; do
+    # shellcheck source=/dev/null
+    . "$here/lib/k8s/$part.sh"
+  done
+  # shellcheck disable=SC2034 # for what was sourced
+  local here=$own/bin command=start host='' namespace='' load='' root=$own/disk
+  place single
+  first_start 2>"$own/said"
 }
 
 test_k8s_start_sets_up_a_new_cluster() {
@@ -112,7 +110,7 @@ apply single --namespace prj --load sudo k3s ctr images import"
   same "$(first_start_with far containerd://2.1.4)" "render single --namespace prj
 apply single --namespace prj --load "
   # The real script, which must refuse before it builds anything.
-  first_start_with "one two" '' >/dev/null || true
+  same "$(first_start_with "one two" '')" ""
   refused env KUBECTL="$own/bin/kubectl" AION_GENERATED="$own/generated" sh "$project/k8s/aion-start.sh"
   has "$output" "make build-master HOST=node"
   echo "# aion: place=master namespace=prj host=edge" >"$own/generated/master.yml"
