@@ -37,6 +37,11 @@
     </dependency>
     <dependency>
       <groupId>io.aion</groupId>
+      <artifactId>common-spring</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.aion</groupId>
       <artifactId>status-kanban</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>

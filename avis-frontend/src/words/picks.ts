@@ -108,6 +108,8 @@ function inEnglish({ code, values }: Reason, { count, error, at, number }: Reaso
       return says(`${timesOf(values.factor ?? 2, number)} as many lines as ever before.`);
     case "cycle":
       return missedCycles(values, cycleInEnglish);
+    case "rollout":
+      return values.text ?? "";
     case "rule":
       // Without a reason of its own, a rule gives its name.
       return `${values.text === values.rule ? "" : ended(values.text ?? "")}Rule “${values.rule}”.`;
@@ -138,6 +140,8 @@ function inJapanese({ code, values }: Reason, { count, error, at, number }: Reas
       return says(`行数がこれまでの最大の ${factor} 倍です。`);
     case "cycle":
       return missedCycles(values, cycleInJapanese);
+    case "rollout":
+      return `ロールアウトを停止しました。${values.text ?? ""}`;
     case "rule":
       return `${values.text === values.rule ? "" : `${values.text} `}ルール「${values.rule}」`;
     default:

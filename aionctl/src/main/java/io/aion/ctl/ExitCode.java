@@ -9,6 +9,7 @@ public enum ExitCode {
     UNREACHABLE(4, "AION, or a service of it, does not answer"),
     REFUSED(5, "not found, or refused: the token is missing, or the current state does not allow it"),
     FAILED(6, "AION failed, or gave an unexpected answer"),
+    TAKEN_BACK(7, "`rollout status`: the roll-out was stopped or undone"),
     INTERRUPTED(130, "ended by Ctrl-C");
 
     private final int code;

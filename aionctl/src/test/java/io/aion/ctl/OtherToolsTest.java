@@ -22,8 +22,7 @@ class OtherToolsTest extends CommandTest {
 
     @Test
     void listsAndStatesAreShown() {
-        for (String line :
-                List.of("ls", "ls services", "list", "ps -a", "get deployments", "get pods -A", "rollout status")) {
+        for (String line : List.of("ls", "ls services", "list", "ps -a", "get deployments", "get pods -A")) {
             assertThat(typed(line).out()).as(line).contains("reader", "sensor");
         }
         for (String line : List.of(
@@ -69,7 +68,7 @@ class OtherToolsTest extends CommandTest {
                 "kill reader",
                 "roll",
                 "rollbak",
-                "rollout pause",
+                "rollout promot",
                 "pull",
                 "train",
                 "ease",

@@ -40,7 +40,7 @@ public final class Benchmarks {
         if (args.length < 2) {
             System.err.println(
                     "usage: Benchmarks hop|fast-hop|rate|stream|loss|limit|plan|load|hops-meanwhile AMQP_URL,"
-                            + " or cycles|log|replication|receivers|device-*|forward-*|live AMQP_URL and what"
+                            + " or cycles|log|replication|receivers|device-*|forward-*|live|workers AMQP_URL and what"
                             + " benchmarks/cycles, benchmarks/store, benchmarks/receivers,"
                             + " benchmarks/two-devices.sh, benchmarks/forward and benchmarks/live give");
             System.exit(2);
@@ -106,6 +106,9 @@ public final class Benchmarks {
             case "live" ->
                 new LiveLog(number(more, 0), number(more, 1), number(more, 4), number(more, 5))
                         .run(number(more, 2), number(more, 3));
+            case "workers" ->
+                new ManyWorkers(more.get(0), Path.of(more.get(1)), more.get(2))
+                        .run(Path.of(more.get(3)), number(more, 4));
             default -> {
                 System.err.println("no benchmark is called " + args[0]);
                 System.exit(2);

@@ -10,6 +10,7 @@ import io.aion.broker.api.OutputController;
 import io.aion.broker.api.ParkedErasureController;
 import io.aion.broker.api.ProgramController;
 import io.aion.broker.api.QueueController;
+import io.aion.broker.api.RolloutController;
 import io.aion.broker.api.ServiceController;
 import io.aion.broker.api.StandingBy;
 import io.aion.broker.api.WaitingController;
@@ -79,6 +80,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
     WorkerController.class,
     ProgramController.class,
     ProgramApply.class,
+    RolloutController.class,
     LeadershipController.class,
     QueueController.class,
     DataController.class,
@@ -177,8 +179,8 @@ public class ServiceBrokerConfiguration {
     }
 
     @Bean
-    Workers workers(DesiredFile file, Clock clock) {
-        return new Workers(file, clock);
+    Workers workers(DesiredFile file, ServiceBrokerProperties properties, Clock clock) {
+        return new Workers(file, properties.rolloutStep(), clock, System::nanoTime);
     }
 
     @Bean

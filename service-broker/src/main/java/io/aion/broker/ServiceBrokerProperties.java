@@ -26,6 +26,8 @@ import org.springframework.util.unit.DataSize;
  *     hand
  * @param fileLimit largest services.yml. 1 MiB is about 5,000 microservices
  * @param revisions number of earlier services.yml files to keep. 20: a day of changes, and at most 20 MB
+ * @param rolloutStep shortest time for which a master watches each step of a roll-out; the longest is five times that. 0
+ *     gives all workers a change at once, without a verdict. 1 min: a restart has settled, and a halved rate shows
  * @param queueLimit bytes that may wait for one instance, or for another device. 64 MB: minutes of kanban at any rate
  *     that a device can carry
  * @param parkedLimit bytes that may lie in {@code dead}, and in {@code unrouted}. 64 MB: thousands of kanban, more
@@ -65,6 +67,7 @@ public record ServiceBrokerProperties(
         @DefaultValue("30s") Duration namedQueuesResync,
         @DefaultValue("1MB") DataSize fileLimit,
         @DefaultValue("20") int revisions,
+        @DefaultValue("1m") Duration rolloutStep,
         @DefaultValue("64MB") DataSize queueLimit,
         @DefaultValue("64MB") DataSize parkedLimit,
         @DefaultValue("1GB") DataSize logLimit,
@@ -94,6 +97,9 @@ public record ServiceBrokerProperties(
         positive("resync", !resync.isNegative() && !resync.isZero());
         if (newQueuePause.isNegative()) {
             throw new IllegalArgumentException("aion.service-broker.new-queue-pause must be 0 or more");
+        }
+        if (rolloutStep.isNegative()) {
+            throw new IllegalArgumentException("aion.service-broker.rollout-step must be 0 or more");
         }
         positive("request-timeout", !requestTimeout.isNegative() && !requestTimeout.isZero());
         positive("hint-for", !hintFor.isNegative() && !hintFor.isZero());

@@ -114,6 +114,10 @@ final class CommandAliases {
     }
 
     private static void command(List<String> words) {
+        // Only with a name does it ask for a microservice.
+        if (String.join(" ", words).matches("rollout status( -.*)?")) {
+            return;
+        }
         for (int length = Math.min(2, words.size()); length > 0; length--) {
             String meant = COMMANDS.get(String.join(" ", words.subList(0, length)));
             if (meant != null) {

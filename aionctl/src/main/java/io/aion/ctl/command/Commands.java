@@ -23,6 +23,7 @@ public final class Commands {
             "apply",
             "diff",
             "rollback",
+            "rollout",
             "get",
             "describe",
             "explain",
@@ -55,6 +56,8 @@ public final class Commands {
                     "sweeps",
                     "picks",
                     "erasures"),
+            "rollout",
+            List.of("status", "pause", "resume", "promote"),
             "dead",
             List.of("list", "show", "resend", "drop"),
             "sweep",
@@ -120,6 +123,11 @@ public final class Commands {
             case "apply" -> new ApplyCommand(env);
             case "diff" -> new DiffCommand(env);
             case "rollback" -> new RollbackCommand(env);
+            case "rollout" -> new RolloutCommand();
+            case "rollout status" -> new RolloutStatusCommand(env);
+            case "rollout pause" -> new RolloutPauseCommand(env);
+            case "rollout resume" -> new RolloutResumeCommand(env);
+            case "rollout promote" -> new RolloutPromoteCommand(env);
             case "get" -> new GetCommand();
             case "get services" -> new GetServicesCommand(env);
             case "get queues" -> new GetQueuesCommand(env);

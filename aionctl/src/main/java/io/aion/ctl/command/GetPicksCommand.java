@@ -43,6 +43,9 @@ final class GetPicksCommand extends ShowCommand {
 
     private static String text(Json pick) {
         Json values = pick.at("reason", "values");
+        if (pick.at("reason", "code").text().equals("rollout")) {
+            return values.at("text").text();
+        }
         return pick.at("reason", "code").text().equals("cycle")
                 ? CycleText.share(values) + " on time, goal "
                         + CycleText.plain(values.at("goal").number(0)) + "% ("

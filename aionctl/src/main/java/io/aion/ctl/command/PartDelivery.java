@@ -40,6 +40,11 @@ final class PartDelivery {
         workers.forEach(worker ->
                 namesByOutcome.merge(outcome(worker), worker.at("name").text(), (names, name) -> names + ", " + name));
         namesByOutcome.forEach((outcome, names) -> env.say(Table.printable(names + ": " + outcome)));
+        Json rollout = RolloutStatusCommand.ask(api);
+        if (RolloutStatusCommand.isActive(rollout)) {
+            env.say(Table.printable(rollout.at("summary").text()));
+            env.say("If the change does harm, AION takes it back. To follow it: aionctl rollout status");
+        }
         if (any(workers, "refused")) {
             throw new Failure(
                     ExitCode.REFUSED,
@@ -54,6 +59,7 @@ final class PartDelivery {
         String words = switch (state) {
             case "current" -> "has its part";
             case "pending" -> "its part is on the way";
+            case "waiting" -> "gets its part in a later step of the roll-out";
             default -> state;
         };
         return why.isEmpty() ? words : words + " (" + why + ")";

@@ -5,6 +5,7 @@ import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.api.ApiService;
+import io.aion.ctl.json.Json;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -35,13 +36,24 @@ final class RollbackCommand extends AionCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        String id = chosen(api.get(ApiService.BROKER, "/api/file/revisions").items().stream()
+        List<String> ids = api.get(ApiService.BROKER, "/api/file/revisions").items().stream()
                 .map(one -> one.at("id").text())
-                .toList());
+                .toList();
+        String id = revision.isEmpty() ? beforeRollout(api, ids).orElseGet(() -> chosen(ids)) : chosen(ids);
         String text = api.text(ApiService.BROKER, "/api/file/revisions/" + id, true);
         FileChange change = new FileChange(env(), output, "revision " + id, text, Optional.empty());
         replacement.run(env(), api, change, true, "applied revision " + id);
         return ExitCode.OK;
+    }
+
+    /** What the workers ran before an unfinished roll-out. After a stop, the previous revision would be the harmful one. */
+    private static Optional<String> beforeRollout(AionApi api, List<String> ids) {
+        Json rollout = RolloutStatusCommand.ask(api);
+        if (RolloutStatusCommand.isTakenBack(rollout)) {
+            return ids.stream().findFirst();
+        }
+        return Optional.of(rollout.at("previous").text())
+                .filter(id -> RolloutStatusCommand.isActive(rollout) && ids.contains(id));
     }
 
     /** Of those there are, newest first; the first is the present file. */

@@ -34,6 +34,7 @@ final class UsageAdvice {
             "now",
             "cancel",
             "pause",
+            "promote",
             "remove",
             "--yes",
             "--all");
@@ -77,7 +78,6 @@ final class UsageAdvice {
             entry("exec", PROCESS),
             entry("attach", "'aionctl logs -f NAME' follows what a microservice prints"),
             entry("is-active", "'aionctl get services NAME' shows the state of a microservice"),
-            entry("rollout", "of kubectl's, AION knows: rollout status, history, restart and undo"),
             entry("get nodes", "'aionctl get devices' lists the other devices"),
             entry("get secrets", "secrets are files in AION_HOME/secrets, and AION never shows them"),
             entry("get logs", "use: aionctl logs NAME"));

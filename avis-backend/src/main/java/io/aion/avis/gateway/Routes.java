@@ -25,6 +25,7 @@ final class Routes {
             new Route("/api/output", BROKER),
             new Route("/api/programs", BROKER),
             new Route("/api/queues", BROKER),
+            new Route("/api/rollout", BROKER),
             new Route("/api/topology", BROKER),
             new Route("/api/workers/*/api", SENDER),
             new Route("/api/workers/trace", SENDER),

@@ -55,8 +55,15 @@ public class PicksConfiguration {
             BrokerLocation broker,
             CycleGoalWatch cycles,
             PickNotifier handOn,
-            JsonMapper json) {
-        return new Rounds(picker, rules, new ExitWatch(broker, picker, json), cycles, handOn);
+            JsonMapper json,
+            Clock clock) {
+        return new Rounds(
+                picker,
+                rules,
+                new ExitWatch(broker, picker, json),
+                cycles,
+                new RolloutWatch(broker, picker, json, clock),
+                handOn);
     }
 
     @Bean

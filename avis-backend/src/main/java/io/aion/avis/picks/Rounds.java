@@ -5,7 +5,7 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Looks around again and again: for other rules, for microservices that have ended or miss their cycles, and for whom to tell. */
+/** Looks around again and again: for other rules, for microservices that have ended or miss their cycles, for a stopped roll-out, and for whom to tell. */
 public final class Rounds implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Rounds.class);
@@ -20,6 +20,7 @@ public final class Rounds implements AutoCloseable {
     private final PickRules rules;
     private final ExitWatch endings;
     private final CycleGoalWatch cycles;
+    private final RolloutWatch rollouts;
     private final PickNotifier handOn;
     private final Thread thread = Thread.ofVirtual().name("picks-rounds").unstarted(this::run);
 
@@ -28,11 +29,18 @@ public final class Rounds implements AutoCloseable {
 
     private long seen = -1;
 
-    public Rounds(Picker picker, PickRules rules, ExitWatch endings, CycleGoalWatch cycles, PickNotifier handOn) {
+    public Rounds(
+            Picker picker,
+            PickRules rules,
+            ExitWatch endings,
+            CycleGoalWatch cycles,
+            RolloutWatch rollouts,
+            PickNotifier handOn) {
         this.picker = picker;
         this.rules = rules;
         this.endings = endings;
         this.cycles = cycles;
+        this.rollouts = rollouts;
         this.handOn = handOn;
     }
 
@@ -69,6 +77,7 @@ public final class Rounds implements AutoCloseable {
             heard = lines;
             if (round % SELDOM == 0) {
                 cycles.look();
+                rollouts.look();
             }
             long version = picker.version();
             if (version != seen || handOn.isDue()) {

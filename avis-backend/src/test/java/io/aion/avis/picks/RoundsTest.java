@@ -18,6 +18,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,7 @@ class RoundsTest {
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private volatile int status = 503;
     private volatile String cycles = "[]";
+    private volatile String rollout = "{}";
     private HttpServer server;
     private EmbeddedStore store;
 
@@ -50,15 +52,20 @@ class RoundsTest {
                 exchange.getResponseBody().write(none);
             }
         });
-        server.createContext("/api/board/cycles", exchange -> {
+        serve("/api/board/cycles", () -> cycles);
+        serve("/api/rollout", () -> rollout);
+        server.start();
+        store = EmbeddedStore.open(StoreOptions.inMemory());
+    }
+
+    private void serve(String path, Supplier<String> answer) {
+        server.createContext(path, exchange -> {
             try (exchange) {
-                byte[] body = cycles.getBytes(StandardCharsets.UTF_8);
+                byte[] body = answer.get().getBytes(StandardCharsets.UTF_8);
                 exchange.sendResponseHeaders(200, body.length);
                 exchange.getResponseBody().write(body);
             }
         });
-        server.start();
-        store = EmbeddedStore.open(StoreOptions.inMemory());
     }
 
     @AfterEach
@@ -87,6 +94,7 @@ class RoundsTest {
                 new PickRules(new AionHome(home), scene.picker),
                 new ExitWatch(() -> Optional.of(address()), scene.picker, JsonMapper.shared()),
                 new CycleGoalWatch(() -> Optional.of(address()), scene.picker, JsonMapper.shared(), Clock.systemUTC()),
+                new RolloutWatch(() -> Optional.of(address()), scene.picker, JsonMapper.shared(), Clock.systemUTC()),
                 handOn);
     }
 
@@ -121,6 +129,25 @@ class RoundsTest {
             await().until(() -> !scene.picks().isEmpty());
             rounds.round(1);
             await().until(() -> times("/hook") == 2);
+        }
+    }
+
+    @Test
+    void aStoppedRollOutIsPickedOnceUnlessItIsOld() throws Exception {
+        String answer = "{\"state\":\"stopped\",\"summary\":\"press gave up\",\"endedAt\":\"%d-01-01T10:00:00Z\"}";
+        try (Scene scene = new Scene(store, "rollout").started();
+                PickNotifier handOn = handOn(scene)) {
+            await().until(scene.picker::isLoaded);
+            Rounds rounds = rounds(scene, handOn);
+            for (int year : new int[] {2001, 2999, 2999}) {
+                rollout = answer.formatted(year);
+                rounds.round(0);
+            }
+
+            assertThat(scene.views()).singleElement().satisfies(pick -> {
+                assertThat(pick.count()).isEqualTo(1);
+                assertThat(pick.reason().values()).containsEntry("text", "press gave up");
+            });
         }
     }
 

@@ -1,6 +1,8 @@
 package io.aion.broker.desired;
 
 import io.aion.broker.desired.programs.Programs;
+import io.aion.broker.desired.rollout.RolloutState;
+import io.aion.broker.desired.rollout.RolloutState.Release;
 import io.aion.services.DevicePart;
 import io.aion.services.Fault;
 import io.aion.services.ProgramPins;
@@ -8,6 +10,7 @@ import io.aion.services.ServicesFile;
 import io.aion.services.SplitFile;
 import io.aion.services.Worker;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -23,6 +26,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,11 +47,13 @@ public final class DesiredFile implements Desired, AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final List<Consumer<ServicesFile>> listeners = new CopyOnWriteArrayList<>();
     private final WorkerList workers;
+    private final RolloutFile rollouts;
     private volatile SplitFile split = SplitFile.wrong(List.of());
     private volatile byte[] good = new byte[0];
     private volatile List<Fault> faults = List.of();
     private volatile byte @Nullable [] seen;
     private boolean absent;
+    private boolean takenBack;
     private String unreadable = "";
 
     private DesiredFile(
@@ -62,6 +68,7 @@ public final class DesiredFile implements Desired, AutoCloseable {
         this.warnings = warnings;
         this.acts = acts;
         this.workers = new WorkerList(settings.folder());
+        this.rollouts = new RolloutFile(settings.folder());
         this.revisions = new Revisions(settings.folder().resolve("revisions"), settings.revisions(), clock);
     }
 
@@ -185,6 +192,8 @@ public final class DesiredFile implements Desired, AutoCloseable {
                 return applied;
             }
             source.replace(content);
+            // Whoever applies it again wants a new roll-out.
+            rollouts.takenBack(content).ifPresent(state -> rollouts.set(state.atOnce(state.earlier())));
             revisions.by(author, this::look);
             // Whoever applies a file is told in the answer.
             faults = FileFaults.withoutEndsEverything(faults);
@@ -234,6 +243,55 @@ public final class DesiredFile implements Desired, AutoCloseable {
         return split.workers();
     }
 
+    SplitFile split() {
+        return split;
+    }
+
+    /** No file takes effect meanwhile. The methods for roll-outs need that. */
+    <T> T locked(Supplier<T> work) {
+        lock.lock();
+        try {
+            return work.get();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** The last good file. */
+    Release release() {
+        return new Release(TextVersion.of(good), revisions.newest(), new String(good, StandardCharsets.UTF_8));
+    }
+
+    @Nullable
+    RolloutState rollout() {
+        return rollouts.state();
+    }
+
+    /** Stores the state. If that takes the last good file back, the earlier one is in effect when this returns. */
+    void setRollout(RolloutState next) {
+        rollouts.set(next);
+        followRollout();
+    }
+
+    /** Whether the file as it lies there is one that a roll-out has taken back. */
+    boolean isTakenBack() {
+        return takenBack;
+    }
+
+    /** A file that was taken back counts as one with an error: AION does not overwrite what the user wrote. */
+    private void followRollout() {
+        if (rollouts.follow()) {
+            rollouts.takenBack(good).ifPresent(state -> {
+                byte[] earlier = state.earlier().bytes();
+                SplitFile parsed = parseAccepted(earlier);
+                if (parsed.own().isPresent()) {
+                    revisions.by(Author.ROLLOUT, () -> use(parsed, earlier));
+                }
+            });
+            takeAgain();
+        }
+    }
+
     /** Writes the list of workers, and splits the file anew if that has changed. */
     void setWorkers(Collection<Worker> next, Set<String> joined) throws IOException {
         lock.lock();
@@ -254,6 +312,10 @@ public final class DesiredFile implements Desired, AutoCloseable {
             pinAndUse(again, good);
         }
         // A file that lacked a worker, or a secret there, may be right now.
+        takeAgain();
+    }
+
+    private void takeAgain() {
         byte[] written = seen;
         if (written != null) {
             take(ServicesText.utf8(written, limit));
@@ -276,6 +338,7 @@ public final class DesiredFile implements Desired, AutoCloseable {
                 keep();
             }
             followWorkers();
+            followRollout();
             switch (source.look(limit)) {
                 case ServicesSource.Look.NotYet _ -> log.debug("{} has not been told yet", source.place());
                 case ServicesSource.Look.Missing missing -> missing(missing.advice());
@@ -308,6 +371,12 @@ public final class DesiredFile implements Desired, AutoCloseable {
 
     private void take(byte[] content) {
         String path = source.place();
+        Optional<RolloutState> stopped = rollouts.takenBack(content);
+        takenBack = stopped.isPresent();
+        if (stopped.isPresent()) {
+            faults = FileFaults.takenBack(source.name(), stopped.get());
+            return;
+        }
         SplitFile parsed = parse(content);
         faults = parsed.faults();
         if (parsed.own().isEmpty()) {

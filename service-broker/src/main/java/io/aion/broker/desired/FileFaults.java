@@ -1,5 +1,7 @@
 package io.aion.broker.desired;
 
+import io.aion.broker.desired.rollout.Rollout;
+import io.aion.broker.desired.rollout.RolloutState;
 import io.aion.services.DevicePart;
 import io.aion.services.Fault;
 import io.aion.services.Fault.Severity;
@@ -46,6 +48,15 @@ final class FileFaults {
     /** @param advice how a person makes one */
     static List<Fault> missing(String name, String place, String advice) {
         return error(name, place + " does not exist", advice);
+    }
+
+    static List<Fault> takenBack(String name, RolloutState state) {
+        String why =
+                state.rollout() instanceof Rollout rollout && !rollout.why().isEmpty() ? ": " + rollout.why() : "";
+        return error(
+                name,
+                "the roll-out of this file was taken back" + why,
+                "correct it and apply it again, or keep the earlier one with: aionctl rollback");
     }
 
     /** For errors that only keep a worker from getting its part. */

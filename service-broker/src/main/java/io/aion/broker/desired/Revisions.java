@@ -53,6 +53,17 @@ final class Revisions {
         }
     }
 
+    /** Its id; empty if there is none, or the last good file could not be kept. */
+    String newest() {
+        try {
+            return lackNewest
+                    ? ""
+                    : list().stream().findFirst().map(Revision::id).orElse("");
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
     Optional<byte[]> content(String id) throws IOException {
         if (!ServicesView.REVISION.matcher(id).matches()) {
             return Optional.empty();

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Whether a worker runs its part of the master's file.
  *
  * @param name of the worker
- * @param state {@code current}, {@code pending}, {@code away}, {@code refused}, {@code held}, {@code unused} or {@code removed}
+ * @param state {@code current}, {@code pending}, {@code waiting}, {@code away}, {@code refused}, {@code held}, {@code unused} or {@code removed}
  * @param why the reason or what to do, for a person; may be empty
  * @param microservices how many its part has
  * @param ageMs of the health; null without one
@@ -50,6 +50,7 @@ public record WorkerStatus(
     enum State {
         CURRENT,
         PENDING,
+        WAITING,
         AWAY,
         REFUSED,
         HELD,
@@ -77,12 +78,14 @@ public record WorkerStatus(
      * @param part null while the master has no valid file
      * @param version of the part's text
      * @param report the worker's last one since this broker started
+     * @param waits whether a roll-out has a newer part for a later step
      */
     static Decision decide(
             Worker worker,
             @Nullable DevicePart part,
             String version,
             @Nullable WorkerReport report,
+            boolean waits,
             boolean connected) {
         if (worker.removed()) {
             return stay(State.REMOVED, "services.yml still needs it: join it again, or change targetNode");
@@ -100,10 +103,11 @@ public record WorkerStatus(
         boolean has = report != null && report.file().version().equals(version);
         boolean empty = part.file().microservices().isEmpty();
         if (report == null || !connected) {
-            return stay(State.AWAY, has ? "it has its part" : empty ? "" : "it gets its part when it is back");
+            return stay(
+                    State.AWAY, has && !waits ? "it has its part" : empty ? "" : "it gets its part when it is back");
         }
         if (has) {
-            return stay(State.CURRENT, "");
+            return stay(waits ? State.WAITING : State.CURRENT, "");
         }
         if (empty && !report.file().fromMaster()) {
             return stay(State.UNUSED, "no targetNode names it, so it keeps its own services.yml");

@@ -1,6 +1,8 @@
 package io.aion.broker.desired;
 
 import io.aion.broker.desired.WorkerStatus.Decision;
+import io.aion.broker.desired.rollout.Rollout;
+import io.aion.broker.desired.rollout.RolloutView;
 import io.aion.services.DevicePart;
 import io.aion.services.Worker;
 import io.aion.spring.WorkerHealth;
@@ -17,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +34,8 @@ public final class Workers {
 
     private final DesiredFile file;
     private final Clock clock;
+    private final LongSupplier nanos;
+    private final RolloutOwner rollouts;
     private final Map<String, History> histories = new HashMap<>();
     private Roster roster = new Roster(Map.of(), Map.of(), Map.of());
     private long rosterAt;
@@ -48,8 +53,16 @@ public final class Workers {
         private String logged = "";
     }
 
-    /** @param clock dates a change by hand */
-    public Workers(DesiredFile file, Clock clock) {
+    /**
+     * Knows of no report yet.
+     *
+     * @param step shortest time of a step of a roll-out; zero gives all workers each change at once
+     * @param clock dates a roll-out, and a change by hand
+     * @param nanos measures times, as {@link System#nanoTime()} does
+     */
+    public Workers(DesiredFile file, Duration step, Clock clock, LongSupplier nanos) {
+        this.nanos = nanos;
+        rollouts = new RolloutOwner(file, step, clock, nanos);
         this.file = file;
         this.clock = clock;
     }
@@ -61,8 +74,9 @@ public final class Workers {
      */
     public synchronized Map<String, Assignment> update(Roster now) {
         roster = now;
-        rosterAt = System.nanoTime();
+        rosterAt = nanos.getAsLong();
         list(now);
+        followRollout();
         Map<String, Assignment> assignments = new TreeMap<>();
         for (Worker worker : file.workers()) {
             History history = history(worker.name());
@@ -87,6 +101,7 @@ public final class Workers {
 
     /** All workers, by name. */
     public synchronized List<WorkerStatus> status() {
+        followRollout();
         return file.workers().stream()
                 .filter(worker -> !worker.removed() || file.parts().containsKey(worker.name()))
                 .map(worker -> {
@@ -98,7 +113,7 @@ public final class Workers {
                             decide(worker, history).status(worker.name(), count, note(worker.name(), history));
                     return history.health == null
                             ? status
-                            : status.withHealth(history.health, Duration.ofNanos(System.nanoTime() - history.healthAt));
+                            : status.withHealth(history.health, Duration.ofNanos(nanos.getAsLong() - history.healthAt));
                 })
                 .toList();
     }
@@ -108,6 +123,32 @@ public final class Workers {
         return histories.get(worker) instanceof History history && history.part instanceof DevicePart part
                 ? List.copyOf(part.file().programs().values())
                 : List.of();
+    }
+
+    /** How the newest roll-out stands. */
+    public synchronized RolloutView rollout() {
+        return file.locked(() -> {
+            followRollout();
+            return rollouts.view();
+        });
+    }
+
+    /**
+     * Steers the roll-out for a person.
+     *
+     * @param wanted {@code RUNNING} begins anew after a take-back; {@code DONE} gives all workers the change now
+     * @throws io.aion.spring.Problem if the roll-out is in no state for that
+     */
+    public synchronized RolloutView steer(Rollout.State wanted) {
+        return file.locked(() -> {
+            followRollout();
+            rollouts.steer(wanted);
+            return rollout();
+        });
+    }
+
+    private void followRollout() {
+        rollouts.update(isFresh() ? roster.connected() : Map.of());
     }
 
     private void list(Roster now) {
@@ -141,7 +182,7 @@ public final class Workers {
     /** With the worker's part as it is now. */
     private History history(String worker) {
         History history = histories.computeIfAbsent(worker, _ -> new History());
-        DevicePart part = file.parts().get(worker);
+        DevicePart part = rollouts.part(worker);
         String text = part == null ? "" : part.text();
         if (history.part == null || !history.part.text().equals(text)) {
             history.version = TextVersion.of(text.getBytes(StandardCharsets.UTF_8));
@@ -157,11 +198,12 @@ public final class Workers {
                 history.part,
                 history.version,
                 history.report,
+                rollouts.waits(worker.name()),
                 isFresh() && roster.connected().containsKey(worker.name()));
     }
 
     private boolean isFresh() {
-        return System.nanoTime() - rosterAt < ROSTER_VALID.toNanos();
+        return nanos.getAsLong() - rosterAt < ROSTER_VALID.toNanos();
     }
 
     private void noteChangeByHand(String worker, History history, WorkerReport report) {
@@ -192,7 +234,7 @@ public final class Workers {
             history.logged = line;
             switch (decision.state()) {
                 case REFUSED, HELD, REMOVED -> log.warn("worker {} is {}", worker, line);
-                case CURRENT, PENDING, AWAY, UNUSED -> log.info("worker {} is {}", worker, line);
+                case CURRENT, PENDING, WAITING, AWAY, UNUSED -> log.info("worker {} is {}", worker, line);
             }
         }
     }

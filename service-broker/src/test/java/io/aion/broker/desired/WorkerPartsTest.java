@@ -46,7 +46,7 @@ class WorkerPartsTest {
     void open() throws IOException {
         DesiredSettings settings = new DesiredSettings(folder, 1 << 20, 5, Duration.ofHours(1));
         file = DesiredFile.open(settings.file(), settings, _ -> List.of(), () -> true, Clock.systemUTC());
-        workers = new Workers(file, Clock.systemUTC());
+        workers = new Workers(file, Duration.ofMinutes(1), Clock.systemUTC(), System::nanoTime);
     }
 
     @AfterEach

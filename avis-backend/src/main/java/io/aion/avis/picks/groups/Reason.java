@@ -30,7 +30,9 @@ public record Reason(Code code, Map<String, Object> values) {
         /** The service says far more than ever before. Values: factor. */
         LOUD,
         /** Fewer cycles of the microservice are on time than its goal. Values: onTime, goal, cause. */
-        CYCLE;
+        CYCLE,
+        /** AION has stopped a roll-out. Values: text. */
+        ROLLOUT;
 
         /** As the interface has it. */
         public String word() {

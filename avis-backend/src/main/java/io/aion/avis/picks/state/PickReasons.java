@@ -66,6 +66,10 @@ final class PickReasons {
         return new Why(new Reason(Code.CYCLE, values), Severity.WARNING);
     }
 
+    static Why rollout(String summary) {
+        return new Why(new Reason(Code.ROLLOUT, Map.of("text", summary)), Severity.ERROR);
+    }
+
     /** A microservice has ended with this code behind it, as it may have before. */
     static Why beforeEnd(Group group, int code) {
         int times = group.pick() != null

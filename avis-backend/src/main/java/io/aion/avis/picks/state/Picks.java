@@ -176,6 +176,11 @@ public final class Picks {
         service(service, now).missedCycles(values, now);
     }
 
+    /** AION has stopped a roll-out. */
+    public void stoppedRollout(String summary, PickTime now) {
+        service("service-broker", now).stoppedRollout(summary, now);
+    }
+
     // --- what is shown
 
     /**

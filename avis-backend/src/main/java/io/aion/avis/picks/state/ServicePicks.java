@@ -263,6 +263,11 @@ final class ServicePicks {
         tell("cycle", PickReasons.cycle(values), null);
     }
 
+    void stoppedRollout(String summary, PickTime at) {
+        now = at;
+        tell("roll-out", PickReasons.rollout(summary), null);
+    }
+
     /** Picks something that no line says. */
     private void tell(String what, Why why, @Nullable PickRule rule) {
         Group group = groups.named(PickView.NO_TEXT + what.replace(' ', '\u00A0'), now.date());

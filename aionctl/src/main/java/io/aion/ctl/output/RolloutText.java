@@ -1,0 +1,87 @@
+package io.aion.ctl.output;
+
+import io.aion.ctl.json.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** The answer to {@code GET /api/rollout} for a person. */
+public final class RolloutText {
+
+    private static final int MOST_NAMES = 10;
+
+    private RolloutText() {}
+
+    /** Summary, steps and figures. */
+    public static List<String> lines(Json rollout, int width) {
+        if (rollout.at("steps").items().isEmpty()) {
+            return List.of("There is no roll-out. 'aionctl get services' shows how the microservices stand.");
+        }
+        List<String> lines =
+                new ArrayList<>(List.of(Table.printable(rollout.at("summary").text()), ""));
+        Table steps = new Table("STEP", "STATE", "SIZE>", "DEVICES");
+        for (Json step : rollout.at("steps").items()) {
+            String note = step.at("note").text();
+            steps.row(
+                    step.at("name").text(),
+                    step.at("state").text(),
+                    step.at("size").text(),
+                    names(step.at("devices")) + (note.isEmpty() ? "" : " (" + note + ")"));
+        }
+        lines.addAll(steps.lines(width));
+        Table figures = new Table("SERVICE", "FIGURE", "NOW>", "BEFORE>", "OTHERS>", "VERDICT");
+        for (Json row : rollout.at("evidence").items()) {
+            String reason = row.at("reason").text();
+            figures.row(
+                    row.at("microservice").text(),
+                    row.at("figure").text().replace("givenUp", "given up"),
+                    value(row, "now"),
+                    value(row, "before"),
+                    value(row, "others"),
+                    row.at("worse").isTrue() ? "worse" + (reason.isEmpty() ? "" : ": " + reason) : "ok");
+        }
+        if (!rollout.at("evidence").items().isEmpty()) {
+            lines.add("");
+            lines.addAll(figures.lines(width));
+        }
+        if (!rollout.at("away").items().isEmpty()) {
+            lines.addAll(List.of("", Table.printable("Away, and not compared: " + names(rollout.at("away")))));
+        }
+        return lines;
+    }
+
+    /** What to do after a take-back. */
+    public static List<String> advice(Json rollout) {
+        List<String> lines = new ArrayList<>();
+        if (rollout.at("givenUp") instanceof Json.Obj devices) {
+            devices.fields().keySet().stream()
+                    .limit(MOST_NAMES)
+                    .map(device -> "Kanban that were given up are in dead on " + device
+                            + ". To send them again: aionctl dead resend --all --device " + device)
+                    .map(Table::printable)
+                    .forEach(lines::add);
+        }
+        lines.add("Correct the change and apply it again. If it is meant as it is: aionctl rollout promote");
+        return lines;
+    }
+
+    private static String value(Json row, String column) {
+        if (row.at(column).isNull()) {
+            return "";
+        }
+        double value = Double.parseDouble(row.at(column).text());
+        return switch (row.at("figure").text()) {
+            case "givenUp" -> String.format(Locale.ROOT, "%.1f %%", 100 * value);
+            case "rate" -> String.format(Locale.ROOT, "%.1f/s", value);
+            case "time" -> String.format(Locale.ROOT, "%.0f ms", value);
+            default -> String.format(Locale.ROOT, "%.1f/min", value);
+        };
+    }
+
+    private static String names(Json devices) {
+        int more = devices.items().size() - MOST_NAMES;
+        return devices.items().stream().limit(MOST_NAMES).map(Json::text).collect(Collectors.joining(", "))
+                + (more > 0 ? " and " + more + " more" : "");
+    }
+}

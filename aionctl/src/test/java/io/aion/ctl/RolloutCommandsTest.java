@@ -1,0 +1,67 @@
+package io.aion.ctl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class RolloutCommandsTest extends CommandTest {
+
+    private static final String RUNNING = """
+            {"state":"running","summary":"AION watches press-1.","previous":"r1",
+             "steps":[{"name":"one","state":"running","size":1,"devices":["press-1"],"note":""}]}\
+            """;
+
+    private static final String STOPPED = """
+            {"state":"stopped","summary":"It was stopped.","previous":"r1","givenUp":{"press-1":41},"away":["press-9"],
+             "steps":[{"name":"one","state":"stopped","size":1,"devices":["press-1"],"note":""}],
+             "evidence":[{"figure":"givenUp","microservice":"press","worse":true,"now":0.1,"before":1.0E-4,"others":null,
+                          "reason":"want 320"}]}\
+            """;
+
+    @Test
+    void statusFollowsARollOutAndEndsWithItsVerdict() {
+        aion.on("GET /api/rollout", 200, RUNNING).on("GET /api/rollout", 200, STOPPED);
+
+        CommandResult run = run("rollout", "status");
+
+        assertThat(run.code()).isEqualTo(7);
+        assertThat(run.err()).startsWith("AION watches press-1.\n").contains("dead resend --all --device press-1");
+        assertThat(run.out())
+                .startsWith("It was stopped.\n")
+                .containsPattern("press +given up +10.0 % +0.0 % .* worse: want 320")
+                .contains("not compared: press-9");
+    }
+
+    @Test
+    void statusNeedNotWaitAndNeedsNoRollOut() {
+        assertThat(run("rollout", "status").out()).startsWith("There is no roll-out.");
+        aion.on("GET /api/rollout", 200, RUNNING);
+
+        CommandResult run = run("rollout", "status", "--watch=false");
+
+        assertThat(run.code()).isZero();
+        assertThat(run.out()).containsPattern("one +running +1 +press-1");
+    }
+
+    @Test
+    void undoNeverAppliesAFileThatIsOnItsWayOrWasStopped() {
+        aion.on("GET /api/file/revisions", 200, "[{\"id\":\"r3\"},{\"id\":\"r2\"},{\"id\":\"r1\"}]")
+                .on("GET /api/rollout", 200, RUNNING)
+                .on("GET /api/rollout", 200, STOPPED)
+                .text("GET /api/file/revisions/r1", "one")
+                .text("GET /api/file/revisions/r3", "three")
+                .on("PUT /api/file?dryRun=false", 200, "{\"changed\":true}");
+
+        assertThat(run("rollout", "undo").err()).contains("applied revision r1");
+        assertThat(run("rollout", "undo").err()).contains("applied revision r3");
+    }
+
+    @Test
+    void aRefusedCallSaysWhy() {
+        aion.on("POST /api/rollout/pause", 409, "{\"detail\":\"the roll-out is done\"}")
+                .on("POST /api/rollout/promote", 200, "{\"summary\":\"Done.\"}");
+
+        assertThat(run("rollout", "pause")).isEqualTo(new CommandResult(5, "", "aionctl: the roll-out is done\n"));
+        assertThat(run("rollout", "promote").out()).isEqualTo("Done.\n");
+    }
+}

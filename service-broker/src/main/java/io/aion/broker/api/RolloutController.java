@@ -1,0 +1,50 @@
+package io.aion.broker.api;
+
+import io.aion.broker.desired.Workers;
+import io.aion.broker.desired.rollout.Rollout.State;
+import io.aion.broker.desired.rollout.RolloutView;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** A master's newest roll-out over HTTP. Each call answers how it stands, or 409 if its state does not allow the call. */
+@RestController
+@RequestMapping("/api/rollout")
+public final class RolloutController {
+
+    private final Workers workers;
+
+    public RolloutController(Workers workers) {
+        this.workers = workers;
+    }
+
+    @GetMapping
+    public RolloutView rollout() {
+        return workers.rollout();
+    }
+
+    /** No further step begins. The current one is still judged. */
+    @PostMapping("/pause")
+    public RolloutView pause() {
+        return workers.steer(State.PAUSED);
+    }
+
+    /** Goes on after a pause, and begins anew after a take-back. */
+    @PostMapping("/resume")
+    public RolloutView resume() {
+        return workers.steer(State.RUNNING);
+    }
+
+    /** Takes all devices back to the earlier file. */
+    @PostMapping("/undo")
+    public RolloutView undo() {
+        return workers.steer(State.UNDONE);
+    }
+
+    /** Gives all workers the change now, without a verdict. */
+    @PostMapping("/promote")
+    public RolloutView promote() {
+        return workers.steer(State.DONE);
+    }
+}

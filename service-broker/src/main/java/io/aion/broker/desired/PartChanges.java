@@ -1,0 +1,38 @@
+package io.aion.broker.desired;
+
+import io.aion.broker.desired.rollout.PartChange;
+import io.aion.services.DevicePart;
+import io.aion.services.Worker;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The workers whose part differs between two files. A first part is no such change: there is nothing that it could harm. */
+final class PartChanges {
+
+    /**
+     * @param earlier the part that the worker keeps until its turn
+     * @param version of the new part
+     */
+    record Entry(DevicePart earlier, String version, PartChange change) {}
+
+    private PartChanges() {}
+
+    static Map<String, Entry> between(
+            Map<String, DevicePart> earlier, Map<String, DevicePart> next, List<Worker> workers) {
+        Map<String, Entry> all = new TreeMap<>();
+        for (Worker worker : workers) {
+            if (!worker.removed()
+                    && earlier.get(worker.name()) instanceof DevicePart was
+                    && next.get(worker.name()) instanceof DevicePart part
+                    && !was.file().microservices().isEmpty()
+                    && part.errors().isEmpty()
+                    && !was.text().equals(part.text())) {
+                String version = TextVersion.of(part.text().getBytes(StandardCharsets.UTF_8));
+                all.put(worker.name(), new Entry(was, version, new PartChange(was.file(), part.file())));
+            }
+        }
+        return all;
+    }
+}

@@ -1,0 +1,90 @@
+package io.aion.broker.desired;
+
+import io.aion.broker.desired.rollout.RolloutState;
+import io.aion.services.ProgramPins;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Keeps the state of the newest roll-out on disk. {@link DesiredFile}'s lock guards all but {@link #state}. */
+final class RolloutFile {
+
+    private static final Logger log = LoggerFactory.getLogger(RolloutFile.class);
+
+    private final Path file;
+    private volatile @Nullable RolloutState state;
+    private byte[] seen = {};
+    private boolean unwritten;
+    private boolean wasTakenBack;
+    private String fault = "";
+
+    RolloutFile(Path folder) {
+        file = folder.resolve("rollout.json");
+    }
+
+    @Nullable
+    RolloutState state() {
+        return state;
+    }
+
+    /** The state, if its roll-out has taken back a file with this content. One that was changed on the disk has no pins there. */
+    Optional<RolloutState> takenBack(byte[] content) {
+        return Optional.ofNullable(state)
+                .filter(RolloutState::takenBack)
+                .filter(now -> !Arrays.equals(now.earlier().bytes(), content))
+                .filter(now -> Arrays.equals(now.target().bytes(), content)
+                        || Arrays.equals(ProgramPins.without(now.target().bytes()), content));
+    }
+
+    /** Takes effect also if the disk is full: that must not keep a harmful change in place. */
+    void set(RolloutState next) {
+        state = next;
+        unwritten = true;
+        synchronize();
+    }
+
+    /** Reads what another broker may have written. @return whether a file has been taken back, or no longer is, since the last call */
+    boolean follow() {
+        synchronize();
+        boolean before = wasTakenBack;
+        wasTakenBack = state != null && state.takenBack();
+        return before != wasTakenBack;
+    }
+
+    private void synchronize() {
+        try {
+            if (unwritten) {
+                byte[] content = JsonMapper.shared().writeValueAsBytes(state);
+                AtomicFile.replace(file, content);
+                seen = content;
+                unwritten = false;
+            } else {
+                byte[] content = Files.readAllBytes(file);
+                if (!Arrays.equals(content, seen)) {
+                    state = JsonMapper.shared().readValue(content, RolloutState.class);
+                    seen = content;
+                }
+            }
+            fault = "";
+        } catch (NoSuchFileException e) {
+            log.trace("no roll-out so far");
+        } catch (IOException | JacksonException e) {
+            if (fault.isEmpty()) {
+                log.error(
+                        "{} can't be {}, so a restart forgets the roll-out: {}",
+                        file,
+                        unwritten ? "written" : "read",
+                        e.toString());
+            }
+            fault = e.toString();
+        }
+    }
+}
