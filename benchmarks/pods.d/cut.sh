@@ -69,7 +69,6 @@ Y
 # parts_onto NODE MICROSERVICE...: the programs of the system tests, and an image with Java under each of these names.
 parts_onto() {
   local name
-  "$here/build" system-tests
   quietly "$cluster/load" -n "$1" "$images/host-sensor.tar"
   on "$1" mkdir -p /var/lib/aion/parts
   tar -C "$project/system-tests/target/test-classes" -c io/aion/system/parts | on "$1" tar -C /var/lib/aion/parts -x
