@@ -68,20 +68,20 @@ class HarmfulApplyTest extends CommandTest {
     }
 
     @Test
-    void aFileWhoseProgramAionWouldNotFindIsRefused() throws IOException {
+    void aTerminalIsAskedAboutAProgramThatAionWouldNotFind() throws IOException {
         Files.writeString(Path.of(file()), "microservices: {a: {command: [./run]}}");
         String answer = """
                 {"changed":true,"faults":[],"changes":[],"servicesDir":{"folder":"/old","paths":["./run"],"missing":["./run"]}}""";
         aion.on(PLAN, 200, answer).on(APPLY, 200, answer);
         // It is not beside the file either, so it may be installed later.
-        assertThat(run("apply", "-f", file()).code()).isZero();
+        assertThat(typing("", "apply", "-f", file()).code()).isZero();
 
         Files.createFile(home.resolve("run"));
-        CommandResult refused = run("apply", "-f", file());
+        CommandResult refused = typing("\n", "apply", "-f", file());
         assertThat(refused.code()).isEqualTo(5);
         assertThat(refused.err()).contains("AION looks for ./run in /old", "copy them there", "--yes");
         assertThat(aion.calls()).filteredOn(call -> call.startsWith(APPLY)).hasSize(1);
-        assertThat(run("apply", "-f", file(), "--yes").err()).contains("warning: AION looks for ./run", "applied");
+        assertThat(run("apply", "-f", file()).err()).contains("warning: AION looks for ./run", "applied");
     }
 
     @Test

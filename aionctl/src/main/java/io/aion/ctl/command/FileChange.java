@@ -41,9 +41,8 @@ final class FileChange {
         return name;
     }
 
-    /** The file's folder, if the file may name a program there. Such a name has a slash. */
-    Optional<Path> programFolder() {
-        return folder.filter(_ -> text.contains("/"));
+    Optional<Path> folder() {
+        return folder;
     }
 
     /** Sends the file and shows nothing. */

@@ -15,7 +15,7 @@ final class FileReplacement {
     @Option(
             names = {"-y", "--yes"},
             description =
-                    "Does not ask, even if the file ends every microservice that runs. Only a terminal is asked. Also applies a file whose programs AION will not find.")
+                    "Does not ask, even if the file ends every microservice, or AION will not find its programs. Only a terminal is asked.")
     private boolean yes;
 
     /**
@@ -26,18 +26,8 @@ final class FileReplacement {
      */
     void run(Env env, AionApi api, FileChange change, boolean rollback, String done) {
         String path = rollback ? "/api/file?rollback=true&dryRun=" : "/api/file?dryRun=";
-        boolean terminal = env.inIsTerminal() && env.errIsTerminal();
-        if (!dryRun && !yes && (terminal || change.programFolder().isPresent())) {
-            FileAnswer plan = change.answer(api, "PUT", path + true);
-            change.programFolder().flatMap(plan::programsNotFound).ifPresent(why -> {
-                throw new Failure(
-                        ExitCode.REFUSED,
-                        "a program would not be found: " + why
-                                + ". Nothing was changed; --yes applies the file anyway");
-            });
-            if (terminal) {
-                askFirst(env, plan, change);
-            }
+        if (!dryRun && !yes && env.inIsTerminal() && env.errIsTerminal()) {
+            askFirst(env, change.answer(api, "PUT", path + true), change);
         }
         FileAnswer answer = change.send(api, "PUT", path + dryRun, "no microservice changes");
         if (answer.different() || answer.otherText()) {
@@ -52,11 +42,18 @@ final class FileReplacement {
     }
 
     private static void askFirst(Env env, FileAnswer plan, FileChange change) {
+        change.folder()
+                .flatMap(plan::programsNotFound)
+                .ifPresent(why -> confirm(env, "A program would not be found: " + why, "Apply it anyway?"));
         if (plan.endsEverything()) {
-            env.say(change.name() + " ends every microservice that runs: " + plan.namesBefore());
-            if (!StandardInput.confirms(env, "End them all?")) {
-                throw new Failure(ExitCode.REFUSED, "nothing was changed; --yes does not ask");
-            }
+            confirm(env, change.name() + " ends every microservice that runs: " + plan.namesBefore(), "End them all?");
+        }
+    }
+
+    private static void confirm(Env env, String harm, String question) {
+        env.say(harm);
+        if (!StandardInput.confirms(env, question)) {
+            throw new Failure(ExitCode.REFUSED, "nothing was changed; --yes does not ask");
         }
     }
 }
