@@ -19,7 +19,7 @@ export interface HistoryWords {
   onlyLayout: string;
 }
 
-const BY_ENGLISH: Record<string, string> = { page: "on the page", aionctl: "with aionctl", api: "by a program", master: "as its master", original: "with the original's aionctl", file: "in the file itself" };
+const BY_ENGLISH: Record<string, string> = { page: "on the page", aionctl: "with aionctl", api: "by a program", master: "as its master", rollout: "by a roll-out that was taken back", original: "with the original's aionctl", file: "in the file itself" };
 
 export const historyInEnglish: HistoryWords = {
   title: "Last 24 hours",
@@ -39,7 +39,7 @@ export const historyInEnglish: HistoryWords = {
   onlyLayout: "Only comments or layout changed.",
 };
 
-const BY_JAPANESE: Record<string, string> = { page: "ページから", aionctl: "aionctl から", api: "プログラムから", master: "マスターから", original: "元の aionctl から", file: "ファイルを直接編集" };
+const BY_JAPANESE: Record<string, string> = { page: "ページから", aionctl: "aionctl から", api: "プログラムから", master: "マスターから", rollout: "ロールアウトの取り消しで", original: "元の aionctl から", file: "ファイルを直接編集" };
 
 export const historyInJapanese: HistoryWords = {
   title: "過去24時間",
