@@ -6,7 +6,7 @@
 alone=${AION_BENCH_ALONE:-1800} shop=aion-shop-$$ relay=''
 
 in_shop() { ip netns exec "$shop" "$@"; }
-on_master() { "$here/aionctl" "$@" --url "$master_url" --token-file "$work/master.token" --timeout 60s; }
+on_master() { "$here/aionctl" "$@" --url "http://127.0.0.1:$forwarded" --token-file "$work/master.token" --timeout 60s; }
 on_shop() { in_shop "$work/package/bin/aionctl" "$@" --token-file "$work/shop/token" --timeout 60s; }
 
 # package_up: the shop reaches only a relay to the master's port for devices, as behind a router.
@@ -51,13 +51,16 @@ rates() {
   awk -v n=$(($(lines sink_1/handled) - node)) -v p=$(($(in_package sink_1/handled) - package)) -v since="$since" -v now="$EPOCHREALTIME" \
     'BEGIN { printf "%.1f; %.1f", n / (now - since), p / (now - since) }'
 }
-# both_are STATE: as the master sees them.
-both_are() { [ "$(curl -s -m 2 "$master_url/api/workers" | grep -o "\"name\":\"\(shop\|worker\)\",\"state\":\"$1\"" | wc -l)" = 2 ]; }
+# Not through kubectl port-forward, which ends with the node's network.
+workers() { curl -s -m 2 -H 'Host: aion-avis' -H "@$work/master.header" "$master_url/api/workers"; }
+# one_picture: both run their part, and the master's news of both are less than 10 s old.
+one_picture() { [ "$(workers | grep -oE '"state":"current"|"ageMs":[0-9]{1,4}[,}]' | wc -l)" = 4 ]; }
 
 pods_alone() {
-  local master_url program before first second since count rebooted picture sent
+  local master_url code program before first second since count rebooted picture sent
   master_url=http://$(k get service aion-avis -o 'jsonpath={.spec.clusterIP}'):11085
   on master cat /var/lib/aion/prj/token >"$work/master.token"
+  echo "Authorization: Bearer $(cat "$work/master.token")" >"$work/master.header"
   parts_onto master collector
   parts_onto worker source sink
   quietly on worker "$here/k8s" directories --host worker
@@ -65,7 +68,9 @@ pods_alone() {
   quietly aion apply-worker HOST=worker LOAD="$cluster/load -n worker"
   has "$(cat "$work/said")" "worker has joined the master"
   package_up
-  quietly on_shop device join "$(on_master device invite --address 192.0.2.1:31112 2>/dev/null)" --manage --name shop
+  forward aion-avis 11085
+  code=$(on_master device invite --address 192.0.2.1:31112 2>"$work/said") || bad "$(cat "$work/said")"
+  quietly on_shop device join "$code" --manage --name shop
   program="java, -Xmx32m, -XX:+UseSerialGC, -XX:TieredStopAtLevel=1, -cp, '$project/system-tests/target/test-classes:$project/benchmarks/target/runtime/*'"
   quietly on_master apply -f - <<Y
 deviceName: master
@@ -77,9 +82,9 @@ microservices:
     nextService: {default: [{name: shop-sink}, {name: collector}]}}
   shop-sink: {command: [$program, io.aion.system.parts.Sink], targetNode: shop, always: yes}
 Y
-  until_true 300 more_than 100 lines sink_1/handled || bad "$(on_master get devices)" "$(w get pods)"
-  until_true 300 more_than 100 in_package sink_1/handled || bad "$(on_master get devices)" "$(on_shop get services)"
-  until_true 120 both_are current || bad "$(on_master get devices)"
+  until_true 300 more_than 100 lines sink_1/handled || bad "$(workers)" "$(w get pods)"
+  until_true 300 more_than 100 in_package sink_1/handled || bad "$(workers)" "$(on_shop get services)"
+  until_true 120 one_picture || bad "$(workers)"
   before=$(rates 30)
 
   "$cluster/node" master unplug
@@ -92,7 +97,7 @@ Y
   second=$(rates $((alone / 2)))
   "$cluster/node" master plug
   since=$SECONDS
-  until_true 300 both_are current || bad "$(k get pods)" "$(on_master get devices)"
+  until_true 300 one_picture || bad "$(k get pods)" "$(workers)"
   picture=$((SECONDS - since))
 
   on worker touch "$data/source_1/stop"
@@ -100,13 +105,13 @@ Y
   until_true 60 source_done
   until_true 60 test -e "$work/shop/Data/shop-source_1/done"
   sent=$(($(lines source_1/confirmed) + $(in_package source_1/confirmed)))
-  until_true 900 more_than $((sent - 1)) collected || bad "$(collected) of $sent have reached the master" "$(on_master get devices)"
+  until_true 900 more_than $((sent - 1)) collected || bad "$(collected) of $sent have reached the master" "$(workers)"
   echo "| the master unplugged for $alone s; a node, and a device with the package | |"
   echo "|---|---|"
   echo "| kanban a second before | $before |"
   echo "| without the master | $first |"
   echo "| the package's device is killed and started: its pipeline flows after | $rebooted s |"
   echo "| kanban a second from then on | $second |"
-  echo "| the master is back: it shows both as current after | $picture s |"
+  echo "| the master is back: it shows both with fresh health after | $picture s |"
   echo "| it has all $sent kanban that were sent to it after | $((SECONDS - since)) s |"
 }
