@@ -65,6 +65,7 @@ class WorkersTest {
                     .contains("on this device:", "on press-1:", "on press-2:", "  + microservice pack");
             eachPressAnswersAnOrder(master);
             theMasterShowsAllDevices(master);
+            aHarmfulChangeIsTakenBackFromOneWorker(master, one, two, file);
             String changed = file.replace("10.0.4.2", "10.0.4.9");
             aChangeReachesOnlyItsWorker(master, one, two, changed);
             aChangeByHandIsUndone(master, one);
@@ -126,6 +127,23 @@ class WorkersTest {
                 .contains("press-1 check-1 | ERROR this one is no good"));
     }
 
+    private void aHarmfulChangeIsTakenBackFromOneWorker(Device master, Device one, Device two, String file)
+            throws IOException {
+        List<String> parts = List.of(one.text("/api/file"), two.text("/api/file"));
+        int revisions = revisions(one).size() + revisions(two).size();
+        assertThat(apply(master, file + "  broken: {command: /bin/false, always: yes, targetNode: press-*}\n")
+                        .exits(0)
+                        .err())
+                .contains("gets its part in a later step", "aionctl rollout status");
+        soon().until(() -> !master.get("/api/rollout").path("state").asString().equals("running"));
+
+        assertThat(master.aionctl().run("rollout", "status", PATIENCE).exits(7).out())
+                .contains("taken back: broken ");
+        awaitStates(master, "press-1 current, press-2 current");
+        assertThat(List.of(one.text("/api/file"), two.text("/api/file"))).isEqualTo(parts);
+        assertThat(revisions(one).size() + revisions(two).size()).isEqualTo(revisions + 2);
+    }
+
     private void aChangeReachesOnlyItsWorker(Device master, Device one, Device two, String file) throws IOException {
         JsonNode before = revisions(one);
         assertThat(apply(master, file).exits(0).out())
@@ -173,6 +191,7 @@ class WorkersTest {
                 "--aion.send-anything.device.address=127.0.0.1",
                 "--aion.send-anything.device.port=" + port,
                 "--aion.send-anything.original.port=0",
+                "--aion.service-broker.rollout-step=12s",
                 "--aion.service-broker.new-queue-pause=0s");
     }
 
