@@ -53,7 +53,7 @@ final class QueueSubscription {
     private final List<Runnable> afterFlush = new ArrayList<>(0);
     private int unflushedCalls;
 
-    private String consumerTag = "";
+    private volatile String consumerTag = "";
     private boolean raised;
 
     QueueSubscription(Channel channel, long epoch, String queue, ReaderSettings settings, Listener listener) {
@@ -72,7 +72,13 @@ final class QueueSubscription {
 
     private void consume(int prefetch) throws IOException {
         channel.basicQos(prefetch);
-        consumerTag = channel.basicConsume(queue, false, new DefaultConsumer(channel) {
+        channel.basicConsume(queue, false, new DefaultConsumer(channel) {
+            /** The first kanban may be handled before basicConsume returns, and raise() then needs the tag. */
+            @Override
+            public void handleConsumeOk(String tag) {
+                consumerTag = tag;
+            }
+
             @Override
             public void handleDelivery(String tag, Envelope envelope, AMQP.BasicProperties properties, byte[] body) {
                 listener.delivered(QueueSubscription.this, envelope, properties, body);
