@@ -50,7 +50,7 @@ class RolloutCommandsTest extends CommandTest {
                 .on("GET /api/rollout", 200, STOPPED)
                 .text("GET /api/file/revisions/r1", "one")
                 .text("GET /api/file/revisions/r3", "three")
-                .on("PUT /api/file?dryRun=false", 200, "{\"changed\":true}");
+                .on("PUT /api/file?rollback=true&dryRun=false", 200, "{\"changed\":true}");
 
         assertThat(run("rollout", "undo").err()).contains("applied revision r1");
         assertThat(run("rollout", "undo").err()).contains("applied revision r3");
