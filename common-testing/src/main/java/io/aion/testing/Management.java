@@ -22,10 +22,6 @@ public final class Management {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final HttpClient HTTP = HttpClient.newBuilder()
-            .connectTimeout(LIMIT)
-            .version(HttpClient.Version.HTTP_1_1)
-            .build();
 
     private final String base;
     private final String authorization;
@@ -53,16 +49,7 @@ public final class Management {
 
     /** Creates or replaces. */
     public void put(String path, Map<String, ?> body) {
-        String content = JSON.writeValueAsString(body);
-        try {
-            ask("PUT", path, content);
-        } catch (IllegalStateException e) {
-            if (!(e.getCause() instanceof IOException)) {
-                throw e;
-            }
-            // RabbitMQ may close a connection that was idle at the very moment when it is used again.
-            ask("PUT", path, content);
-        }
+        ask("PUT", path, JSON.writeValueAsString(body));
     }
 
     /** @return the answer, which some calls have */
@@ -87,8 +74,12 @@ public final class Management {
                 .header("Content-Type", "application/json")
                 .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
                 .build();
-        try {
-            HttpResponse<String> response = HTTP.send(request, BodyHandlers.ofString());
+        // A connection of its own: RabbitMQ may close an idle one at the very moment when it is used again.
+        try (HttpClient http = HttpClient.newBuilder()
+                .connectTimeout(LIMIT)
+                .version(HttpClient.Version.HTTP_1_1)
+                .build()) {
+            HttpResponse<String> response = http.send(request, BodyHandlers.ofString());
             boolean gone = method.equals("DELETE") && response.statusCode() == 404;
             if (response.statusCode() / 100 != 2 && !gone) {
                 throw new IllegalStateException(
