@@ -15,6 +15,6 @@ public final class Stores {
     }
 
     public static KanbanStore open(String url) {
-        return new KanbanStore(new StoreSettings(url, Duration.ofSeconds(5), Duration.ofSeconds(10), 8 << 20));
+        return new KanbanStore(new StoreSettings(url, Duration.ofSeconds(5), Duration.ofSeconds(60), 8 << 20));
     }
 }

@@ -106,6 +106,9 @@ final class OnDemandWorld implements AutoCloseable {
                 new AMQP.BasicProperties.Builder().messageId(id).deliveryMode(2).build(),
                 "{}".getBytes(StandardCharsets.UTF_8));
         channel.waitForConfirmsOrDie(20_000);
+        // On a slow disk all looks of the first hint come before the kanban. A device then has its resync, which these
+        // tests turn off.
+        channel.basicPublish("", "activate.alert", null, new byte[0]);
     }
 
     /** As the instance would: takes the first kanban and acknowledges it. */
