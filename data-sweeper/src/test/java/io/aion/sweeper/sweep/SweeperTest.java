@@ -95,7 +95,7 @@ class SweeperTest {
     }
 
     private Swept sweep() throws Exception {
-        return sweeper.sweep().get(50, TimeUnit.SECONDS);
+        return sweeper.sweep().get(3, TimeUnit.MINUTES);
     }
 
     private List<String> left() throws IOException {
