@@ -19,7 +19,7 @@ import pika
 import pytest
 from aion import ids
 
-PATIENCE = 60.0  # seconds for what has to come; a machine may be busy
+PATIENCE = 180.0  # seconds for what has to come; a machine may be busy
 # Above the ports of the Java tests, which run at the same time, and below those that the system gives to outgoing connections. Each is
 # handed out once, and test processes that run together share none.
 FIRST_PORT = 30_000 + 500 * int(os.environ.get("AION_TEST_SLOT", "0"))

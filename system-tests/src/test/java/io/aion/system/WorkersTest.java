@@ -131,7 +131,10 @@ class WorkersTest {
             throws IOException {
         List<String> parts = List.of(one.text("/api/file"), two.text("/api/file"));
         int revisions = revisions(one).size() + revisions(two).size();
-        assertThat(apply(master, file + "  broken: {command: [/bin/false], always: yes, targetNode: press-*}\n")
+        assertThat(apply(
+                                master,
+                                file
+                                        + "  broken: {command: [/bin/false], startup: yes, always: yes, targetNode: press-*}\n")
                         .exits(0)
                         .err())
                 .contains("gets its part in a later step", "aionctl rollout status");
