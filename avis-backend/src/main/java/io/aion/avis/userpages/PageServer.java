@@ -21,8 +21,11 @@ import org.springframework.boot.web.server.WebServer;
 /** The web server of one page. It shares no port, thread or filter with AION's own HTTP interface. */
 final class PageServer implements AutoCloseable {
 
-    /** A socket and a few connections for files and calls, for each browser. */
-    private static final int MAX_CONNECTIONS = 5 * PageServlet.MAX_BROWSERS;
+    /** A socket and a call for each browser; more wait. Tomcat's buffers for 500 calls at once do not fit AION's heap. */
+    private static final int MAX_CONNECTIONS = 2 * PageServlet.MAX_BROWSERS;
+
+    /** After a burst, Tomcat would keep the buffers of 200 calls. */
+    private static final int KEPT_BUFFERS = 20;
 
     private static final String BUNDLE = "page";
 
@@ -50,6 +53,7 @@ final class PageServer implements AutoCloseable {
         factory.addConnectorCustomizers(connector -> {
             connector.getProtocolHandler().setExecutor(new VirtualThreadExecutor("page-" + page.name() + "-"));
             connector.setProperty("maxConnections", Integer.toString(MAX_CONNECTIONS));
+            connector.setProperty("processorCache", Integer.toString(KEPT_BUFFERS));
             connector.setProperty("connectionTimeout", "20000");
             // A browser reads a refusal only after it has sent its whole body.
             connector.setProperty(
