@@ -29,6 +29,8 @@ final class ManagementApi implements AutoCloseable {
     private static final int NOT_FOUND = 404;
     private static final int UNAUTHORIZED = 401;
     private static final int SERVER_ERROR = 500;
+    private static final int ASK_AGAIN = 40;
+    private static final Duration PAUSE = Duration.ofMillis(50);
 
     private final JsonMapper json = JsonMapper.shared();
     private final URI base;
@@ -106,8 +108,13 @@ final class ManagementApi implements AutoCloseable {
 
     private HttpResponse<byte[]> look(String path) throws IOException, InterruptedException {
         HttpResponse<byte[]> answer = ask("GET", path, new byte[0]);
-        // RabbitMQ 3.10 answers so for a list of users of which one is deleted meanwhile.
-        return answer.statusCode() == SERVER_ERROR ? ask("GET", path, new byte[0]) : answer;
+        // RabbitMQ 3.10 answers so for a list of queues while one is being made, and of users while one is being
+        // deleted.
+        for (int again = 0; answer.statusCode() == SERVER_ERROR && again < ASK_AGAIN; again++) {
+            Thread.sleep(PAUSE);
+            answer = ask("GET", path, new byte[0]);
+        }
+        return answer;
     }
 
     private HttpResponse<byte[]> ask(String method, String path, byte[] body) throws IOException, InterruptedException {

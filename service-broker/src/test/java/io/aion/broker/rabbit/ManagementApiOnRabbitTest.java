@@ -1,0 +1,40 @@
+package io.aion.broker.rabbit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.testing.OnRabbitMq;
+import io.aion.testing.TestBroker;
+import io.aion.testing.TestVirtualHost;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+@OnRabbitMq
+class ManagementApiOnRabbitTest {
+
+    private static final int STREAMS = 10;
+
+    /** RabbitMQ 3.10 can't list a stream that has no process yet, and answers 500. */
+    @Test
+    void queuesAreListedWhileStreamsAreBeingMade() throws Exception {
+        try (TestVirtualHost host = TestBroker.get().newVirtualHost();
+                ManagementApi api = new ManagementApi(URI.create(host.management()), Duration.ofSeconds(60))) {
+            String queues = "/queues/" + host.name();
+            CompletableFuture<Void> making = CompletableFuture.runAsync(() -> {
+                for (int n = 0; n < STREAMS; n++) {
+                    host.api()
+                            .put(
+                                    queues + "/stream" + n,
+                                    Map.of("durable", true, "arguments", Map.of("x-queue-type", "stream")));
+                }
+            });
+            while (!making.isDone()) {
+                api.get(queues);
+            }
+            making.get();
+            assertThat(api.get(queues)).hasSize(STREAMS);
+        }
+    }
+}
