@@ -12,6 +12,7 @@ export const LEVELS: Record<WorkerTrouble, "bad" | "warn" | "away"> = {
   down: "bad",
   crashing: "warn",
   stuck: "warn",
+  outage: "warn",
   disk: "warn",
   behind: "warn",
   unknown: "warn",

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Makes a {@link WorkerHealth} of the services' answers. Times are milliseconds of a steady clock, and come from outside. */
 final class HealthTally {
@@ -24,6 +25,9 @@ final class HealthTally {
     private final Growth lost = new Growth();
     private long waiting;
     private long parkedOf = -1;
+    /** Also has microservices that are gone, and may come back while their kanban are still parked. */
+    private JsonNode lastParked = MissingNode.getInstance();
+
     private String givesUp = "";
     private String alarm = "";
     private boolean diskFull;
@@ -76,7 +80,6 @@ final class HealthTally {
         private String state = "";
         private String reason = "";
         private String parkedReason = "";
-        private long parked;
         private long givenUp;
         private long waiting;
         private boolean behind;
@@ -148,8 +151,8 @@ final class HealthTally {
             Tally tally = service.getValue();
             JsonNode own = answer.path(service.getKey());
             long count = own.path("count").asLong(0);
-            long more = Math.max(0, count - tally.parked);
-            tally.parked = count;
+            long more = Math.max(
+                    0, count - lastParked.path(service.getKey()).path("count").asLong(0));
             tally.parkedReason = own.path("reason").asString("");
             // Those from before the first look were not given up now.
             tally.givenUp += parkedOf < 0 ? 0 : more;
@@ -161,6 +164,7 @@ final class HealthTally {
             }
         }
         parkedOf = dead.value;
+        lastParked = answer;
     }
 
     /** Takes the answer to {@code GET /api/topology}. */

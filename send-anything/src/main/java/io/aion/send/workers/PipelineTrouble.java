@@ -11,6 +11,7 @@ enum PipelineTrouble {
     DOWN("bad", "is down"),
     CRASHING("warn", "keeps ending"),
     STUCK("warn", "handles no kanban"),
+    OUTAGE("warn", "waits for its counterpart"),
     DISK("warn", "its disk stays full"),
     BEHIND("warn", "falls behind"),
     UNKNOWN("warn", "AION does not answer in full"),
@@ -38,6 +39,9 @@ enum PipelineTrouble {
         }
         if (failures > 1) {
             return CRASHING;
+        }
+        if (!instance.path("stuck").path("outage").asString("").isEmpty()) {
+            return OUTAGE;
         }
         boolean leftOver = state.equals("draining") && !instance.hasNonNull("since");
         return leftOver || instance.hasNonNull("stuck") ? STUCK : NONE;

@@ -35,13 +35,15 @@ final class RolloutFile {
         return state;
     }
 
-    /** The state, if its roll-out has taken back a file with this content. One that was changed on the disk has no pins there. */
+    /** The state, if its roll-out has taken back a file with this content. One that was changed on the disk may lack pins there. */
     Optional<RolloutState> takenBack(byte[] content) {
         return Optional.ofNullable(state)
                 .filter(RolloutState::takenBack)
                 .filter(now -> !Arrays.equals(now.earlier().bytes(), content))
-                .filter(now -> Arrays.equals(now.target().bytes(), content)
-                        || Arrays.equals(ProgramPins.without(now.target().bytes()), content));
+                .filter(now -> ProgramPins.sameFile(now.target().bytes(), content)
+                        && ProgramPins.of(now.target().bytes())
+                                .entrySet()
+                                .containsAll(ProgramPins.of(content).entrySet()));
     }
 
     /** Takes effect also if the disk is full: that must not keep a harmful change in place. */

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,7 +74,7 @@ final class RolloutOwner {
     /** Takes the reports of the connected workers, and makes the moves that are due. */
     void update(Map<String, WorkerReport> reports) {
         connected = reports;
-        long slot = Math.floorDiv(nanos.getAsLong(), slotNanos);
+        long slot = slot();
         reports.forEach((name, report) -> history(name).add(slot, report.file().version(), report.health()));
         boolean due = watch == null || nanos.getAsLong() - judgedAt >= slotNanos / VERDICTS_IN_A_SLOT;
         file.locked(() -> {
@@ -167,11 +168,18 @@ final class RolloutOwner {
                 && now.active()
                 && release.version().equals(state.earlier().version())) {
             set(state.with(now.ended(State.UNDONE, verdict, "", clock.instant())));
-        } else if (state.active() && last.equals(next)) {
+        } else if (state.active() && texts(last).equals(texts(next))) {
             set(state.with(release));
         } else {
             begin(state, release);
         }
+    }
+
+    /** Parts also hold the lines of the master's file, which an edit for the master alone may move. */
+    private static Map<String, String> texts(Map<String, DevicePart> parts) {
+        return parts.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, one -> one.getValue().text()));
     }
 
     private void begin(RolloutState state, Release release) {
@@ -216,7 +224,9 @@ final class RolloutOwner {
         new TreeMap<>(histories).forEach((name, history) -> {
             PartChanges.Entry entry = changes.get(name);
             Map<String, Baseline> before = state.baselines().getOrDefault(name, Map.of());
-            if (!step.contains(name)) {
+            // Harm may show late, so earlier steps are still judged. The last step has no others to compare with.
+            boolean judged = step.contains(name) || (entry != null && !now.atLastStep() && now.reaches(name));
+            if (!judged) {
                 others.add(new ComparedWorker(name, history, before, false));
             } else if (entry != null && history.version().equals(entry.version())) {
                 changed.add(
@@ -244,11 +254,12 @@ final class RolloutOwner {
         changes.forEach((name, entry) -> {
             WorkerReport report = connected.get(name);
             ActivityHistory history = history(name);
+            boolean changed = history.version().equals(entry.version());
             all.add(new AffectedWorker(
                     name,
-                    report != null,
+                    report != null && !(changed && history.lacksFigures(slot())),
                     report != null && report.obeys() && !report.refusedVersion().equals(entry.version()),
-                    history.version().equals(entry.version()),
+                    changed,
                     history.troubled(),
                     history.idle(),
                     entry.change().after().microservices().keySet()));
@@ -266,6 +277,10 @@ final class RolloutOwner {
             }
         }
         file.setRollout(next);
+    }
+
+    private long slot() {
+        return Math.floorDiv(nanos.getAsLong(), slotNanos);
     }
 
     private ActivityHistory history(String worker) {

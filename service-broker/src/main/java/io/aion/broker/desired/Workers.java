@@ -221,7 +221,8 @@ public final class Workers {
         String duplicate = isFresh() ? roster.duplicates().get(worker) : null;
         if (duplicate != null) {
             return "a second device with this name and key connects from " + duplicate
-                    + ", and gets nothing. On it, delete AION_HOME/devices, set another deviceName, and join";
+                    + ", and gets nothing. On it, delete AION_HOME/devices, set another deviceName, and join."
+                    + " If there is only one, it has lost its old connection, and this passes";
         }
         return history.changedByHand == null
                 ? ""

@@ -111,7 +111,7 @@ class RolloutStepsTest {
     void aSecondChangeBeginsAnewUnlessItIsOnlyTheMasters() throws Exception {
         fleet.apply(text("better"));
         fleet.run(80);
-        fleet.apply(text("better") + "  more: {}\n");
+        fleet.apply("# moves each line\n" + text("better") + "  more: {}\n");
         fleet.run(4);
         assertThat(fleet.running("better")).hasSize(3);
 
@@ -135,6 +135,37 @@ class RolloutStepsTest {
         assertThat(fleet.rollout().summary()).contains("stopped", "press-02 took the change, and went away");
         fleet.away.clear();
         assertAllRun("good");
+    }
+
+    @Test
+    void harmThatShowsOnlyAfterTheFirstStepStillStopsIt() throws Exception {
+        fleet.apply(text("givesUpLate"));
+
+        fleet.runToEnd();
+
+        assertThat(fleet.rollout().state()).isEqualTo("stopped");
+        assertThat(fleet.everRan("givesUpLate")).hasSize(3);
+    }
+
+    @Test
+    void aDeviceWhoseFiguresCeaseStopsIt() throws Exception {
+        fleet.apply(text("endsRabbitMq"));
+
+        fleet.runToEnd();
+
+        assertThat(fleet.rollout().summary()).contains("stopped", "gives no figures");
+        assertThat(fleet.everRan("endsRabbitMq")).containsExactly("press-01");
+    }
+
+    @Test
+    void aDeviceThatHasStoodStillForMinutesIsNotTheFirst() throws Exception {
+        fleet.idle.add("press-01");
+        fleet.run(320);
+        fleet.apply(text("better"));
+
+        fleet.run(4);
+
+        assertThat(fleet.running("better")).containsExactly("press-02");
     }
 
     @Test

@@ -29,6 +29,7 @@ class RolloutVerdictTest {
     @CsvSource({
         "givesUp, givenUp, 60",
         "halves, rate, 60",
+        "swallows, rate, 60",
         "slow, time, 60",
         "complains, errors, 60",
         "crashes, restarts, 60",

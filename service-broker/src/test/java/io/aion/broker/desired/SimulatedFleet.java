@@ -37,6 +37,8 @@ final class SimulatedFleet implements AutoCloseable {
         double errorsPerSecond;
         long micros = 20_000;
         boolean down;
+        boolean swallows;
+        boolean hasFigures = true;
     }
 
     private static final class Press {
@@ -45,6 +47,7 @@ final class SimulatedFleet implements AutoCloseable {
         private String refused = "";
         private long changedAt;
         private long handled;
+        private long sent;
         private long givenUp;
         private long micros;
         private long errors;
@@ -52,6 +55,7 @@ final class SimulatedFleet implements AutoCloseable {
 
     final Set<String> away = new HashSet<>();
     final Set<String> refusing = new HashSet<>();
+    final Set<String> idle = new HashSet<>();
     /** What all workers have in common. */
     Consumer<Load> surroundings = _ -> {};
     /** Seconds from a new part to its first kanban. */
@@ -146,7 +150,7 @@ final class SimulatedFleet implements AutoCloseable {
             Map<String, WorkerReport> reports = new HashMap<>();
             presses.forEach((name, press) -> {
                 joined.put(name, "a2V5");
-                reports.put(name, report(press));
+                reports.put(name, report(press, idle.contains(name)));
             });
             reports.keySet().removeAll(away);
             workers.update(new Roster(joined, reports, Map.of())).forEach((name, part) -> {
@@ -173,7 +177,7 @@ final class SimulatedFleet implements AutoCloseable {
         return at < 0 ? "" : press.text.substring(at + 6).replaceFirst("(?s)\\W.*", "");
     }
 
-    private WorkerReport report(Press press) {
+    private WorkerReport report(Press press, boolean stands) {
         Load load = new Load();
         surroundings.accept(load);
         switch (mode(press)) {
@@ -183,14 +187,18 @@ final class SimulatedFleet implements AutoCloseable {
             case "slow" -> load.micros *= 3;
             case "complains" -> load.errorsPerSecond = 5;
             case "crashes" -> load.down = true;
+            case "swallows" -> load.swallows = true;
+            case "givesUpLate" -> load.shareGivenUp = seconds - press.changedAt > 70 ? 0.3 : 0;
+            case "endsRabbitMq" -> load.hasFigures = false;
             default -> {}
         }
-        boolean works = !load.down && seconds - press.changedAt > startsIn;
+        boolean works = !stands && !load.down && seconds - press.changedAt > startsIn;
         for (int i = works ? events(load.perSecond) : 0; i > 0; i--) {
             if (random.nextDouble() < load.shareGivenUp) {
                 press.givenUp++;
             } else {
                 press.handled++;
+                press.sent += load.swallows ? 0 : 1;
                 press.micros += (long) (load.micros * random.nextExponential());
             }
         }
@@ -203,7 +211,7 @@ final class SimulatedFleet implements AutoCloseable {
                 "its reason",
                 0,
                 press.handled,
-                press.handled,
+                press.sent,
                 press.givenUp,
                 press.micros,
                 0,
@@ -216,7 +224,19 @@ final class SimulatedFleet implements AutoCloseable {
                 press.refused,
                 "disk full",
                 new WorkerHealth(
-                        seconds * 1_000, true, "ok", "", "", "well", "", 0, 0, 0, 0, press.givenUp, List.of(service)));
+                        seconds * 1_000,
+                        load.hasFigures,
+                        "ok",
+                        "",
+                        "",
+                        "well",
+                        "",
+                        0,
+                        0,
+                        0,
+                        0,
+                        press.givenUp,
+                        List.of(service)));
     }
 
     /** In the time of one report, if they come at random times. */

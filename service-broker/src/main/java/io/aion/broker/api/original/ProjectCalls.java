@@ -8,9 +8,9 @@ import io.aion.broker.desired.OriginalWorkers;
 import io.aion.broker.desired.ProgramApply;
 import io.aion.broker.explain.InstanceFacts;
 import io.aion.services.Fault;
+import io.aion.services.ProgramPins;
 import io.aion.services.ServicesEdits;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -51,7 +51,7 @@ final class ProjectCalls {
     Map<String, Object> delete(Map<String, Object> setting) {
         byte[] before = file.text();
         return ServicesEdits.without(before, names(setting))
-                .map(text -> replace(text, there -> Arrays.equals(there, before)))
+                .map(text -> replace(text, there -> ProgramPins.sameFile(there, before)))
                 .orElseGet(() -> response("Success", OriginalMessages.OK));
     }
 

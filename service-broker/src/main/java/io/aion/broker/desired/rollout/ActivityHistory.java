@@ -109,9 +109,14 @@ public final class ActivityHistory {
         return last != null && !last.trouble().isEmpty();
     }
 
-    /** Whether no kanban is known of it. */
+    /** Whether it has had no kanban in the slots that are kept. */
     public boolean idle() {
-        return firstKanban.isEmpty();
+        return all(DEVICE).kanban() == 0;
+    }
+
+    /** Whether its figures have ceased for more than a step, as when its RabbitMQ is down. */
+    public boolean lacksFigures(long slot) {
+        return last != null && slot - lastAt > STEP;
     }
 
     long changedAt() {
@@ -147,12 +152,15 @@ public final class ActivityHistory {
     /** What is usual for each microservice. */
     public Map<String, Baseline> baselines() {
         Map<String, Baseline> all = new TreeMap<>();
+        // While a cloud or a machine is away, the rates until then say nothing about those to come.
+        boolean outage = last != null
+                && last.services().stream().anyMatch(one -> one.trouble().equals("outage"));
         for (String service : services()) {
             Collection<Activity> settled = from(settledAt(service), service);
             Activity sum = since(settledAt(service), service);
             all.put(
                     service,
-                    settled.size() < 2 || sum.kanban() == 0
+                    outage || settled.size() < 2 || sum.kanban() == 0
                             ? new Baseline(all(service), 0)
                             : new Baseline(sum, dispersion(settled, sum)));
         }

@@ -6,7 +6,7 @@ import java.util.Set;
  * How a worker stands whose part a roll-out changes.
  *
  * @param name of the worker
- * @param connected whether it reports now
+ * @param connected whether it reports now; once it is changed, also with figures
  * @param willing whether it is connected, and does not refuse its part
  * @param changed whether it ran the new part when it last reported
  * @param troubled whether it has trouble of its own, which would blur a verdict

@@ -27,7 +27,7 @@ public final class RolloutPlan {
         UNDELIVERED,
         /** A worker of the step runs the change, and reports. */
         WATCHING,
-        /** All that have taken the change are away since. */
+        /** All that have taken the change are away since, or give no figures. */
         SILENT
     }
 
@@ -87,7 +87,8 @@ public final class RolloutPlan {
                         : rollout;
             case UNDELIVERED -> shortest ? replace(rollout, workers, verdict, now) : rollout;
             case SILENT -> {
-                String why = RolloutWords.names(rollout.step().devices()) + " took the change, and went away";
+                String why = RolloutWords.names(rollout.step().devices())
+                        + " took the change, and went away or gives no figures";
                 if (!longest) {
                     yield rollout;
                 }
@@ -121,14 +122,18 @@ public final class RolloutPlan {
         return begun.step().devices().isEmpty() ? pass(begun, workers, verdict, "no device was there", now) : begun;
     }
 
-    /** Prefers devices that give a clear verdict, and those with microservices that no changed device has. */
+    /**
+     * Prefers devices that give a clear verdict, and those with microservices that no changed device has. One that has refused
+     * this part before comes last: its disk may have room by now.
+     */
     private static Rollout add(Rollout rollout, List<AffectedWorker> workers, int count) {
         Set<String> reached = new HashSet<>();
         rollout.steps().forEach(step -> reached.addAll(step.devices()));
         List<String> devices = new ArrayList<>(rollout.step().devices());
         Set<Set<String>> tried = new HashSet<>();
         workers.stream().filter(one -> reached.contains(one.name())).forEach(one -> tried.add(one.microservices()));
-        Comparator<AffectedWorker> best = Comparator.comparing(AffectedWorker::troubled)
+        Comparator<AffectedWorker> best = Comparator.comparing((AffectedWorker one) -> !one.willing())
+                .thenComparing(AffectedWorker::troubled)
                 .thenComparing(one -> tried.contains(one.microservices()))
                 .thenComparing(AffectedWorker::idle)
                 .thenComparing(AffectedWorker::name);
@@ -136,7 +141,7 @@ public final class RolloutPlan {
             left(workers, reached).forEach(one -> devices.add(one.name()));
         }
         for (int i = 0; i < count && !rollout.atLastStep(); i++) {
-            left(workers, reached).filter(AffectedWorker::willing).min(best).ifPresent(one -> {
+            left(workers, reached).filter(AffectedWorker::connected).min(best).ifPresent(one -> {
                 devices.add(one.name());
                 reached.add(one.name());
                 tried.add(one.microservices());

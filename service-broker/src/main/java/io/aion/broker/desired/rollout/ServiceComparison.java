@@ -46,7 +46,7 @@ final class ServiceComparison {
     }
 
     List<Evidence> evidence() {
-        return Stream.of(givenUp(), restarts(), time(), rate(), errors())
+        return Stream.of(givenUp(), restarts(), time(), rate(), output(), errors())
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -180,6 +180,28 @@ final class ServiceComparison {
                 names(own),
                 orZero(rate.apply(own.before())));
         return row("rate", worse, own, rest, rate, text);
+    }
+
+    /** A microservice that handles each kanban and hands on none keeps its rate. */
+    private Optional<Evidence> output() {
+        Predicate<ComparedWorker> known =
+                worker -> worker.before(service).activity().sent() >= ENOUGH_KANBAN;
+        Sides own = settled(known.and(worker -> !worker.rewired()));
+        Sides rest = meanwhile(own, known);
+        double usualShare = orZero(ratio(Activity::sent, Activity::handled).apply(own.before()));
+        boolean worse = isLong(own, settledAt(own))
+                && own.now().sent() == 0
+                && own.now().handled() * usualShare >= ENOUGH_KANBAN
+                && (rest.now().handled() == 0 || rest.now().sent() > 0);
+        return worse
+                ? row(
+                        "rate",
+                        true,
+                        own,
+                        rest,
+                        ratio(Activity::sent, Activity::seconds),
+                        service + " hands on no kanban on " + names(own))
+                : Optional.empty();
     }
 
     /** Whether rare events are more than twice as many as expected, beyond chance and by at least the margin. */

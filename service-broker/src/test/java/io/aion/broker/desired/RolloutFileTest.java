@@ -1,0 +1,39 @@
+package io.aion.broker.desired;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.broker.desired.rollout.Rollout;
+import io.aion.broker.desired.rollout.RolloutState;
+import io.aion.broker.desired.rollout.RolloutState.Release;
+import io.aion.broker.desired.rollout.Verdict;
+import io.aion.services.ProgramPins;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RolloutFileTest {
+
+    /** Else the file on the disk would take effect again after each stop, and harm the next worker. */
+    @Test
+    void aFileThatWasTakenBackIsKnownWithAnyOfItsPins(@TempDir Path folder) {
+        byte[] written = "microservices: {a: {}, b: {}}".getBytes(StandardCharsets.UTF_8);
+        String one = "1".repeat(64);
+        byte[] pinned = ProgramPins.with(written, Map.of("./a", one, "./b", one));
+        Rollout stopped = Rollout.begin(2, false, Instant.EPOCH)
+                .ended(Rollout.State.STOPPED, Verdict.NONE, "harm", Instant.EPOCH);
+        RolloutFile file = new RolloutFile(folder);
+
+        file.set(RolloutState.of(new Release("1", "1", "microservices: {}\n"))
+                .rollingOut(new Release("2", "2", new String(pinned, StandardCharsets.UTF_8)), stopped, Map.of()));
+
+        assertThat(file.takenBack(written)).isPresent();
+        assertThat(file.takenBack(ProgramPins.with(written, Map.of("./a", one))))
+                .isPresent();
+        assertThat(file.takenBack(ProgramPins.with(written, Map.of("./a", "2".repeat(64)))))
+                .as("with a corrected program")
+                .isEmpty();
+    }
+}
