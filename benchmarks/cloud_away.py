@@ -17,8 +17,9 @@ CUTS = 50
 TURNS = 5
 TURN = 2.0  # seconds in which hops are counted, with the cloud and without
 LAST = 8.0  # seconds at the end of the absence in which hops are counted
-WARM_UP = 15.0  # seconds that the program for the hops needs to start
+WARM_UP = 15.0  # seconds that the program for the hops needs until its code is compiled
 TOPIC = "plant/readings"
+COLD = "warm-up"
 THERE = "the cloud is there, in turn"
 
 
@@ -107,6 +108,8 @@ def measure(proxy: Proxy) -> None:
     left = time.monotonic()
     time.sleep(max(SECONDS - LAST - WARM_UP, 0))
     with hops(times) as now:
+        now(COLD)
+        time.sleep(WARM_UP)
         now("the cloud is away, and all that has gathered waits")
         time.sleep(max(left + SECONDS - time.monotonic(), LAST))
         now("")
@@ -147,6 +150,7 @@ def report(ids: list[str], arrivals: list[tuple[int, str]], times: dict[str, lis
     for name, count in (faults | {"repeated": len(numbers) - len(set(numbers))}).items():
         print(f"| {name} | {count} |")
     print("\n| local hops at 100/s while | hops | p50, ms | p99, ms | p50 beside that with the cloud |\n|---|---|---|---|---|")
+    del times[COLD]
     for what, (timed, p50, p99) in times.items():
         print(f"| {what} | {timed} | {p50} | {p99} | {float(p50) / float(times[THERE][1]):.2f} x |")
     if any(faults.values()):

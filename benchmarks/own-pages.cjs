@@ -7,21 +7,10 @@ const { chromium, expect } = require("@playwright/test");
 const [origin, seconds] = [process.argv[2], Number(process.argv[3])];
 const executablePath = process.env.CHROMIUM ?? "/usr/bin/chromium";
 const PAGES = 50;
-const RATE = 100; // kanban a second
+const RATE = 100; // kanban a second, as StampingService sends them
 
 const percentile = (values, share) => [...values].sort((a, b) => a - b)[Math.ceil(values.length * share) - 1];
 const spread = (values) => `p50 ${percentile(values, 0.5).toFixed(1)} ms, p99 ${percentile(values, 0.99).toFixed(1)} ms`;
-
-/** Sends at the rate, as a program beside the browser. Returns how many AION has taken. */
-async function load(time) {
-  const sent = [];
-  for (let [n, began] = [0, performance.now()]; n < time * RATE; n++) {
-    await pause(Math.max(0, began + (n * 1000) / RATE - performance.now()));
-    const call = fetch(`${origin}/aion/send/front`, { method: "POST", body: '{"metadata":{}}\n' });
-    sent.push(call.then((answer) => answer.text().then(() => answer.ok)).catch(() => false));
-  }
-  return (await Promise.all(sent)).filter(Boolean).length;
-}
 
 /** In the browser: the wall clock, finer than Date.now() has it. */
 function defineNow() {
@@ -44,7 +33,7 @@ async function clicks(time) {
     button.click();
     const { metadata } = await asked;
     times.answer.push(window.now() - began);
-    times.handler.push(metadata.back / 1000 - began);
+    times.handler.push(metadata.handled / 1000 - began);
   }
   page.close();
   return times;
@@ -59,22 +48,23 @@ async function follow(count) {
   while (window.pages.length < count) {
     const page = window.aion.connect();
     window.pages.push(page);
-    page.follow("back", ({ metadata }) => seen.shown.push(window.now() - metadata.back / 1000));
+    page.follow("back", ({ metadata }) => seen.shown.push(window.now() - metadata.handled / 1000));
     await new Promise((resolve) => page.onStatus(({ online }) => online && resolve()));
   }
-  window.pages[0].follow("back", ({ metadata }) => seen.hops.push((metadata.back - metadata.front) / 1000));
+  window.pages[0].follow("back", ({ metadata }) => seen.hops.push((metadata.handled - metadata.sent) / 1000));
 }
 
 async function followed(tab, count, time) {
   await tab.evaluate(follow, count);
-  const sent = await load(time);
-  await pause(1000);
+  const sent = time * RATE;
+  await tab.evaluate((count) => window.pages[0].send("front", { count }), sent);
+  await pause((time + 2) * 1000);
   return { sent, ...JSON.parse(await tab.evaluate(() => JSON.stringify(window.seen))) };
 }
 
 async function measure(tab) {
   await expect(() => tab.goto(origin)).toPass({ timeout: 60_000 });
-  await expect(() => tab.evaluate(() => (window.first ??= window.aion.connect()).ask("front"))).toPass({ timeout: 60_000 });
+  await expect(() => tab.evaluate(() => (window.first ??= window.aion.connect()).ask("back"))).toPass({ timeout: 60_000 });
   await tab.evaluate(() => window.first.close());
   await tab.evaluate(defineNow);
   // For the compilers of the JVMs and of the browser.
@@ -90,6 +80,7 @@ async function measure(tab) {
   console.log(`| from the click until the handler has the kanban | ${spread(handler)} | p50 10 ms |`);
   console.log(`| from the click until the page has the answer | ${spread(answer)} | p50 20 ms |`);
   console.log(`| ${PAGES} pages, as connections of one tab, follow ${RATE} kanban a second: from the handler to each | ${spread(many.shown)} | p99 250 ms |`);
+  console.log(`| the same with one page | ${spread(one.shown)} | |`);
   console.log(`| kanban that these pages got | ${many.shown.length} of ${many.sent * PAGES} | all |`);
   const [alone, beside] = [one, many].map(({ hops }) => percentile(hops, 0.5));
   console.log(`| a local hop meanwhile, p50 | ${beside.toFixed(2)} ms: ${(beside / alone).toFixed(2)} x that with one page | 1.1 x |`);

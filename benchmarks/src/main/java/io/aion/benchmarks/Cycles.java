@@ -31,14 +31,15 @@ final class Cycles {
         handled = new CountDownLatch(hops * count);
     }
 
-    /** @param way {@code fast}, {@code chain}, {@code default} or {@code bare} */
+    /** @param way {@code fast}, {@code chain}, {@code default}, {@code bare}, or {@code unlogged}, which is bare without a stream */
     static void run(BrokerAddress broker, String way, Duration cycle, int count, int warmUp) throws Exception {
         Cycles cycles = new Cycles(cycle, count, warmUp, way.equals("chain") ? 2 : 1);
         switch (way) {
             case "fast" -> cycles.measure(AionPair.inCycle(broker, "bench-e", "bench-f", cycle));
             case "default" -> cycles.measure(AionPair.inCycle(broker, "bench-a", "bench-b", cycle));
-            case "bare" ->
-                cycles.measure(new BarePair(broker.connections(), "cycle", IN_FLIGHT, IN_FLIGHT, true, "classic"));
+            case "bare", "unlogged" ->
+                cycles.measure(new BarePair(
+                        broker.connections(), "cycle", IN_FLIGHT, IN_FLIGHT, way.equals("bare"), "classic"));
             case "chain" -> {
                 try (MicroserviceClient middle = AionPair.client(broker, "bench-h", IN_FLIGHT, cycle)) {
                     middle.receive(work -> {
