@@ -87,6 +87,7 @@ class Proxy:
         self.lose = None
         """The same, but the server does not get it."""
         self.cuts = 0
+        self.refused = 0
         threading.Thread(target=self._accept, daemon=True).start()
 
     def cut(self):
@@ -106,6 +107,7 @@ class Proxy:
             while True:
                 client = self._listener.accept()[0]
                 if self.away:
+                    self.refused += 1
                     client.close()
                     continue
                 upstream, doomed = socket.create_connection(self._target), threading.Event()

@@ -57,10 +57,12 @@ class WebServer:
 
     def run(self, loop: asyncio.AbstractEventLoop, stopping: threading.Event) -> None:
         """Serves on this loop until the process stops."""
-        Backoff("listening", stopping).until_done(lambda: loop.run_until_complete(self._serve(stopping)))
+        backoff = Backoff("listening", stopping)
+        backoff.until_done(lambda: loop.run_until_complete(self._serve(stopping, backoff)))
 
-    async def _serve(self, stopping: threading.Event) -> None:
+    async def _serve(self, stopping: threading.Event, backoff: Backoff) -> None:
         async with await self._listen():
+            backoff.succeeded()
             while not stopping.is_set():
                 await asyncio.sleep(0.2)
 

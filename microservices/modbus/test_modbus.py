@@ -142,6 +142,19 @@ def test_a_write_that_has_waited_too_long_is_not_made(device, plc, proxy):
     assert registers(plc, 10, 1) == [0]
 
 
+def test_a_write_is_made_in_time_after_a_long_outage(device, plc, proxy):
+    start(device, proxy, write={"a": "40011"}, maxAge=7)
+    proxy.away = True
+    assert device.put({"a": 1}) == device.dead()[0]
+    # The pause has doubled meanwhile, and the next one would be longer than `maxAge`.
+    refused = proxy.refused
+    waiting = device.put({"a": 2})
+    until(lambda: proxy.refused > refused)
+    proxy.away = False
+    device.handled(waiting)
+    assert registers(plc, 10, 1) == [2]
+
+
 def test_a_write_survives_a_closed_connection_but_is_never_repeated(device, plc, proxy):
     settings = {"write": {"a": "40011", "b": "40012"}, "maxAge": 3600}
     start(device, proxy, **settings)

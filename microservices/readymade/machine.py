@@ -17,6 +17,7 @@ from readymade.settings import Settings
 from readymade.values import Reading, ValueRefused, writables
 
 ANSWER_LIMIT = 5.0  # seconds; a machine is in the local network, and answers within milliseconds
+WRITE_PAUSE = 2.0  # seconds at most between two attempts to write; a longer pause would outlast `maxAge`
 
 log = logging.getLogger("readymade")
 
@@ -74,7 +75,7 @@ class Machine:
             self._read_in_cycle()
             finally_read()
 
-        self._service.run(self._write if self._writables else None, source if self._settings.get("read") else None)
+        self._service.run(self._write if self._writables else None, source if self._settings.get("read") else None, WRITE_PAUSE)
         if self._in_use.acquire(blocking=False):
             self._disconnect()
 

@@ -40,10 +40,11 @@ class Backoff:
         """The reason of the oldest outage in this process, or an empty text."""
         return next((reason for reason, end in Backoff._outages.copy().values() if time.monotonic() < end), "")
 
-    def __init__(self, what: str, stopping: threading.Event) -> None:
-        """`what` fails and recovers, such as "the delivery"."""
+    def __init__(self, what: str, stopping: threading.Event, longest: float = LONGEST_PAUSE) -> None:
+        """`what` fails and recovers, such as "the delivery". Its pauses grow to `longest` seconds."""
         self._what = what
         self._stopping = stopping
+        self._longest = longest
         self._pause = FIRST_PAUSE
         self._told = ""
         self._told_at = 0.0
@@ -58,7 +59,7 @@ class Backoff:
                 log.warning("%s; trying again with growing pauses", reason)
             self._told, self._told_at = reason, now
         pause, self._pause = self._pause, min(self._pause * 2, LONGEST_PAUSE)
-        pause = max(pause, min(failure.seconds, LONGEST_ASKED))
+        pause = max(min(pause, self._longest), min(failure.seconds, LONGEST_ASKED))
         # Not each outage ends with `succeeded`: a kanban may be given up, and an attempt that listens never returns.
         Backoff._outages[self] = reason, now + pause + 2 * TIMEOUT
         return pause

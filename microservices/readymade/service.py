@@ -11,7 +11,7 @@ from concurrent.futures import Future
 
 import aion
 
-from readymade.retry import Backoff
+from readymade.retry import LONGEST_PAUSE, Backoff
 
 SOURCE_STOP_LIMIT = 3.0  # seconds; AION kills a process 10 s after SIGTERM, and the client needs up to 5 s to close
 OUTAGE_REPEAT = 5  # seconds between two reports of the same outage, as the board expects
@@ -31,13 +31,14 @@ class Service:
         output.setFormatter(aion.JsonLines(self.here.service, self.here.number))
         logging.basicConfig(level=logging.INFO, handlers=[output])
 
-    def run(self, deliver: Callable[[aion.Work], None] | None = None, source: Callable[[], None] | None = None) -> None:
+    def run(self, deliver: Callable[[aion.Work], None] | None = None, source: Callable[[], None] | None = None, longest_pause: float = LONGEST_PAUSE) -> None:
         """Runs until SIGTERM or Ctrl-C.
 
         `deliver` brings one kanban to the counterpart. It raises TryLater to wait, or aion.GiveUp to send the kanban to `dead`.
+        It waits `longest_pause` seconds at most between two attempts.
         `source` runs on a thread of its own, begins flows, and returns when `stopping` is set.
         """
-        backoff = Backoff("the delivery", self.stopping)
+        backoff = Backoff("the delivery", self.stopping, longest_pause)
 
         def handle(work: aion.Work) -> None:
             if deliver is None:

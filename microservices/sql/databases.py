@@ -101,7 +101,7 @@ class Server(Database):
 
 
 class Postgresql(Server):
-    retype = "ALTER COLUMN {} TYPE {} USING NULL"
+    retype = "DROP COLUMN {0}, ADD COLUMN {0} {1}"  # ALTER COLUMN would rewrite the whole table, however large it is by then
 
     def __init__(self, settings: Settings) -> None:
         super().__init__(settings, 5432)

@@ -56,7 +56,8 @@ class Table:
             for column, value in row.items():
                 if fault is Fault.CHECK and self._untyped(column) in text:
                     retype = database.retype.format(database.identifier(column), database.types[kind_of(value)])
-                    self._execute(f"ALTER TABLE {self._table} DROP CONSTRAINT {self._untyped(column)}, {retype}")
+                    change = "" if kind_of(value) is str else f", {retype}"  # it is a column of texts already
+                    self._execute(f"ALTER TABLE {self._table} DROP CONSTRAINT {self._untyped(column)}{change}")
                     self._insert(row, id)
                     return
             # If the row has no null, then the table needs a column that the settings lack.
