@@ -62,6 +62,8 @@ export function ServicePanel({ id, services, graph, live }: ServicePanelProps) {
   const { state } = node;
   const cycle = worstOf(node.cycles);
   const held = service.instances.find(({ stuck }) => stuck?.flow)?.stuck?.flow;
+  // The graph has no edge for kanban from another device, so only a mere sender is known to receive nothing.
+  const receives = graph.edges.some(({ to }) => to === id) || !graph.edges.some(({ from }) => from === id);
   return (
     <Panel title={id}>
       <p className={`state ${inTrouble(state.kind) ? state.kind : ""}`}>
@@ -77,7 +79,7 @@ export function ServicePanel({ id, services, graph, live }: ServicePanelProps) {
         </p>
       )}
       {(node.queue === "growing" || node.queue === "steady") && <AskedSlowness service={service} services={services} live={live} />}
-      {service.readyMade === "browser" && graph.edges.some(({ to }) => to === id) && <LiveVideo service={service} />}
+      {service.readyMade === "browser" && receives && <LiveVideo service={service} />}
       {cycle && (
         <Part
           title={`${words.cycle.title} ${words.format.time(cycle.cycleMs)}`}

@@ -21,6 +21,8 @@ async function send(): Promise<void> {
     // setTimeout is exact to a millisecond only.
     Atomics.wait(never, 0, 0, (due - micros()) / 1000);
     confirms.push(client.send({ metadata: { due, fill: 'x'.repeat(60) } }));
+    // amqplib writes to the socket in an immediate of its own, which follows our first one.
+    await turn();
     await turn();
     // As many unconfirmed as the client sends at once.
     await confirms.at(-32);

@@ -55,6 +55,8 @@ final class PageServer implements AutoCloseable {
             connector.setProperty("maxConnections", Integer.toString(MAX_CONNECTIONS));
             connector.setProperty("processorCache", Integer.toString(KEPT_BUFFERS));
             connector.setProperty("connectionTimeout", "20000");
+            // A browser keeps up to six connections after it has loaded the page, and each counts.
+            connector.setProperty("keepAliveTimeout", "5000");
             // A browser reads a refusal only after it has sent its whole body.
             connector.setProperty(
                     "maxSwallowSize", Long.toString(Math.min(page.maxSize() + (2 << 20), Integer.MAX_VALUE)));
