@@ -7,10 +7,12 @@ const { chromium, expect } = require("@playwright/test");
 const [origin, seconds] = [process.argv[2], Number(process.argv[3])];
 const executablePath = process.env.CHROMIUM ?? "/usr/bin/chromium";
 const PAGES = 50;
+const ROUNDS = 5;
 const RATE = 100; // kanban a second, as StampingService sends them
 
 const percentile = (values, share) => [...values].sort((a, b) => a - b)[Math.ceil(values.length * share) - 1];
-const spread = (values) => `p50 ${percentile(values, 0.5).toFixed(1)} ms, p99 ${percentile(values, 0.99).toFixed(1)} ms`;
+/** The median of the rounds, with the lowest and the highest. */
+const spread = (values, digits = 1) => `${percentile(values, 0.5).toFixed(digits)} (${Math.min(...values).toFixed(digits)} to ${Math.max(...values).toFixed(digits)})`;
 
 /** In the browser: the wall clock, finer than Date.now() has it. */
 function defineNow() {
@@ -58,7 +60,7 @@ async function followed(tab, count, time) {
   await tab.evaluate(follow, count);
   const sent = time * RATE;
   await tab.evaluate((count) => window.pages[0].send("front", { count }), sent);
-  await pause((time + 2) * 1000);
+  await pause((time + 1) * 1000);
   return { sent, ...JSON.parse(await tab.evaluate(() => JSON.stringify(window.seen))) };
 }
 
@@ -68,22 +70,27 @@ async function measure(tab) {
   await tab.evaluate(() => window.first.close());
   await tab.evaluate(defineNow);
   // For the compilers of the JVMs and of the browser.
-  await Promise.all([followed(tab, PAGES, seconds), tab.evaluate(clicks, seconds)]);
+  await Promise.all([followed(tab, PAGES, 2 * seconds), tab.evaluate(clicks, 2 * seconds)]);
 
-  const one = await followed(tab, 1, seconds);
-  const many = await followed(tab, PAGES, seconds);
-  await tab.evaluate(() => window.pages.forEach((page) => page.close()));
-  const { handler, answer } = await tab.evaluate(clicks, seconds);
+  const rounds = [];
+  while (rounds.length < ROUNDS) {
+    const many = await followed(tab, PAGES, seconds);
+    const one = await followed(tab, 1, seconds);
+    await tab.evaluate(() => window.pages.forEach((page) => page.close()));
+    rounds.push({ one, many, ...(await tab.evaluate(clicks, seconds)) });
+  }
   const sources = ["page.js", "useAion.js"].map((name) => readFileSync(`${__dirname}/../clients/web/src/${name}`));
+  const times = (of) => [50, 99].map((p) => `p${p} ${spread(rounds.map((round) => percentile(of(round), p / 100)))} ms`).join(", ");
+  const sum = (of) => rounds.reduce((all, { many }) => all + of(many), 0);
+  const ratios = rounds.map(({ one, many }) => percentile(many.hops, 0.5) / percentile(one.hops, 0.5));
 
-  console.log(`| pages of the user in Chromium, ${seconds} s each | measured | target |\n|---|---|---|`);
-  console.log(`| from the click until the handler has the kanban | ${spread(handler)} | p50 10 ms |`);
-  console.log(`| from the click until the page has the answer | ${spread(answer)} | p50 20 ms |`);
-  console.log(`| ${PAGES} pages, as connections of one tab, follow ${RATE} kanban a second: from the handler to each | ${spread(many.shown)} | p99 250 ms |`);
-  console.log(`| the same with one page | ${spread(one.shown)} | |`);
-  console.log(`| kanban that these pages got | ${many.shown.length} of ${many.sent * PAGES} | all |`);
-  const [alone, beside] = [one, many].map(({ hops }) => percentile(hops, 0.5));
-  console.log(`| a local hop meanwhile, p50 | ${beside.toFixed(2)} ms: ${(beside / alone).toFixed(2)} x that with one page | 1.1 x |`);
+  console.log(`| pages of the user in Chromium, ${ROUNDS} rounds of ${seconds} s | measured | target |\n|---|---|---|`);
+  console.log(`| from the click until the handler has the kanban | ${times(({ handler }) => handler)} | p50 10 ms |`);
+  console.log(`| from the click until the page has the answer | ${times(({ answer }) => answer)} | p50 20 ms |`);
+  console.log(`| ${PAGES} pages, as connections of one tab, follow ${RATE} kanban a second: from the handler to each | ${times(({ many }) => many.shown)} | p99 250 ms |`);
+  console.log(`| kanban that these pages got | ${sum(({ shown }) => shown.length)} of ${sum(({ sent }) => sent * PAGES)} | all |`);
+  console.log(`| a local hop meanwhile | ${times(({ many }) => many.hops)} | |`);
+  console.log(`| its p50 beside that with one page | ${spread(ratios, 2)} x | 1.1 x |`);
   console.log(`| the package with its hooks, compressed | ${(gzipSync(Buffer.concat(sources)).length / 1000).toFixed(1)} KB | 8 KB |`);
 }
 

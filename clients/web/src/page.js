@@ -163,13 +163,14 @@ function connect(options = {}) {
     }
   }
 
-  /** Never repeats a call: after a lost answer, AION may have done it. @param {string} method @param {string} path @param {Blob} [body] */
+  /** Never repeats a call: after a lost answer, AION may have done it. @param {string} method @param {string} path @param {Blob | Uint8Array<ArrayBuffer>} [body] */
   async function call(method, path, body) {
     await started;
-    if (body && body.size > maxSize) throw failure("tooLarge", `it has ${body.size} bytes; 'maxSize' of the page allows ${maxSize}`);
+    const size = body instanceof Blob ? body.size : (body?.length ?? 0);
+    if (size > maxSize) throw failure("tooLarge", `it has ${size} bytes; 'maxSize' of the page allows ${maxSize}`);
     const abort = new AbortController();
     // With time for an upload at 50 KB a second.
-    const limit = setTimeout(() => abort.abort(), 25000 + (body?.size ?? 0) / 50);
+    const limit = setTimeout(() => abort.abort(), 25000 + size / 50);
     let answer, text;
     try {
       answer = await fetch(`${location.origin}/aion/${path}`, { method, body, headers: session ? { Authorization: `Bearer ${session}` } : {}, signal: abort.signal });
@@ -190,8 +191,9 @@ function connect(options = {}) {
   async function send(service, metadata, { files = [], number = 1 }, query = "") {
     const all = Array.from(files);
     const list = all.map((file) => ({ name: "name" in file ? file.name : `file.${/\/(\w+)/.exec(file.type)?.[1] ?? "bin"}`, size: file.size }));
-    const body = new Blob([JSON.stringify({ metadata, files: list }), "\n", ...all]);
-    return call("POST", `send/${encodeURIComponent(service)}?number=${number}${query}`, body);
+    const head = new TextEncoder().encode(`${JSON.stringify({ metadata, files: list })}\n`);
+    // A Blob goes through another process of the browser, which takes milliseconds.
+    return call("POST", `send/${encodeURIComponent(service)}?number=${number}${query}`, all.length ? new Blob([head, ...all]) : head);
   }
 
   /** @param {string} method @param {string} topic @param {object} metadata */

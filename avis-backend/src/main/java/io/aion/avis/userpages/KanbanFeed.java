@@ -31,7 +31,7 @@ final class KanbanFeed implements AutoCloseable {
     private static final LogReaderSettings SETTINGS = new LogReaderSettings(
             Names.LOG,
             256,
-            Duration.ofMillis(10),
+            Duration.ofMillis(5),
             256,
             1 << 20,
             Duration.ZERO,
