@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -44,17 +43,14 @@ public final class DesiredFile implements Desired, AutoCloseable {
     private final Revisions revisions;
     private final Function<ServicesFile, List<Fault>> warnings;
     private final BooleanSupplier acts;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final SourceReader reader;
     private final List<Consumer<ServicesFile>> listeners = new CopyOnWriteArrayList<>();
     private final WorkerList workers;
     private final RolloutFile rollouts;
     private volatile SplitFile split = SplitFile.wrong(List.of());
     private volatile byte[] good = new byte[0];
     private volatile List<Fault> faults = List.of();
-    private volatile byte @Nullable [] seen;
-    private boolean absent;
     private boolean takenBack;
-    private String unreadable = "";
 
     private DesiredFile(
             ServicesSource source,
@@ -64,6 +60,7 @@ public final class DesiredFile implements Desired, AutoCloseable {
             Clock clock) {
         this.source = source;
         this.limit = settings.limit();
+        this.reader = new SourceReader(source, limit);
         this.programs = settings.programs();
         this.warnings = warnings;
         this.acts = acts;
@@ -140,14 +137,9 @@ public final class DesiredFile implements Desired, AutoCloseable {
     }
 
     /** Keeps the last good file among the revisions, if it is not there yet and that is for this process to do. */
-    public void keep() {
-        lock.lock();
-        try {
-            if (good.length > 0 && acts.getAsBoolean()) {
-                revisions.keep(good, split.ownText(), source.place());
-            }
-        } finally {
-            lock.unlock();
+    public synchronized void keep() {
+        if (good.length > 0 && acts.getAsBoolean()) {
+            revisions.keep(good, split.ownText(), source.place());
         }
     }
 
@@ -180,27 +172,22 @@ public final class DesiredFile implements Desired, AutoCloseable {
      * @param expected whether that is the text that the new one was made of
      * @throws ChangedMeanwhile where it is not
      */
-    public Applied apply(byte[] text, Predicate<byte[]> expected, Author author) throws CannotApply {
+    public synchronized Applied apply(byte[] text, Predicate<byte[]> expected, Author author) throws CannotApply {
         byte[] content = ServicesText.utf8(text, limit);
-        lock.lock();
-        try {
-            if (!expected.test(written())) {
-                throw new ChangedMeanwhile(source.name());
-            }
-            Applied applied = compare(content);
-            if (applied.wrong() || (!applied.changed() && !Applied.anyError(faults))) {
-                return applied;
-            }
-            source.replace(content);
-            // Whoever applies it again wants a new roll-out.
-            rollouts.takenBack(content).ifPresent(state -> rollouts.set(state.atOnce(state.earlier())));
-            revisions.by(author, this::look);
-            // Whoever applies a file is told in the answer.
-            faults = FileFaults.withoutEndsEverything(faults);
-            return applied;
-        } finally {
-            lock.unlock();
+        if (!expected.test(written())) {
+            throw new ChangedMeanwhile(source.name());
         }
+        Applied applied = compare(content);
+        if (applied.wrong() || (!applied.changed() && !Applied.anyError(faults))) {
+            return applied;
+        }
+        source.replace(content);
+        // Whoever applies it again wants a new roll-out.
+        rollouts.takenBack(content).ifPresent(state -> rollouts.set(state.atOnce(state.earlier())));
+        revisions.by(author, this::look);
+        // Whoever applies a file is told in the answer.
+        faults = FileFaults.withoutEndsEverything(faults);
+        return applied;
     }
 
     @Override
@@ -228,14 +215,9 @@ public final class DesiredFile implements Desired, AutoCloseable {
         return workers.of(true);
     }
 
-    void setOriginalWorkers(Collection<Worker> next) throws IOException {
-        lock.lock();
-        try {
-            workers.writeOriginal(next);
-            followWorkers();
-        } finally {
-            lock.unlock();
-        }
+    synchronized void setOriginalWorkers(Collection<Worker> next) throws IOException {
+        workers.writeOriginal(next);
+        followWorkers();
     }
 
     /** The part of each worker in the last good file. */
@@ -248,13 +230,8 @@ public final class DesiredFile implements Desired, AutoCloseable {
     }
 
     /** No file takes effect meanwhile. The methods for roll-outs need that. */
-    <T> T locked(Supplier<T> work) {
-        lock.lock();
-        try {
-            return work.get();
-        } finally {
-            lock.unlock();
-        }
+    synchronized <T> T locked(Supplier<T> work) {
+        return work.get();
     }
 
     /** The last good file. */
@@ -288,19 +265,14 @@ public final class DesiredFile implements Desired, AutoCloseable {
                     revisions.by(Author.ROLLOUT, () -> use(parsed, earlier));
                 }
             });
-            takeAgain();
+            reader.last().ifPresent(this::take);
         }
     }
 
     /** Writes the list of workers, and splits the file anew if that has changed. */
-    void setWorkers(Collection<Worker> next, Set<String> joined) throws IOException {
-        lock.lock();
-        try {
-            workers.write(next, joined);
-            followWorkers();
-        } finally {
-            lock.unlock();
-        }
+    synchronized void setWorkers(Collection<Worker> next, Set<String> joined) throws IOException {
+        workers.write(next, joined);
+        followWorkers();
     }
 
     private void followWorkers() {
@@ -312,14 +284,7 @@ public final class DesiredFile implements Desired, AutoCloseable {
             pinAndUse(again, good);
         }
         // A file that lacked a worker, or a secret there, may be right now.
-        takeAgain();
-    }
-
-    private void takeAgain() {
-        byte[] written = seen;
-        if (written != null) {
-            take(ServicesText.utf8(written, limit));
-        }
+        reader.last().ifPresent(this::take);
     }
 
     SplitFile parseAccepted(byte[] content) {
@@ -331,42 +296,13 @@ public final class DesiredFile implements Desired, AutoCloseable {
     }
 
     /** Reads the file if it is another one than last time. */
-    private void look() {
-        lock.lock();
-        try {
-            if (revisions.lackNewest()) {
-                keep();
-            }
-            followWorkers();
-            followRollout();
-            switch (source.look(limit)) {
-                case ServicesSource.Look.NotYet _ -> log.debug("{} has not been told yet", source.place());
-                case ServicesSource.Look.Missing missing -> missing(missing.advice());
-                case ServicesSource.Look.Text text -> {
-                    absent = false;
-                    unreadable = "";
-                    if (!Arrays.equals(seen, text.bytes())) {
-                        seen = text.bytes();
-                        take(ServicesText.utf8(text.bytes(), limit));
-                    }
-                }
-            }
-        } catch (IOException e) {
-            unreadable(e);
-        } finally {
-            lock.unlock();
+    private synchronized void look() {
+        if (revisions.lackNewest()) {
+            keep();
         }
-    }
-
-    /** Said once, not at each look. */
-    private void unreadable(IOException e) {
-        if (unreadable.equals(e.toString())) {
-            return;
-        }
-        unreadable = e.toString();
-        seen = null;
-        log.error("{} can't be read: {}; the last valid file stays in effect", source.place(), e.toString());
-        faults = FileFaults.unreadable(source.name(), e);
+        followWorkers();
+        followRollout();
+        reader.read(good.length > 0, this::take, found -> faults = found);
     }
 
     private void take(byte[] content) {
@@ -408,21 +344,6 @@ public final class DesiredFile implements Desired, AutoCloseable {
             log.info(
                     "{}: {} microservices", source.place(), file.microservices().size());
             listeners.forEach(listener -> listener.accept(file));
-        }
-    }
-
-    private void missing(String advice) {
-        if (!absent) {
-            absent = true;
-            seen = null;
-            boolean never = good.length == 0;
-            log.warn(
-                    "{} does not exist; {}",
-                    source.place(),
-                    never
-                            ? "no microservice runs until it exists (" + advice + ")"
-                            : "the last valid file stays in effect. To run nothing, write 'microservices: {}'");
-            faults = never ? List.of() : FileFaults.missing(source.name(), source.place(), advice);
         }
     }
 }
