@@ -9,19 +9,20 @@ in_shop() { ip netns exec "$shop" "$@"; }
 on_master() { "$here/aionctl" "$@" --url "http://127.0.0.1:$forwarded" --token-file "$work/master.token" --timeout 60s; }
 on_shop() { in_shop "$work/package/bin/aionctl" "$@" --token-file "$work/shop/token" --timeout 60s; }
 
-# package_up: the shop reaches only a relay to the master's port for devices, as behind a router.
+# package_up: the shop reaches only a relay to the master's port for devices, as behind a router. The addresses are of the range
+# that is reserved for benchmarks.
 package_up() {
   mkdir "$work/package" "$work/shop"
   quietly "$here/package"
   tar -xzf "$project/$(sed -n 's|.* \(target/.*\.tar\.gz\):.*|\1|p' "$work/said")" -C "$work/package" --strip-components 1
   ip netns add "$shop"
   ip link add "shop$$" type veth peer name lan netns "$shop"
-  ip address add 192.0.2.1/30 dev "shop$$"
+  ip address add 198.18.0.1/30 dev "shop$$"
   ip link set "shop$$" up
-  ip -n "$shop" address add 192.0.2.2/30 dev lan
+  ip -n "$shop" address add 198.18.0.2/30 dev lan
   ip -n "$shop" link set lan up
   ip -n "$shop" link set lo up
-  socat TCP-LISTEN:31112,bind=192.0.2.1,fork,reuseaddr \
+  socat TCP-LISTEN:31112,bind=198.18.0.1,fork,reuseaddr \
     "TCP:$(k get node master -o 'jsonpath={.status.addresses[?(@.type=="InternalIP")].address}'):31012,connect-timeout=5" 2>/dev/null &
   relay=$!
   power_on
@@ -69,7 +70,7 @@ pods_alone() {
   has "$(cat "$work/said")" "worker has joined the master"
   package_up
   forward aion-avis 11085
-  code=$(on_master device invite --address 192.0.2.1:31112 2>"$work/said") || bad "$(cat "$work/said")"
+  code=$(on_master device invite --address 198.18.0.1:31112 2>"$work/said") || bad "$(cat "$work/said")"
   quietly on_shop device join "$code" --manage --name shop
   program="java, -Xmx32m, -XX:+UseSerialGC, -XX:TieredStopAtLevel=1, -cp, '$project/system-tests/target/test-classes:$project/benchmarks/target/runtime/*'"
   quietly on_master apply -f - <<Y
