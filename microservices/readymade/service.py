@@ -31,7 +31,9 @@ class Service:
         output.setFormatter(aion.JsonLines(self.here.service, self.here.number))
         logging.basicConfig(level=logging.INFO, handlers=[output])
 
-    def run(self, deliver: Callable[[aion.Work], None] | None = None, source: Callable[[], None] | None = None, longest_pause: float = LONGEST_PAUSE) -> None:
+    def run(
+        self, deliver: Callable[[aion.Work], None] | None = None, source: Callable[[], None] | None = None, longest_pause: float = LONGEST_PAUSE
+    ) -> None:
         """Runs until SIGTERM or Ctrl-C.
 
         `deliver` brings one kanban to the counterpart. It raises TryLater to wait, or aion.GiveUp to send the kanban to `dead`.
