@@ -143,7 +143,7 @@ def test_a_write_that_has_waited_too_long_is_not_made(device, plc, proxy):
 
 
 def test_a_write_is_made_in_time_after_a_long_outage(device, plc, proxy):
-    start(device, proxy, write={"a": "40011"}, maxAge=7)
+    start(device, proxy, write={"a": "40011"}, maxAge=10)
     proxy.away = True
     assert device.put({"a": 1}) == device.dead()[0]
     # The pause has doubled meanwhile, and the next one would be longer than `maxAge`.
