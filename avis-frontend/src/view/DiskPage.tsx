@@ -25,7 +25,7 @@ export function DiskPage({ changes }: { changes: boolean }) {
       <div className="disk">
         <DeviceTabs page="disk" />
         {disks.failure && <p className="bad">{disks.failure}</p>}
-        {disks.value && disks.value.disks.length > 0 && <Room found={disks.value} />}
+        {disks.value && disks.value.disks.length > 0 && <DiskUsage found={disks.value} />}
         {/* All of it comes from the same service, so that one word on its failure is enough. */}
         {(disks.value !== undefined || !disks.failure) && (
           <>
@@ -47,7 +47,7 @@ function sentence({ value, failure, heard }: Asked<Disks | null>, words: Words) 
   return answerOfDisk(value, words);
 }
 
-function Room({ found: { fullPercent, enoughPercent, disks } }: { found: Disks }) {
+function DiskUsage({ found: { fullPercent, enoughPercent, disks } }: { found: Disks }) {
   const words = useWords();
   const { bytes, count } = words.format;
   return (

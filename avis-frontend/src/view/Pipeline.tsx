@@ -64,13 +64,13 @@ export function Pipeline({ pulse, live, route, hits }: PipelineProps) {
   }
   return (
     <main className={panel ? "with-panel" : ""}>
-      <Desk graph={graph} live={live} stale={stale} hits={hits} chosen={chosen} device={device} label={label} />
+      <GroupedGraph graph={graph} live={live} stale={stale} hits={hits} chosen={chosen} device={device} label={label} />
       {panel}
     </main>
   );
 }
 
-interface DeskProps {
+interface GroupedGraphProps {
   graph: Pulse["graph"];
   live: Live;
   stale: boolean;
@@ -80,7 +80,7 @@ interface DeskProps {
   label: string;
 }
 
-function Desk({ graph, live, stale, hits, chosen, device, label }: DeskProps) {
+function GroupedGraph({ graph, live, stale, hits, chosen, device, label }: GroupedGraphProps) {
   const words = useWords();
   const groups = useMemo(() => groupsOf(graph), [graph]);
   const [opened, setOpened] = useState<string | null>(null);

@@ -63,9 +63,9 @@ function StepRow({ step: { hop, wait, work, parent }, index, steps, share, curre
           <Joint from={parent} row={index} to={start} steps={steps} share={share} />
           {wait && <i className="wait" style={{ left: share(wait.from), right: `calc(100% - ${share(wait.to)})` }} />}
           <i className="work" style={{ left: `min(${share(work.from)}, 100% - 4px)`, width: `calc(${share(work.to)} - ${share(work.from)})` }} />
-          <Beside wait={wait} work={work} joint={steps[parent ?? -1]?.work.to} share={share}>
+          <BarLabel wait={wait} work={work} joint={steps[parent ?? -1]?.work.to} share={share}>
             {said}
-          </Beside>
+          </BarLabel>
         </span>
       </a>
     </li>
@@ -91,9 +91,9 @@ function OpenRow({ open, row, steps, share }: { open: Open; row: number; steps: 
               {visible(parked.reason)}
             </span>
           ) : (
-            <Beside wait={null} work={{ from: sent, to: sent }} share={share}>
+            <BarLabel wait={null} work={{ from: sent, to: sent }} share={share}>
               {words.waitsFor(words.format.time(Math.max(0, at - sent)))}
-            </Beside>
+            </BarLabel>
           )}
         </span>
       </a>
@@ -115,7 +115,7 @@ function Who({ name, below, mark }: { name: string; below: string; mark?: "faile
   );
 }
 
-interface BesideProps extends Pick<Step, "wait" | "work"> {
+interface BarLabelProps extends Pick<Step, "wait" | "work"> {
   /** Where the line from its parent begins. */
   joint?: number | undefined;
   share: (time: number) => string;
@@ -123,7 +123,7 @@ interface BesideProps extends Pick<Step, "wait" | "work"> {
 }
 
 /** What is said of a bar stands beside it, on the side with more room; where there is none, in its longer part. */
-function Beside({ wait, work, joint, share, children }: BesideProps) {
+function BarLabel({ wait, work, joint, share, children }: BarLabelProps) {
   const start = wait?.from ?? work.from;
   const right = 100 - parseFloat(share(work.to));
   // Left of the line that leads to it. A step by hand at the far end has no bar to write on, so its words lie on that line.

@@ -51,12 +51,12 @@ public final class Faults {
     List<Fault> inOrder() {
         List<Fault> sorted = new ArrayList<>(kept);
         sorted.sort(Comparator.comparingInt(Fault::line).thenComparingInt(Fault::column));
-        rest(errors, Severity.ERROR, "errors", sorted);
-        rest(warnings, Severity.WARNING, "warnings", sorted);
+        countOmitted(errors, Severity.ERROR, "errors", sorted);
+        countOmitted(warnings, Severity.WARNING, "warnings", sorted);
         return sorted;
     }
 
-    private void rest(int count, Severity severity, String what, List<Fault> sorted) {
+    private void countOmitted(int count, Severity severity, String what, List<Fault> sorted) {
         if (count > MAX) {
             Fault last = sorted.getLast();
             sorted.add(new Fault(

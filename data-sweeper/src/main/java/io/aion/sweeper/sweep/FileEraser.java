@@ -166,10 +166,10 @@ public final class FileEraser {
     }
 
     /** @param names of single files that a person keeps */
-    private record Here(String path, boolean kept, Set<String> names, FileUsers.Folder use) {}
+    private record FolderContext(String path, boolean kept, Set<String> names, FileUsers.Folder use) {}
 
     /** On the way to a file or folder, and through all below it. */
-    private final class Walk implements Tree.Visitor<Here> {
+    private final class Walk implements Tree.Visitor<FolderContext> {
 
         private final String wanted;
         private final Predicate<Tree.Entry> due;
@@ -188,22 +188,22 @@ public final class FileEraser {
         }
 
         @Override
-        public @Nullable Here enter(String folder) {
+        public @Nullable FolderContext enter(String folder) {
             boolean concerned = inside(folder) || wanted.startsWith(folder + "/");
             return concerned && !RuleSet.needed(folder)
-                    ? new Here(folder, kept.folder(folder), kept.in(folder), look.users.folder(folder))
+                    ? new FolderContext(folder, kept.folder(folder), kept.in(folder), look.users.folder(folder))
                     : null;
         }
 
         @Override
-        public List<String> only(Here folder) {
+        public List<String> only(FolderContext folder) {
             return inside(folder.path())
                     ? List.of()
                     : List.of(wanted.substring(folder.path().length() + 1).split("/")[0]);
         }
 
         @Override
-        public boolean file(Here folder, Tree.Entry entry) {
+        public boolean file(FolderContext folder, Tree.Entry entry) {
             String path = folder.path() + "/" + entry.name();
             if (inside(path) && look.links.targets().containsKey(path)) {
                 mounts.add(path);
@@ -264,7 +264,7 @@ public final class FileEraser {
         }
 
         @Override
-        public void failed(Here folder, String name, String reason) {
+        public void failed(FolderContext folder, String name, String reason) {
             look.left.add("a file can't be deleted: " + reason);
         }
 

@@ -16,7 +16,7 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** One way through all files that may concern a rule: to look at them, to count them for a plan, or to delete them. */
-final class Pass implements Tree.Visitor<Pass.Here> {
+final class Pass implements Tree.Visitor<Pass.FolderContext> {
 
     /** What a pass is for. */
     enum Purpose {
@@ -34,7 +34,7 @@ final class Pass implements Tree.Visitor<Pass.Here> {
      * @param use whether it is in use
      * @param linked whether it is in one of the {@link LinkedFolders}, and AION did not make it for received files
      */
-    record Here(
+    record FolderContext(
             String path,
             Territory territory,
             boolean kept,
@@ -80,11 +80,11 @@ final class Pass implements Tree.Visitor<Pass.Here> {
     }
 
     @Override
-    public @Nullable Here enter(String folder) {
+    public @Nullable FolderContext enter(String folder) {
         Territory territory = set.of(folder);
         boolean keeps = kept.folder(folder);
         if (purpose == Purpose.PLAN) {
-            return here(folder, territory, keeps, List.of());
+            return contextOf(folder, territory, keeps, List.of());
         }
         boolean here = concerned(territory.rules());
         if (ended.getAsBoolean() || keeps || (!here && !concerned(territory.below()))) {
@@ -93,12 +93,12 @@ final class Pass implements Tree.Visitor<Pass.Here> {
         List<Integer> below =
                 territory.below().stream().filter(due::test).distinct().toList();
         boolean instance = !here && folder.indexOf('/') > 0 && folder.indexOf('/') == folder.lastIndexOf('/');
-        return here(folder, territory, false, instance ? set.only(below) : List.of());
+        return contextOf(folder, territory, false, instance ? set.only(below) : List.of());
     }
 
-    private Here here(String folder, Territory territory, boolean keeps, List<String> only) {
+    private FolderContext contextOf(String folder, Territory territory, boolean keeps, List<String> only) {
         boolean linked = links.cover(folder) && !RuleSet.forOneKanban(folder);
-        return new Here(folder, territory, keeps, kept.in(folder), only, users.folder(folder), linked);
+        return new FolderContext(folder, territory, keeps, kept.in(folder), only, users.folder(folder), linked);
     }
 
     private boolean concerned(List<Integer> numbers) {
@@ -106,12 +106,12 @@ final class Pass implements Tree.Visitor<Pass.Here> {
     }
 
     @Override
-    public List<String> only(Here folder) {
+    public List<String> only(FolderContext folder) {
         return folder.only();
     }
 
     @Override
-    public boolean empty(Here folder, long written) {
+    public boolean empty(FolderContext folder, long written) {
         return purpose == Purpose.DELETE
                 && RuleSet.forOneKanban(folder.path())
                 && folder.use().use().isEmpty()
@@ -119,7 +119,7 @@ final class Pass implements Tree.Visitor<Pass.Here> {
     }
 
     @Override
-    public boolean file(Here folder, Tree.Entry entry) {
+    public boolean file(FolderContext folder, Tree.Entry entry) {
         if (entry.link() && purpose == Purpose.PLAN && plannedAsFolder(folder.path() + "/" + entry.name())) {
             return false;
         }
@@ -163,14 +163,14 @@ final class Pass implements Tree.Visitor<Pass.Here> {
     }
 
     /** A rule for all of {@code Data} deletes nothing behind a link: its author may not know where the link leads. */
-    private boolean reaches(int rule, Here folder) {
+    private boolean reaches(int rule, FolderContext folder) {
         return !folder.linked()
                 || rule >= set.written()
                 || rules.get(rule).keeps()
                 || rules.get(rule).place().specific();
     }
 
-    private int rule(Here folder, Tree.Entry entry) {
+    private int rule(FolderContext folder, Tree.Entry entry) {
         for (int rule : folder.territory().rules()) {
             if (rules.get(rule).pattern().all() || rules.get(rule).pattern().matches(entry.name())) {
                 return rule;
@@ -180,7 +180,7 @@ final class Pass implements Tree.Visitor<Pass.Here> {
     }
 
     /** The last one for the folder is AION's. On a full disk it also decides on files that the rule lets stay, but not on those that it keeps. */
-    private int own(Here folder, int rule) {
+    private int own(FolderContext folder, int rule) {
         return rule == Tally.NO_RULE
                         || rules.get(rule).keeps()
                         || folder.territory().rules().getLast() < set.written()
@@ -188,7 +188,7 @@ final class Pass implements Tree.Visitor<Pass.Here> {
                 : folder.territory().rules().getLast();
     }
 
-    private FileVerdict verdict(Here folder, int rule, int own, Tree.Entry entry) {
+    private FileVerdict verdict(FolderContext folder, int rule, int own, Tree.Entry entry) {
         if (entry.link() && !folder.territory().needed()) {
             return FileVerdict.LINK;
         }
@@ -206,7 +206,7 @@ final class Pass implements Tree.Visitor<Pass.Here> {
     }
 
     /** From which the age of a file counts. */
-    private long date(Here folder, int rule, Tree.Entry entry) {
+    private long date(FolderContext folder, int rule, Tree.Entry entry) {
         return rules.get(rule).limits().byUse()
                 ? Math.max(entry.written(), users.last(folder.use(), entry) - SweepRule.SOON_USED)
                 : entry.written();
@@ -223,7 +223,7 @@ final class Pass implements Tree.Visitor<Pass.Here> {
     }
 
     @Override
-    public void failed(Here folder, String name, String reason) {
+    public void failed(FolderContext folder, String name, String reason) {
         tally.trouble(folder.path() + "/" + name + " can't be deleted: " + reason);
     }
 

@@ -61,7 +61,7 @@ record SweepRun(
     }
 
     private void walk(Volume disk, Decision decision, Pass.Purpose purpose, Tally tally) {
-        Tree<Pass.Here> tree = new Tree<>(
+        Tree<Pass.FolderContext> tree = new Tree<>(
                 new Pass(set, due, decision, kept, disk.links(), users, purpose, ended, this::hurries, tally));
         disk.folders().forEach(folder -> tree.walk(disk.links().root(home, folder), folder));
     }

@@ -19,7 +19,7 @@ class DecisionTest {
 
     private record File(int rule, long written, long bytes) {}
 
-    private record Fate(File file, FileVerdict verdict) {}
+    private record Outcome(File file, FileVerdict verdict) {}
 
     @Test
     void theOldestGoAsFarAsTheLimitsSay() {
@@ -41,19 +41,21 @@ class DecisionTest {
             files.add(new File(random.nextInt(rules.size()), written, random.nextLong(20_000)));
         }
         Need need = random.nextBoolean() ? Need.NOTHING : new Need(random.nextLong(1_000_000), random.nextInt(100));
-        List<Fate> fates = decide(rules, files, need);
+        List<Outcome> outcomes = decide(rules, files, need);
         for (int rule = 0; rule < rules.size(); rule++) {
             int number = rule;
             checkRule(
                     rules.get(rule),
-                    fates.stream().filter(fate -> fate.file().rule() == number).toList());
+                    outcomes.stream()
+                            .filter(outcome -> outcome.file().rule() == number)
+                            .toList());
         }
-        List<File> byRules = fates.stream()
-                .filter(fate -> fate.verdict() == FileVerdict.OLD || fate.verdict() == FileVerdict.OVER)
-                .map(Fate::file)
+        List<File> byRules = outcomes.stream()
+                .filter(outcome -> outcome.verdict() == FileVerdict.OLD || outcome.verdict() == FileVerdict.OVER)
+                .map(Outcome::file)
                 .toList();
         long freed = byRules.stream().mapToLong(DecisionTest::blocks).sum();
-        checkFull(new Need(Math.max(0, need.bytes() - freed), Math.max(0, need.files() - byRules.size())), fates);
+        checkFull(new Need(Math.max(0, need.bytes() - freed), Math.max(0, need.files() - byRules.size())), outcomes);
     }
 
     private static SweepRule rule(Random random) {
@@ -73,7 +75,7 @@ class DecisionTest {
                 false);
     }
 
-    private static List<Fate> decide(List<SweepRule> rules, List<File> files, Need need) {
+    private static List<Outcome> decide(List<SweepRule> rules, List<File> files, Need need) {
         Decision decision = new Decision(rules, rule -> true, need, SweepTime.of(NOW));
         int looks = 0;
         while (decision.undecided()) {
@@ -88,33 +90,33 @@ class DecisionTest {
                     assertThat(stays && verdict.goes())
                             .as("surely stays, and goes")
                             .isFalse();
-                    return new Fate(file, verdict);
+                    return new Outcome(file, verdict);
                 })
                 .toList();
     }
 
-    private static void checkRule(SweepRule rule, List<Fate> fates) {
+    private static void checkRule(SweepRule rule, List<Outcome> outcomes) {
         SweepRule.Limits limits = rule.limits();
         List<File> gone = new ArrayList<>();
         List<File> left = new ArrayList<>();
-        for (Fate fate : fates) {
-            long age = NOW - fate.file().written();
+        for (Outcome outcome : outcomes) {
+            long age = NOW - outcome.file().written();
             boolean old = limits.olderThan() != SweepRule.NONE && age > limits.olderThan() && age >= GRACE;
-            if (fate.verdict() == FileVerdict.FULL) {
+            if (outcome.verdict() == FileVerdict.FULL) {
                 assertThat(rule.whenFull()).isTrue();
             }
-            boolean byRule = fate.verdict() == FileVerdict.OLD || fate.verdict() == FileVerdict.OVER;
-            (byRule ? gone : left).add(fate.file());
+            boolean byRule = outcome.verdict() == FileVerdict.OLD || outcome.verdict() == FileVerdict.OVER;
+            (byRule ? gone : left).add(outcome.file());
             if (old) {
-                assertThat(fate.verdict()).isIn(FileVerdict.OLD, FileVerdict.LAST);
+                assertThat(outcome.verdict()).isIn(FileVerdict.OLD, FileVerdict.LAST);
             }
             if (age < GRACE) {
-                assertThat(fate.verdict()).isEqualTo(FileVerdict.YOUNG);
+                assertThat(outcome.verdict()).isEqualTo(FileVerdict.YOUNG);
             }
         }
-        int all = fates.size();
-        long goneWhenFull = fates.stream()
-                .filter(fate -> fate.verdict() == FileVerdict.FULL)
+        int all = outcomes.size();
+        long goneWhenFull = outcomes.stream()
+                .filter(outcome -> outcome.verdict() == FileVerdict.FULL)
                 .count();
         assertThat(left.size() - goneWhenFull).isGreaterThanOrEqualTo(Math.min(all, limits.keepLast()));
         // Whatever went is at least as old as whatever stayed.
@@ -128,9 +130,9 @@ class DecisionTest {
             assertThat(left.stream().mapToLong(File::bytes).sum()).as("maxSize").isLessThanOrEqualTo(limits.maxBytes());
         }
         // And no more than that: with the newest that went, a limit would not hold.
-        List<File> over = fates.stream()
-                .filter(fate -> fate.verdict() == FileVerdict.OVER)
-                .map(Fate::file)
+        List<File> over = outcomes.stream()
+                .filter(outcome -> outcome.verdict() == FileVerdict.OVER)
+                .map(Outcome::file)
                 .sorted(Comparator.comparingLong(File::written))
                 .toList();
         if (!over.isEmpty()) {
@@ -145,14 +147,14 @@ class DecisionTest {
         }
     }
 
-    private static void checkFull(Need need, List<Fate> fates) {
-        List<File> gone = fates.stream()
-                .filter(fate -> fate.verdict() == FileVerdict.FULL)
-                .map(Fate::file)
+    private static void checkFull(Need need, List<Outcome> outcomes) {
+        List<File> gone = outcomes.stream()
+                .filter(outcome -> outcome.verdict() == FileVerdict.FULL)
+                .map(Outcome::file)
                 .toList();
-        List<File> left = fates.stream()
-                .filter(fate -> fate.verdict() == FileVerdict.ROOM)
-                .map(Fate::file)
+        List<File> left = outcomes.stream()
+                .filter(outcome -> outcome.verdict() == FileVerdict.ROOM)
+                .map(Outcome::file)
                 .toList();
         long bytes = gone.stream().mapToLong(DecisionTest::blocks).sum();
         if (!need.any()) {
@@ -190,7 +192,7 @@ class DecisionTest {
                 false);
         List<File> files = List.of(new File(0, NOW + 365 * DAY, 1), new File(0, NOW - DAY, 1));
         assertThat(decide(List.of(rule), files, Need.NOTHING))
-                .extracting(Fate::verdict)
+                .extracting(Outcome::verdict)
                 .containsExactly(FileVerdict.OVER, FileVerdict.WITHIN);
     }
 }

@@ -248,7 +248,7 @@ public final class KubernetesRuntime implements InstanceRuntime {
     }
 
     @Override
-    public void rest() {
+    public void standBy() {
         orders.clear();
         wanted = Map.of();
         beside.forget();

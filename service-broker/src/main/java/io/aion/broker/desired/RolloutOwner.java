@@ -12,7 +12,7 @@ import io.aion.broker.desired.rollout.RolloutState;
 import io.aion.broker.desired.rollout.RolloutState.Release;
 import io.aion.broker.desired.rollout.RolloutView;
 import io.aion.broker.desired.rollout.RolloutWords;
-import io.aion.broker.desired.rollout.Verdict;
+import io.aion.broker.desired.rollout.StepVerdict;
 import io.aion.services.DevicePart;
 import io.aion.services.SplitFile;
 import io.aion.spring.Problem;
@@ -54,7 +54,7 @@ final class RolloutOwner {
     private SplitFile split = SplitFile.wrong(List.of());
 
     private Map<String, PartChanges.Entry> changes = Map.of();
-    private Verdict verdict = Verdict.NONE;
+    private StepVerdict verdict = StepVerdict.NONE;
     private long judgedAt;
     private long worseSince;
     private @Nullable Watch watch;
@@ -184,7 +184,7 @@ final class RolloutOwner {
 
     private void begin(RolloutState state, Release release) {
         changes = staged && !state.hasAccepted(release) ? changesFrom(state.base()) : Map.of();
-        verdict = Verdict.NONE;
+        verdict = StepVerdict.NONE;
         watch = null;
         if (changes.isEmpty()) {
             set(state.atOnce(release));
@@ -234,7 +234,7 @@ final class RolloutOwner {
             }
         });
         worseSince = verdict.worse() ? worseSince : judgedAt;
-        verdict = Verdict.of(changed, others);
+        verdict = StepVerdict.of(changed, others);
         Rollout next = RolloutPlan.next(
                 now,
                 workers,

@@ -221,7 +221,7 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
         long current = leading.getAsLong();
         if (current != term) {
             if (term > 0) {
-                rest();
+                standBy();
             }
             term = current;
         }
@@ -246,7 +246,7 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
     }
 
     /** As after a start: another broker may have acted since the last look, or acts now. */
-    private void rest() {
+    private void standBy() {
         virtualHost.forget();
         observer.forget();
         connections.resetConnection();

@@ -102,7 +102,7 @@ final class Hints {
     }
 
     /** Gives back the hints that are held, and takes no more until it listens again. */
-    void rest() {
+    void standBy() {
         Channel open = channel;
         channel = null;
         if (open != null && open.isOpen()) {

@@ -211,7 +211,7 @@ public final class InstanceReconciler implements AutoCloseable {
         long current = leading.getAsLong();
         if (current != term) {
             if (term > 0) {
-                rest();
+                standBy();
             }
             term = current;
         }
@@ -275,9 +275,9 @@ public final class InstanceReconciler implements AutoCloseable {
     }
 
     /** As after a start: another broker may have acted since the last look, or acts now. */
-    private void rest() {
-        queues.rest();
-        runtime.rest();
+    private void standBy() {
+        queues.standBy();
+        runtime.standBy();
         hints.forget();
         memory = Memory.empty();
         judging = Set.of();

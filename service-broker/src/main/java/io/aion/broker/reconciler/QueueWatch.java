@@ -29,7 +29,7 @@ public interface QueueWatch extends AutoCloseable {
     void release(String service);
 
     /** Gives back what it holds: another broker listens. */
-    default void rest() {}
+    default void standBy() {}
 
     @Override
     void close();

@@ -168,8 +168,8 @@ public final class RabbitQueues implements QueueWatch {
     }
 
     @Override
-    public void rest() {
-        hints.rest();
+    public void standBy() {
+        hints.standBy();
     }
 
     @Override

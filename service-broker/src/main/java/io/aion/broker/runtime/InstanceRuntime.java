@@ -58,7 +58,7 @@ public interface InstanceRuntime extends AutoCloseable {
     void whenChanged(Runnable listener);
 
     /** Forgets what it was told and has not done yet: another broker acts, or may have. Runs stay as they are. */
-    default void rest() {}
+    default void standBy() {}
 
     /** Ends every run and waits for it; used when all of AION is to end, not only this process. */
     void stopAll() throws InterruptedException;

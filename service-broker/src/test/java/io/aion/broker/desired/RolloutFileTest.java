@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aion.broker.desired.rollout.Rollout;
 import io.aion.broker.desired.rollout.RolloutState;
 import io.aion.broker.desired.rollout.RolloutState.Release;
-import io.aion.broker.desired.rollout.Verdict;
+import io.aion.broker.desired.rollout.StepVerdict;
 import io.aion.services.ProgramPins;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ class RolloutFileTest {
         String one = "1".repeat(64);
         byte[] pinned = ProgramPins.with(written, Map.of("./a", one, "./b", one));
         Rollout stopped = Rollout.begin(2, false, Instant.EPOCH)
-                .ended(Rollout.State.STOPPED, Verdict.NONE, "harm", Instant.EPOCH);
+                .ended(Rollout.State.STOPPED, StepVerdict.NONE, "harm", Instant.EPOCH);
         RolloutFile file = new RolloutFile(folder);
 
         file.set(RolloutState.of(new Release("1", "1", "microservices: {}\n"))

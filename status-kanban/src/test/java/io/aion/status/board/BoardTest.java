@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class BoardTest extends BoardFeed {
+class BoardTest extends BoardFixture {
 
     @Test
     void showsTheLastKanbanInAndOutAndTheHop() {

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What the board calls lost, and what not. */
-class LostTest extends BoardFeed {
+class LostTest extends BoardFixture {
 
     @Test
     void whatWasSentToANamedQueueIsCountedAndExpectedNowhere() {

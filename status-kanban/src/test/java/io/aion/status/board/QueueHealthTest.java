@@ -8,7 +8,7 @@ import io.aion.topology.StuckQueue;
 import org.junit.jupiter.api.Test;
 
 /** What the board knows of a queue without anybody watching it. */
-class QueueHealthTest extends BoardFeed {
+class QueueHealthTest extends BoardFixture {
 
     private long now = START;
 

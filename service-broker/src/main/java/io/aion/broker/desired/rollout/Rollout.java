@@ -20,7 +20,7 @@ public record Rollout(
         State state,
         List<Step> steps,
         int current,
-        Verdict verdict,
+        StepVerdict verdict,
         String why,
         Instant startedAt,
         @Nullable Instant endedAt) {
@@ -62,7 +62,7 @@ public record Rollout(
         }
         String note = workers > 1 && together ? "all at once, because edges between devices change" : "";
         steps.add(new Step("all", left, List.of(), note));
-        return new Rollout(State.RUNNING, steps, 0, Verdict.NONE, "", now, null);
+        return new Rollout(State.RUNNING, steps, 0, StepVerdict.NONE, "", now, null);
     }
 
     /** Whether it has not ended. */
@@ -96,7 +96,7 @@ public record Rollout(
     }
 
     /** @param end {@code DONE}, {@code STOPPED} or {@code UNDONE} */
-    public Rollout ended(State end, Verdict last, String reason, Instant now) {
+    public Rollout ended(State end, StepVerdict last, String reason, Instant now) {
         return new Rollout(end, steps, current, last, reason, startedAt, now);
     }
 

@@ -58,7 +58,12 @@ public final class RolloutPlan {
      * @param worseSlots for how many the verdict has been worse
      */
     public static Rollout next(
-            Rollout rollout, List<AffectedWorker> workers, Verdict verdict, long slots, long worseSlots, Instant now) {
+            Rollout rollout,
+            List<AffectedWorker> workers,
+            StepVerdict verdict,
+            long slots,
+            long worseSlots,
+            Instant now) {
         if (verdict.worse()) {
             return worseSlots < CONFIRMED_AFTER
                     ? rollout
@@ -101,7 +106,7 @@ public final class RolloutPlan {
     }
 
     /** The first step must be judged on some device. A later one may find none. */
-    private static Rollout replace(Rollout rollout, List<AffectedWorker> workers, Verdict verdict, Instant now) {
+    private static Rollout replace(Rollout rollout, List<AffectedWorker> workers, StepVerdict verdict, Instant now) {
         Rollout more = rollout.atLastStep()
                 ? rollout
                 : add(rollout, workers, rollout.step().size());
@@ -111,7 +116,7 @@ public final class RolloutPlan {
     }
 
     private static Rollout pass(
-            Rollout rollout, List<AffectedWorker> workers, Verdict verdict, String note, Instant now) {
+            Rollout rollout, List<AffectedWorker> workers, StepVerdict verdict, String note, Instant now) {
         Rollout noted =
                 note.isEmpty() ? rollout : rollout.withStep(rollout.step().devices(), note);
         if (rollout.atLastStep()) {

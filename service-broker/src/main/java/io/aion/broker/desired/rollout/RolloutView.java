@@ -48,7 +48,7 @@ public record RolloutView(
     public static RolloutView of(
             Rollout rollout,
             List<AffectedWorker> workers,
-            Verdict verdict,
+            StepVerdict verdict,
             String revision,
             String previous,
             long secondsLeft) {

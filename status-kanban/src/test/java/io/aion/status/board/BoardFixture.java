@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A board for tests, and a hand to tell it what the log and RabbitMQ say. */
-abstract class BoardFeed {
+abstract class BoardFixture {
 
     static final long SECOND = 1_000_000;
     static final long START = 1_800_000_000L * SECOND;
@@ -21,7 +21,7 @@ abstract class BoardFeed {
 
     private int next;
 
-    BoardFeed() {
+    BoardFixture() {
         board.routes(chain(), START - 60 * SECOND);
         board.depths(counts(3), START - 60 * SECOND);
     }

@@ -15,10 +15,10 @@ import java.util.TreeSet;
  * @param enough whether they have handled enough kanban for harm to show
  * @param givenUp kanban since the change, for each worker that has any
  */
-public record Verdict(List<Evidence> evidence, boolean enough, Map<String, Long> givenUp) {
+public record StepVerdict(List<Evidence> evidence, boolean enough, Map<String, Long> givenUp) {
 
     /** Before the first report. */
-    public static final Verdict NONE = new Verdict(List.of(), false, Map.of());
+    public static final StepVerdict NONE = new StepVerdict(List.of(), false, Map.of());
 
     /**
      * Compares.
@@ -26,7 +26,7 @@ public record Verdict(List<Evidence> evidence, boolean enough, Map<String, Long>
      * @param changed workers that run the change
      * @param others workers that show what would have happened without it
      */
-    public static Verdict of(List<ComparedWorker> changed, List<ComparedWorker> others) {
+    public static StepVerdict of(List<ComparedWorker> changed, List<ComparedWorker> others) {
         Set<String> services = new TreeSet<>();
         Map<String, Long> givenUp = new TreeMap<>();
         for (ComparedWorker worker : changed) {
@@ -54,7 +54,7 @@ public record Verdict(List<Evidence> evidence, boolean enough, Map<String, Long>
                     .ifPresent(evidence::add);
         }
         evidence.sort(Comparator.comparing(one -> !one.worse()));
-        return new Verdict(
+        return new StepVerdict(
                 List.copyOf(evidence), !busy.isEmpty() && busy.stream().allMatch(ServiceComparison::enough), givenUp);
     }
 
