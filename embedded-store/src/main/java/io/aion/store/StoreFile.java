@@ -41,8 +41,6 @@ final class StoreFile implements AutoCloseable {
     private static final int NO_RETENTION = -1;
 
     private static final int COMMITS_PER_REWRITE = 2;
-    /** At a proper end the file is made small, for at most so long. */
-    private static final int COMPACT_AT_CLOSE_MILLIS = 1_000;
 
     private final MVStore store;
     private final ReentrantLock writing = new ReentrantLock();
@@ -218,7 +216,9 @@ final class StoreFile implements AutoCloseable {
             // Under the lock: an interrupt during a write would close the file.
             committer.interrupt();
             if (!store.isClosed()) {
-                store.close(COMPACT_AT_CLOSE_MILLIS);
+                // Without compaction: H2 looks at its time limit only after moving up to 16 MB, with a sync for each
+                // chunk.
+                store.close();
             }
         } catch (MVStoreException e) {
             log.warn("closing the data file: {}", e.getMessage());

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
@@ -60,6 +61,32 @@ class StoreFileTest {
                 assertThat(file.documents("d").size()).isEqualTo(50);
             }
         }
+    }
+
+    /** A sync takes tens of milliseconds on a busy disk, and whoever stops the store waits only 20 s. */
+    @Test
+    void aCloseNeedsOnlyAFewSyncsHoweverScatteredTheFileIs() {
+        AtomicInteger syncs = new AtomicInteger();
+        OrderedFileStore disk = new OrderedFileStore(1) {
+            @Override
+            public void sync() {
+                syncs.incrementAndGet();
+            }
+        };
+        try (StoreFile file = StoreFile.open(StoreOptions.in(folder), disk, failure::set)) {
+            MVMap<Long, byte[]> documents = file.documents("d");
+            Random random = new Random(1);
+            for (long id = 0; id < 3_000; id++) {
+                byte[] bytes = new byte[10_000];
+                random.nextBytes(bytes);
+                long key = id;
+                file.write(true, () -> documents.put(key, bytes));
+            }
+            // As the log drops its oldest kanban.
+            LongStream.range(0, 1_500).forEach(id -> file.write(id % 10 == 0, () -> documents.remove(id)));
+            syncs.set(0);
+        }
+        assertThat(syncs).hasValueLessThan(20);
     }
 
     private static boolean isCommitting() {
