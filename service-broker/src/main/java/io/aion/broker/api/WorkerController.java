@@ -60,8 +60,8 @@ public final class WorkerController {
     public FileStatus status() {
         byte[] text = file.text();
         return new FileStatus(
-                // If a program was deleted here, the master has to send the part again.
-                place.lacking(file.current().programs()).isEmpty() ? TextVersion.of(text) : "",
+                // If a program was deleted here, or the disk was too full, the master has to send the part again.
+                file.isKept() && place.lacking(file.current().programs()).isEmpty() ? TextVersion.of(text) : "",
                 DevicePart.masterOf(new String(text, StandardCharsets.UTF_8)).isPresent(),
                 secrets.names());
     }

@@ -160,7 +160,7 @@ public final class DesiredFile implements Desired, AutoCloseable {
     /**
      * Replaces the file, if the new one has no error; whoever listens knows when this returns.
      *
-     * @throws CannotApply where the file can't be written, or comes from elsewhere
+     * @throws CannotApply where the file or its revision can't be written, or it comes from elsewhere
      */
     public Applied apply(byte[] text) throws CannotApply {
         return apply(text, there -> true, Author.UNKNOWN);
@@ -178,16 +178,26 @@ public final class DesiredFile implements Desired, AutoCloseable {
             throw new ChangedMeanwhile(source.name());
         }
         Applied applied = compare(content);
-        if (applied.wrong() || (!applied.changed() && !Applied.anyError(faults))) {
+        if (applied.wrong()) {
             return applied;
         }
-        source.replace(content);
-        // Whoever applies it again wants a new roll-out.
-        rollouts.takenBack(content).ifPresent(state -> rollouts.set(state.atOnce(state.earlier())));
-        revisions.by(author, this::look);
-        // Whoever applies a file is told in the answer.
-        faults = FileFaults.withoutEndsEverything(faults);
+        if (applied.changed() || Applied.anyError(faults)) {
+            source.replace(content);
+            // Whoever applies it again wants a new roll-out.
+            rollouts.takenBack(content).ifPresent(state -> rollouts.set(state.atOnce(state.earlier())));
+            revisions.by(author, this::look);
+            // Whoever applies a file is told in the answer.
+            faults = FileFaults.withoutEndsEverything(faults);
+        }
+        if (!isKept()) {
+            throw new CannotApply(revisions.failure());
+        }
         return applied;
+    }
+
+    /** Whether the last good file is a revision, and so in effect for AION's other services too. */
+    public boolean isKept() {
+        return revisions.failure().isEmpty();
     }
 
     @Override
@@ -297,7 +307,7 @@ public final class DesiredFile implements Desired, AutoCloseable {
 
     /** Reads the file if it is another one than last time. */
     private synchronized void look() {
-        if (revisions.lackNewest()) {
+        if (!isKept()) {
             keep();
         }
         followWorkers();

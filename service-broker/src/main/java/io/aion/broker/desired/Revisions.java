@@ -33,7 +33,7 @@ final class Revisions {
     private final Path folder;
     private final int kept;
     private final Clock clock;
-    private boolean lackNewest;
+    private volatile String failure = "";
     private Author author = Author.FILE;
 
     Revisions(Path folder, int kept, Clock clock) {
@@ -56,9 +56,9 @@ final class Revisions {
     /** Its id; empty if there is none, or the last good file could not be kept. */
     String newest() {
         try {
-            return lackNewest
-                    ? ""
-                    : list().stream().findFirst().map(Revision::id).orElse("");
+            return failure.isEmpty()
+                    ? list().stream().findFirst().map(Revision::id).orElse("")
+                    : "";
         } catch (IOException e) {
             return "";
         }
@@ -75,21 +75,18 @@ final class Revisions {
         }
     }
 
-    /** The same as {@link #keep(byte[], Optional)}. A failure is said once, and {@link #lackNewest} until it is made good. */
+    /** The same as {@link #keep(byte[], Optional)}. A failure is logged once, and is the {@link #failure} until it is made good. */
     void keep(byte[] content, Optional<String> ownPart, String place) {
         try {
             keep(content, ownPart);
-            lackNewest = false;
+            failure = "";
         } catch (IOException e) {
-            if (!lackNewest) {
-                log.warn(
-                        "{} is in effect here, but can't be written to {} ({}). Until it is, AION's other services follow the"
-                                + " file before. Make room on that disk; the service broker tries again by itself",
-                        place,
-                        folder,
-                        e.toString());
+            if (failure.isEmpty()) {
+                failure = place + " is in effect in the service broker, but can't be written to " + folder + " (" + e
+                        + "). Until it is, AION's other services follow the file before. Make room on that disk; the"
+                        + " service broker tries again by itself";
+                log.warn("{}", failure);
             }
-            lackNewest = true;
         }
     }
 
@@ -103,9 +100,9 @@ final class Revisions {
         }
     }
 
-    /** Whether the last good file could not be kept. */
-    boolean lackNewest() {
-        return lackNewest;
+    /** Why the last good file could not be kept; empty if it was. */
+    String failure() {
+        return failure;
     }
 
     /**

@@ -70,6 +70,21 @@ class DesiredFileTest {
         await().until(() -> file.revisions().size() == 2);
     }
 
+    /** The other services follow the newest revision, so without it the file is only half in effect. */
+    @Test
+    void anApplyFailsUntilItsRevisionCanBeWritten() throws Exception {
+        Path inTheWay = Files.createFile(folder.resolve("revisions"));
+        DesiredFile file = open(List.of());
+        byte[] text = A.getBytes(StandardCharsets.UTF_8);
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThatThrownBy(() -> file.apply(text)).hasMessageContaining("Make room on that disk");
+        }
+        Files.delete(inTheWay);
+        await().until(file::isKept);
+        assertThat(file.apply(text).wrong()).isFalse();
+        assertThat(file.revisions()).hasSize(1);
+    }
+
     @Test
     void aFileThatCanNotBeReadIsNamed() throws Exception {
         write(A);
