@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Copies the entries of one consumer to several listeners, and never waits for any of them. A listener gets every entry after its
  * position, in order, until it is detached. It never gets an entry after a gap.
  */
-final class LogTail {
+final class LogTail implements LogHandler {
 
     /** A follower can join if it is at most so far behind. Its own consumer lags by up to 100 ms, so this allows 5,000 a second. */
     static final int RECENT_ENTRIES = 512;
@@ -29,8 +29,13 @@ final class LogTail {
     private final EntryQueue recent = new EntryQueue();
     private final List<TailListener> listeners = new ArrayList<>();
 
-    /** Adds the next entries of the stream. */
-    synchronized void append(List<LogEntry> entries) {
+    @Override
+    public Start start() {
+        return new Start.Now();
+    }
+
+    @Override
+    public synchronized void handle(List<LogEntry> entries) {
         listeners.removeIf(listener -> !listener.offer(entries));
         entries.forEach(recent::add);
         while (recent.entries.size() > 1 && recent.exceeds(RECENT_ENTRIES, RECENT_BYTES)) {
@@ -39,10 +44,16 @@ final class LogTail {
     }
 
     /** The consumer has ended, so the next entry may not follow the last one. Detaches all listeners. */
-    synchronized void reset() {
+    @Override
+    public synchronized void interrupted() {
         listeners.forEach(TailListener::fail);
         listeners.clear();
         recent.clear();
+    }
+
+    @Override
+    public void stopped() {
+        interrupted();
     }
 
     /** A listener for all entries after this one. Null if that is not a recent entry of this stream. */

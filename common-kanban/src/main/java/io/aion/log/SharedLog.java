@@ -4,7 +4,6 @@ import io.aion.messaging.BrokerAddress;
 import io.aion.topology.Names;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * Reads the end of the log once for all services of a process, because each consumer of the stream costs RabbitMQ processor time
@@ -35,7 +34,7 @@ public final class SharedLog implements LogReaderFactory, AutoCloseable {
     /** Connects at {@link #start}. */
     public SharedLog(BrokerAddress address, Clock clock) {
         this.address = address;
-        follower = new LogFollower(new LogReader(address, "shared log reader", SETTINGS), new Appending(), clock);
+        follower = new LogFollower(new LogReader(address, "shared log reader", SETTINGS), tail, clock);
     }
 
     /** Begins to connect and to read, and returns at once. */
@@ -52,28 +51,5 @@ public final class SharedLog implements LogReaderFactory, AutoCloseable {
     @Override
     public void close() {
         follower.close();
-    }
-
-    private final class Appending implements LogHandler {
-
-        @Override
-        public Start start() {
-            return new Start.Now();
-        }
-
-        @Override
-        public void handle(List<LogEntry> entries) {
-            tail.append(entries);
-        }
-
-        @Override
-        public void interrupted() {
-            tail.reset();
-        }
-
-        @Override
-        public void stopped() {
-            tail.reset();
-        }
     }
 }

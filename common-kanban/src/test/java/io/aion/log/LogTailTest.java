@@ -67,7 +67,7 @@ class LogTailTest {
     void nobodyReadsAcrossAnInterruption() {
         append(0, 2, 1);
         TailListener listener = join(0);
-        tail.reset();
+        tail.interrupted();
         append(7, 9, 1);
         assertThatExceptionOfType(LogUnavailable.class).isThrownBy(() -> listener.next(NONE));
         assertThat(tail.join(position(1), SETTINGS)).isNull();
@@ -75,7 +75,7 @@ class LogTailTest {
 
     private void append(long from, long to, int bytes) {
         byte[] body = new byte[bytes];
-        tail.append(LongStream.range(from, to)
+        tail.handle(LongStream.range(from, to)
                 .mapToObj(offset -> new LogEntry(
                         offset,
                         1,
