@@ -24,6 +24,13 @@ class ServicesFileCheckTest {
     }
 
     @Test
+    void refusesBrokenYamlAlsoInAFileForWorkers() throws IOException {
+        Path file = Files.writeString(folder.resolve("a.yml"), "microservices:\n  a: {targetNode: press-1\n");
+
+        assertThat(ServicesFileCheck.refusal(file)).endsWith(file + " has errors; nothing was started");
+    }
+
+    @Test
     void acceptsAFileWithAWarningInUtf16() throws IOException {
         String text = "microservices:\r\n  a:\r\n    command: [run]\r\n    colour: red\r\n";
 

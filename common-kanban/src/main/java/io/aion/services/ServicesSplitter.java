@@ -61,7 +61,8 @@ public final class ServicesSplitter {
      */
     public static SplitFile split(
             byte[] content, String fileName, Collection<Worker> workers, Set<String> joined, Supplier<Parsed> unsplit) {
-        Optional<YamlDocument> document = workers.isEmpty() && !namesNodes(content) ? Optional.empty() : read(content);
+        Optional<YamlDocument> document =
+                workers.isEmpty() && !hasTargetNode(content) ? Optional.empty() : read(content);
         if (document.isEmpty()) {
             Parsed parsed = unsplit.get();
             return new SplitFile(parsed.file(), Optional.empty(), Map.of(), parsed.faults());
@@ -71,6 +72,10 @@ public final class ServicesSplitter {
 
     /** Whether a file may be one for several devices. Only a master, which knows its workers, can then check it. */
     public static boolean namesNodes(byte[] content) {
+        return hasTargetNode(content) && read(content).isPresent();
+    }
+
+    private static boolean hasTargetNode(byte[] content) {
         return new String(content, StandardCharsets.UTF_8).contains(Placement.TARGET_NODE);
     }
 
