@@ -99,6 +99,7 @@ class UserPageServingTest {
                 send(post(kiosk, "/aion/send/desk", "x".repeat(2001))), 413, "'maxSize' of the page kiosk allows 2000");
         assertProblem(send(post(kiosk, "/aion/send/desk?number=2", "{}")), 400, "the numbers 1 to 1");
         assertProblem(send(post(kiosk, "/aion/send/desk", "{")), 400, "not JSON");
+        assertProblem(send(post(kiosk, "/aion/send/desk", "{\"a\": NaN}")), 400, "token 'NaN' (line 1");
         assertProblem(send(post(kiosk, "/aion/send/desk", "{\"metadata\":{\"aion-payloads\":{}}}")), 400, "'aion-'");
         assertProblem(
                 send(post(kiosk, "/aion/send/desk", "{\"metadata\":{},\"files\":[{\"size\":9}]}\nabc")), 400, "'size'");

@@ -1,6 +1,7 @@
 package io.aion.avis.userpages;
 
 import io.aion.avis.signin.Refusal;
+import io.aion.json.JsonErrors;
 import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
@@ -28,7 +29,7 @@ final class PageMetadata {
         try {
             return JsonMapper.shared().readTree(json);
         } catch (JacksonException e) {
-            throw Problem.badRequest("this is not JSON: " + e.getOriginalMessage());
+            throw Problem.badRequest("this is not JSON: " + JsonErrors.describe(e));
         }
     }
 
