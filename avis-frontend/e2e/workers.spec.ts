@@ -1,4 +1,5 @@
-import { readFileSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { expect, test, type Page } from "@playwright/test";
 import { box, send, signIn, token } from "./aion";
 import { address, SecondDevice } from "./second";
@@ -20,6 +21,10 @@ test("shows a real worker through its master: plan, flow, dead kanban, logs and 
   test.setTimeout(400_000);
   const headers = { Authorization: `Bearer ${token()}` };
   const put = (data: string) => request.put("./api/file", { headers: { ...headers, "Content-Type": "application/yaml" }, data });
+  // The camera lists this file without writing it, and a kanban that lacks a file does not leave its device.
+  const raw = join(process.env.AION_HOME ?? "", "Data/camera_1/raw.bin");
+  mkdirSync(dirname(raw), { recursive: true });
+  writeFileSync(raw, "raw");
   const second = await SecondDevice.start("packing-line");
   try {
     const invited = await request.post("./api/trust/invitations", { headers, data: { allow: [], address } });
@@ -32,12 +37,12 @@ test("shows a real worker through its master: plan, flow, dead kanban, logs and 
     await page.getByRole("textbox", { name: "services.yml" }).focus();
     await page.keyboard.press("ControlOrMeta+a");
     await page.keyboard.insertText(withWorker);
-    await expect(page.locator(".device-plan").filter({ hasText: "On packing-line" })).toContainText("stamp");
+    await expect(page.locator(".device-plan").filter({ hasText: /^On packing-line/ })).toContainText("stamp");
     await page.getByRole("button", { name: "Apply", exact: true }).click();
     await expect(page.getByText("In effect since")).toBeVisible();
 
     await page.goto(`./#flow/${await send("camera", 1, { bottle: 1 })}`);
-    await expect(page.locator(".timeline li").filter({ hasText: "camera" })).toContainText("press-line-2");
+    await expect(page.locator(".timeline li").filter({ hasText: "camera" }).first()).toContainText("press-line-2");
     await page.locator(".timeline .stuck a").filter({ hasText: "packing-line" }).click({ timeout: 120_000 });
     await expect(page.getByRole("region", { name: "Dead" })).toContainText("stamp");
 
@@ -57,6 +62,7 @@ test("shows a real worker through its master: plan, flow, dead kanban, logs and 
     await page.getByRole("button", { name: "Take it back" }).click();
     await expect(answer(page)).toContainText("A person took the change back.");
   } finally {
+    rmSync(raw, { force: true });
     await second.end();
     await request.delete("./api/trust/packing-line", { headers });
     await put(original);

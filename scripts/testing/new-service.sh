@@ -44,7 +44,7 @@ packed() { flock "$work/packing-$1" "$here/clients" pack "$1" 2>"$own/said"; }
 
 # cannot LANGUAGE: a tool or a registry that is missing is no failure; anything else is.
 cannot() {
-  why=$(grep -m 1 -oE "is needed.*|lacks venv.*|Could not (resolve|transfer)|[Cc]ould not be resolved|ENOTFOUND|ECONN[A-Z]*|ENOTCACHED|ETIMEDOUT|dial tcp|no such host" "$own/said") ||
+  why=$(grep -m 1 -oE "is needed.*|lacks venv.*|Could not (resolve host|transfer)|ENOTFOUND|ECONN[A-Z]*|ENOTCACHED|ETIMEDOUT|dial tcp|no such host" "$own/said") ||
     bad "in $1:" "$(cat "$own/said")"
 }
 

@@ -1,5 +1,7 @@
 package io.aion.send;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,7 +24,8 @@ final class PythonDevice implements AutoCloseable {
                 .start();
         BufferedReader out = process.inputReader();
         String first = out.readLine();
-        Assumptions.assumeTrue("ready".equals(first), () -> "Python's device: " + first);
+        Assumptions.assumeFalse(String.valueOf(first).startsWith("left out"), () -> "Python's device: " + first);
+        assertThat(first).as("the first line of Python's device").isEqualTo("ready");
         reading = Thread.ofVirtual().start(() -> out.lines().forEach(lines::add));
     }
 

@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Kanban that nobody can handle, through a whole device: each is parked with its reason, the next good one is handled, and
- * a person sees it with aionctl and sends it again when the handler is mended.
+ * a person sees it with aionctl and sends it again when the handler is mended. One on which the handler hangs is named.
  */
 @OnRabbitMq
 @Tag("more")
@@ -49,7 +49,8 @@ class PoisonTest {
             device.apply(services());
             await("the queues are there, and bound to where this test publishes")
                     .atMost(LIMIT)
-                    .until(() -> bound(device).containsAll(List.of("before.kept", "before.fragile", "before.lazy")));
+                    .until(() -> bound(device)
+                            .containsAll(List.of("before.kept", "before.fragile", "before.lazy", "before.hung")));
             publishAll(device);
             good.forEach((service, ids) -> await(service + " has handled " + ids)
                     .atMost(LIMIT)
@@ -65,6 +66,10 @@ class PoisonTest {
             seen(aionctl);
             sentAgain(device, aionctl);
             dropped(aionctl);
+            await("the handler that hangs is named, after a minute")
+                    .atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(device.text("/api/services/hung/explain"))
+                            .contains("\"code\":\"stuck\""));
         }
     }
 
@@ -82,6 +87,7 @@ class PoisonTest {
         try (Connection connection = device.host().connect();
                 Channel channel = connection.createChannel()) {
             channel.confirmSelect();
+            new Sending(channel, "hung").publish("hangs", JSON, mood("hang"));
             Sending kept = new Sending(channel, "kept");
             kept.good();
             kept.bad("bad-json", JSON, "{\"metadata\": {\"n\": 1".getBytes(StandardCharsets.UTF_8), "JSON");
@@ -215,8 +221,11 @@ class PoisonTest {
                   fragile:
                     always: yes
                     command: %s
+                  hung:
+                    always: yes
+                    command: %s
                   lazy:
                     command: %s
-                """.formatted(command, command, command.replace("]", ", on-demand]"));
+                """.formatted(command, command, command, command.replace("]", ", on-demand]"));
     }
 }

@@ -5,10 +5,11 @@ import io.aion.messaging.GiveUp;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 
 /**
  * Writes down the id of every kanban, but does what the metadata says under {@code do}: {@code die} ends the process,
- * {@code throw} throws, {@code give-up} logs an error and gives the kanban up. Once the file {@code mended} is in its data folder it does that no more.
+ * {@code throw} throws, {@code hang} never returns, {@code give-up} logs an error and gives the kanban up. Once the file {@code mended} is in its data folder it does that no more.
  */
 public final class Moody {
 
@@ -30,6 +31,9 @@ public final class Moody {
                     if (mood.equals("give-up")) {
                         System.out.println("ERROR this one is no good");
                         throw new GiveUp("it is no good");
+                    }
+                    if (mood.equals("hang")) {
+                        new CountDownLatch(1).await();
                     }
                     if (mood.equals("throw")) {
                         throw new IllegalStateException("does not like it");
