@@ -21,9 +21,9 @@ import org.springframework.security.web.util.matcher.IpAddressMatcher;
  *     more than a person mistypes
  * @param wrongPasswords wrong passwords from one address in 15 min, after which it has to wait. A user may have three
  *     times as many, so that one address can't lock them out. 10: more than a person mistypes
- * @param idle time without a call after which a session ends. A page that somebody looks at calls all the time. 8 h: a working day
- * @param sessions most sessions at once; a further one ends the oldest of who has most. 100: far more than people
- *     look at one device
+ * @param idle how long an unused session lasts. A page that is visible keeps its session in use. 8 h: a working day
+ * @param sessions maximum number of sessions. At the limit, a new sign-in ends the oldest session of the user who
+ *     has the most. 100: far more than one device has viewers
  * @param plainText whether AION takes passwords and codes over connections that are not encrypted. No: everybody on
  *     the way could read them
  * @param proxies addresses or networks, such as {@code 10.42.0.0/16}, of reverse proxies on other machines. AION
