@@ -1,12 +1,15 @@
 import { expect, it } from "vitest";
 import { graphOf } from "../model/graph";
 import { liveOf } from "../model/live";
-import { board, service } from "../model/samples";
+import { board, line, service } from "../model/samples";
 import { en } from "../words/en";
 import { saysNode } from "./says";
 
-it("the box of a removed microservice says how many kanban still wait", () => {
-  const services = [{ ...service("b", "", { state: "draining", since: null, waiting: 245 }), removed: true }];
-  const live = liveOf(graphOf(services), services, board([]), null);
-  expect([...live.nodes.values()].map((node) => saysNode(node, live.at, en))).toEqual(["245 to go"]);
+it.each([
+  ["still runs", "2026-01-31T11:00:00Z", "245 to go"],
+  ["has ended", null, "removed"],
+])("the box of a removed microservice that %s shows the kanban that wait", (_, since, text) => {
+  const services = [{ ...service("b", "", { state: "draining", since, waiting: 245 }), removed: true }];
+  const live = liveOf(graphOf(services), services, board([line("b", { waiting: 245 })]), null);
+  expect([...live.nodes.values()].map((node) => [saysNode(node, live.at, en), node.waiting])).toEqual([[text, 245]]);
 });
