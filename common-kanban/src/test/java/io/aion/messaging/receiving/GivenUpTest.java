@@ -151,9 +151,11 @@ class GivenUpTest extends SharedScene {
             scene.reconnect();
             soon().until(() -> reader.stats().subscriptions() == 2);
             lost.countDown();
-            soon().until(() -> got.size() == 4);
+            // Behind all that RabbitMQ redelivers. A copy that came after the close would stay in the queue.
+            scene.publish(queue, "application/json", "last", "{}");
+            soon().until(() -> got.contains("last"));
         }
-        assertThat(got).containsExactly("first", "a", "slow", "a");
+        assertThat(got).containsExactly("first", "a", "slow", "a", "last");
         assertThat(scene.host.countMessages(queue)).isZero();
     }
 
