@@ -191,6 +191,13 @@ start_daemon() (
   remember "$1" "$detached_pid"
 )
 
+# begin_cleanup: for the start of an EXIT trap. No further signal interrupts it. Bash may have run the signal's trap in the middle
+# of an `IFS= read`, and then leaves IFS empty.
+begin_cleanup() {
+  trap '' INT TERM HUP PIPE
+  IFS=$' \t\n'
+}
+
 # end_job PID: ends a background job of this shell and waits for it. It repeats the signal, because a process that has just begun may
 # miss it. It does not use `wait`: when a process ends during a trap, bash may not notice and would wait for ever.
 end_job() {

@@ -43,7 +43,7 @@ test_run_ends_while_it_builds() {
 test_run_ends_its_servers_during_their_first_start() {
   a_small_project
   slow_servers
-  local moment run server
+  local moment run server left
   for moment in run/starting run/redis.pid log/rabbitmq.ready; do
     rm -rf "$own/project/.run"
     : >"$own/started"
@@ -54,7 +54,10 @@ test_run_ends_its_servers_during_their_first_start() {
     wait "$run" || bad "ended with $? at the signal: $(cat "$own/out")"
     lacks "$(cat "$own/out")" SIGKILL
     while read -r server; do
-      [ -z "$(began "$server" 2>/dev/null || true)" ] || { kill -KILL "$server"; bad "a server is left after a signal at $moment"; }
+      [ -n "$(began "$server" 2>/dev/null || true)" ] || continue
+      left=$(tr '\0' ' ' <"/proc/$server/cmdline")
+      kill -KILL "$server"
+      bad "$left is left after a signal at $moment: $(cat "$own/out")"
     done <"$own/started"
   done
   [ -s "$own/started" ] || bad "no server was started"
