@@ -123,10 +123,11 @@ class KanbanReaderTest extends SharedScene {
         String queue = scene.before("order", 1);
         scene.fill(queue, 0, 4);
         List<Delivery> got = BrokerScene.shared();
-        KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, got::add);
-        soon().until(() -> got.size() == 1);
-        got.getFirst().handled();
+        // All at once: a raise of the prefetch would write the first acknowledgement on a thread of its own.
+        KanbanReader reader =
+                scene.reader(queue, ReaderSettings.DEFAULT.withMaxPrefetch(4).withFirstPrefetch(4), got::add);
         soon().until(() -> got.size() == 4);
+        got.getFirst().handled();
         got.get(3).handled();
         got.get(1).handled();
         got.get(1).handled();
