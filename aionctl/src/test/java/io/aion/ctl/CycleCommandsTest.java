@@ -53,6 +53,13 @@ class CycleCommandsTest extends CommandTest {
     }
 
     @Test
+    void explainNamesAClockThatJumped() {
+        String jumped = CYCLES.replace("\"late\":5400,", "\"late\":5400,\"clockJumpedAt\":\"2026-01-01T13:50:00Z\",");
+        aion.on("GET /api/board/cycles", 200, jumped).on("GET /api/services/control/explain", 200, running("control"));
+        assertThat(run("explain", "control").out()).contains("A clock jumped at 13:50:00");
+    }
+
+    @Test
     void topShowsEachCycleAndOnlyTheMissedOneAsTrouble() {
         Json board = JsonReader.read("{\"services\":[],\"cycles\":" + CYCLES + "}");
         String missed = "control-1 99.1% on time for 1ms, below its goal of 99.9%; longest 7.40 ms (no free core)";

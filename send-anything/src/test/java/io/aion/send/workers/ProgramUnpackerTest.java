@@ -56,6 +56,17 @@ class ProgramUnpackerTest {
     }
 
     @Test
+    void whatAKillHasLeftHalfUnpackedIsNoPartOfTheVersion() throws IOException {
+        Map<String, String> program = Map.of("main.py", "whole");
+        Path version = unpack(program, "");
+        Path partial = Files.move(version, ProgramStore.partial(version));
+        Files.writeString(partial.resolve("main.py"), "wh");
+
+        assertThat(unpack(program, "").resolve("main.py")).hasContent("whole");
+        assertThat(partial).doesNotExist();
+    }
+
+    @Test
     void aListOfFilesCannotLeaveItsFolder() {
         for (String path : List.of("../token", "a/../../token", "/token", "a//b", ".")) {
             byte[] text = new ProgramManifest(List.of(new ProgramFile(path, "0".repeat(64), 1, false))).text();

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The master's broker, on real files. The test reports for the workers. */
 class WorkerPartsTest {
@@ -98,6 +100,32 @@ class WorkerPartsTest {
         assertThat(file.current().microservices()).containsOnlyKeys("orders");
         assertThat(states()).containsExactly("press-1 away");
         assertThat(part("press-1").text()).contains("PLC: c");
+    }
+
+    /** An apply writes the file, and then three more. Each appears in one step, so a kill leaves the first few. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void afterAKillAtAnyWriteAllServicesRunOneWholeFile(int written) throws Exception {
+        connect("press-1");
+        apply(FILE);
+        apply(FILE + "  more: {}\n");
+        String revision = "revisions/" + file.revisions().getFirst().id();
+        close();
+        List<String> writes = List.of(revision + ServicesView.OWN_PART, revision, revision + ".author");
+        for (String lost : writes.subList(written, writes.size())) {
+            Files.delete(folder.resolve(lost));
+        }
+        ServicesView others = new ServicesView(folder.resolve("services.yml"));
+        others.look();
+        assertThat(others.current().microservices())
+                .containsOnlyKeys(written < 2 ? List.of("orders") : List.of("orders", "more"));
+
+        open();
+
+        others.look();
+        assertThat(others.current().microservices()).containsOnlyKeys("orders", "more");
+        assertThat(file.current().microservices()).containsOnlyKeys("orders", "more");
+        assertThat(file.revisions()).hasSize(2);
     }
 
     @Test
