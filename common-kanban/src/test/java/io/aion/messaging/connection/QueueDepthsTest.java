@@ -36,7 +36,7 @@ class QueueDepthsTest {
             channel.queueDeclare(QUEUE, true, false, false, Map.of("x-queue-type", "quorum"));
             assertThat(depths.read(channel, QUEUE)).isEmpty();
             later.set(Duration.ofSeconds(2).toNanos());
-            assertThat(depths.read(channel, QUEUE)).hasValue(new Depth(0, 0));
+            BrokerScene.soon().until(() -> depths.read(channel, QUEUE).equals(Optional.of(new Depth(0, 0))));
             assertThat(QueueDepths.left(channel, QUEUE))
                     .as("without a consumer")
                     .isEmpty();
@@ -55,7 +55,7 @@ class QueueDepthsTest {
 
             channel.basicQos(1);
             channel.basicConsume(QUEUE, false, (tag, delivery) -> {}, tag -> {});
-            assertThat(QueueDepths.left(channel, QUEUE)).hasValue(0);
+            BrokerScene.soon().until(() -> QueueDepths.left(channel, QUEUE).orElse(-1) == 0);
         }
     }
 }

@@ -119,6 +119,7 @@ class KanbanReceiverTest extends ServiceScene {
 
     @Test
     void tellsHowFarItIsButNotMoreOftenThanAnEyeCanSee() throws Exception {
+        soon().until(() -> sender.stats().connects() > 0);
         scene.fill(queue, 0, 1);
         try (KanbanReceiver receiver = receiver(SETTINGS, work -> {
             for (int tile = 0; tile < 100; tile++) {
@@ -298,6 +299,9 @@ class KanbanReceiverTest extends ServiceScene {
             assertThat(out.stream().map(m -> m.getProps().getMessageId()).distinct())
                     .as("a kanban handled twice has the same output")
                     .hasSize(2_000);
+            // Behind all that RabbitMQ redelivers.
+            scene.fill(queue, 2_000, 2_001);
+            soon().until(() -> receiver.stats().handled() == 2_001);
         }
         assertThat(scene.host.countMessages(queue)).isZero();
     }

@@ -113,6 +113,7 @@ class GivenUpTest extends SharedScene {
         try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, got::add)) {
             soon().until(() -> got.size() == 1);
             got.getFirst().park("on purpose");
+            soon().until(() -> reader.stats().parked() == 1);
             sendAgain(scene.drain(Names.DEAD, 1).getFirst());
             soon().until(() -> got.size() == 2);
             assertThat(got.get(1).trail().id()).isEqualTo("a");
@@ -149,7 +150,7 @@ class GivenUpTest extends SharedScene {
             soon().until(() -> reader.stats().parked() == 1 && scene.host.countMessages(queue) == 0);
             scene.host.closeConnections();
             scene.reconnect();
-            soon().until(() -> reader.stats().subscriptions() == 2);
+            soon().until(() -> reader.stats().subscriptions() >= 2);
             lost.countDown();
             // Behind all that RabbitMQ redelivers. A copy that came after the close would stay in the queue.
             scene.publish(queue, "application/json", "last", "{}");

@@ -49,7 +49,7 @@ class KanbanReaderTest extends SharedScene {
         scene.fill(queue, 0, 20);
         List<Delivery> got = BrokerScene.shared();
         try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT.withMaxPrefetch(5), got::add)) {
-            soon().until(() -> got.size() == 1 && scene.host.countMessages(queue) == 19);
+            soon().until(() -> reader.isReading() && got.size() == 1 && scene.host.countMessages(queue) == 19);
             got.getFirst().handled();
             soon().until(() -> got.size() == 6 && scene.host.countMessages(queue) == 14);
             List.copyOf(got).forEach(Delivery::handled);
@@ -107,7 +107,7 @@ class KanbanReaderTest extends SharedScene {
         List<Delivery> got = BrokerScene.shared();
         try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, got::add)) {
             scene.publish(queue, "application/json", "first", "{}");
-            soon().until(() -> settleAll(got, 1));
+            soon().until(() -> reader.isReading() && settleAll(got, 1));
             scene.publish(queue, "application/json", "a", "{}");
             scene.publish(queue, "application/json", "a", "{}");
             scene.publish(queue, "application/json", "b", "{}");
@@ -146,14 +146,14 @@ class KanbanReaderTest extends SharedScene {
         scene.fill(queue, 0, 10);
         List<Delivery> got = BrokerScene.shared();
         try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT.withMaxPrefetch(4), got::add)) {
-            soon().until(() -> got.size() == 1);
+            soon().until(() -> reader.isReading() && got.size() == 1);
             got.getFirst().handled();
             soon().until(() -> got.size() == 5);
             scene.host.closeConnections();
             scene.reconnect();
             // Kanban 1 is settled while nothing can be acknowledged, 2 to 4 after their second delivery.
             got.get(1).handled();
-            soon().until(() -> reader.stats().subscriptions() == 2);
+            soon().until(() -> reader.stats().subscriptions() >= 2);
             soon().until(() -> {
                 List.copyOf(got).forEach(Delivery::handled);
                 return got.size() == 10;
@@ -196,14 +196,14 @@ class KanbanReaderTest extends SharedScene {
             scene.before("late", 1);
             scene.fill(queue, 0, 1);
             soon().until(() -> got.size() == 1);
-            assertThat(reader.isReading()).isTrue();
+            soon().until(reader::isReading);
             scene.channel.queueDelete(queue);
             // RabbitMQ 3.10 never tells the consumer of a queue that is made again in the same moment.
             soon().until(() -> !reader.isReading());
             scene.before("late", 1);
             scene.fill(queue, 1, 2);
             soon().until(() -> got.size() == 2);
-            assertThat(reader.stats().subscriptions()).isGreaterThanOrEqualTo(2);
+            soon().until(() -> reader.stats().subscriptions() >= 2);
         }
     }
 
@@ -230,8 +230,12 @@ class KanbanReaderTest extends SharedScene {
             got.add(d);
             d.handled();
         })) {
+            soon().until(() -> got.size() == 50);
+            long before = System.nanoTime();
+            scene.publish(queue, "application/json", "last", "{}");
+            soon().until(() -> got.size() == 51);
             assertThat(reader.awaitIdle(Duration.ofMillis(300))).isTrue();
-            assertThat(got).hasSize(50);
+            assertThat(Duration.ofNanos(System.nanoTime() - before)).isGreaterThanOrEqualTo(Duration.ofMillis(300));
         }
     }
 

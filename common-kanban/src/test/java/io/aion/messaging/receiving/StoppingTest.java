@@ -37,8 +37,9 @@ class StoppingTest {
     void theNextReaderGetsTheRestInOrderAndKnowsWhatWasOutBefore() throws Exception {
         List<Delivery> got = BrokerScene.shared();
         List<Delivery> next = BrokerScene.shared();
-        KanbanReader reader = reader(4, got);
-        soon().until(() -> got.size() == 1);
+        KanbanReader reader =
+                scene.reader(queue, ReaderSettings.DEFAULT.withMaxPrefetch(4).withFirstPrefetch(4), got::add);
+        soon().until(() -> got.size() == 4);
         got.getFirst().handled();
         soon().until(() -> got.size() == 5);
         try (KanbanReader standby = reader(4, next)) {
