@@ -70,6 +70,8 @@ class PoisonTest {
                     .atMost(LIMIT)
                     .untilAsserted(() -> assertThat(device.text("/api/services/hung/explain"))
                             .contains("\"code\":\"stuck\""));
+            // Otherwise the end of the device would wait for it.
+            device.process("hung").destroyForcibly();
         }
     }
 

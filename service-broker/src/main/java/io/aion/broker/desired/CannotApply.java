@@ -1,6 +1,6 @@
 package io.aion.broker.desired;
 
-/** The file can't be replaced here, whatever it says: the message tells why and what to do. */
+/** The file can't be put into effect here, whatever it says: the message tells why and what to do. */
 public sealed class CannotApply extends Exception permits ChangedMeanwhile {
 
     public CannotApply(String message) {

@@ -186,11 +186,17 @@ public final class DesiredFile implements Desired, AutoCloseable {
             // Whoever applies it again wants a new roll-out.
             rollouts.takenBack(content).ifPresent(state -> rollouts.set(state.atOnce(state.earlier())));
             revisions.by(author, this::look);
-            // Whoever applies a file is told in the answer.
-            faults = FileFaults.withoutEndsEverything(faults);
+        }
+        if (!isKept()) {
+            // There may be room by now.
+            keep();
         }
         if (!isKept()) {
             throw new CannotApply(revisions.failure());
+        }
+        if (applied.changed()) {
+            // Whoever applies a file is told in the answer.
+            faults = FileFaults.withoutEndsEverything(faults);
         }
         return applied;
     }

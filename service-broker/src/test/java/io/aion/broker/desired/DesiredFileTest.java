@@ -80,7 +80,6 @@ class DesiredFileTest {
             assertThatThrownBy(() -> file.apply(text)).hasMessageContaining("Make room on that disk");
         }
         Files.delete(inTheWay);
-        await().until(file::isKept);
         assertThat(file.apply(text).wrong()).isFalse();
         assertThat(file.revisions()).hasSize(1);
     }
