@@ -54,9 +54,10 @@ class CycleCommandsTest extends CommandTest {
 
     @Test
     void explainNamesAClockThatJumped() {
-        String jumped = CYCLES.replace("\"late\":5400,", "\"late\":5400,\"clockJumpedAt\":\"2026-01-01T13:50:00Z\",");
+        String jumped =
+                CYCLES.replace("\"late\":5400,", "\"late\":5400,\"clockJumpedAt\":\"2026-01-01T13:50:00.250Z\",");
         aion.on("GET /api/board/cycles", 200, jumped).on("GET /api/services/control/explain", 200, running("control"));
-        assertThat(run("explain", "control").out()).contains("A clock jumped at 13:50:00");
+        assertThat(run("explain", "control").out()).contains("A clock jumped at 13:50:00.250");
     }
 
     @Test
