@@ -141,6 +141,19 @@ final class QueueSubscription {
         listener.acknowledged(calls);
     }
 
+    /**
+     * Whether one of the tags is of this channel. Only such a delivery holds the next kanban back during a {@link #raise}. RabbitMQ
+     * requeues one that is under way then, behind all others that it redelivers.
+     */
+    boolean delivered(List<DeliveryTag> tags) {
+        for (DeliveryTag tag : tags) {
+            if (tag.epoch() == epoch) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Whether the caller must {@link #raise} the prefetch now. True at most once; called with the window's monitor held. */
     boolean mayRaise(boolean redelivered) {
         if (raised || redelivered) {

@@ -131,7 +131,12 @@ final class ReceiveWindow {
                 parked++;
             }
             current = subscription;
-            raise = current != null && reading && wasHandled && !closing && current.mayRaise(slot.redelivered);
+            raise = current != null
+                    && reading
+                    && wasHandled
+                    && !closing
+                    && current.delivered(slot.tags)
+                    && current.mayRaise(slot.redelivered);
             unwrittenAcks++;
         }
         if (current == null) {

@@ -140,6 +140,28 @@ class KanbanReaderTest extends SharedScene {
         assertThat(BrokerScene.handedOut(rest)).containsExactly(2L);
     }
 
+    /** A kanban that is under way while the consumer changes would lose its place in the order. */
+    @Test
+    void aKanbanOfALostChannelDoesNotChangeTheConsumerOfTheNewOne() throws Exception {
+        String queue = scene.before("lost-order", 1);
+        scene.fill(queue, 0, 10);
+        List<Delivery> got = BrokerScene.shared();
+        try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT.withMaxPrefetch(4), got::add)) {
+            soon().until(() -> reader.isReading() && got.size() == 1);
+            got.getFirst().handled();
+            soon().until(() -> got.size() == 5 && scene.host.countMessages(queue) == 5);
+            scene.host.closeConnections();
+            scene.reconnect();
+            soon().until(() -> reader.stats().subscriptions() >= 2 && scene.host.countMessages(queue) == 8);
+
+            got.get(3).handled();
+
+            soon().during(Duration.ofMillis(500)).until(() -> scene.host.countMessages(queue) == 8);
+            soon().until(() -> settleAll(got, 10));
+        }
+        assertThat(BrokerScene.handedOut(got)).isEqualTo(BrokerScene.upTo(10));
+    }
+
     @Test
     void afterALostConnectionWhatWasHandledMeanwhileIsKnown() throws Exception {
         String queue = scene.before("lost", 1);
