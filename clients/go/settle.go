@@ -123,10 +123,11 @@ func (r *receiver) settle(wasHandled bool, all ...*held) {
 			if wasHandled {
 				s.frees = append(s.frees, k.frees...)
 			}
-			s.raise = s.raise || wasHandled && !k.repeated && !sub.raised && !r.stopped
+			// Without a tag of this channel, a kanban may be under way while the consumer changes, and would lose its place.
+			s.raise = s.raise || wasHandled && len(s.tags) > 0 && !k.repeated && !sub.raised && !r.stopped
 		}
 	}
-	if s.raise || len(s.tags) > 0 {
+	if len(s.tags) > 0 {
 		r.sub.raised = r.sub.raised || s.raise
 		r.sub.settlements <- s
 	}
