@@ -2,8 +2,10 @@ package io.aion.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class Aionctl {
 
     private static final int LIMIT_SECONDS = 90;
+    private static final int ALL_LINES = -1;
 
     private final Path folder;
     private final Map<String, String> environment;
@@ -42,6 +45,11 @@ final class Aionctl {
     }
 
     Result run(String... arguments) {
+        return head(ALL_LINES, arguments);
+    }
+
+    /** Reads so many lines of its output and closes the pipe, as {@code head} does. That ends a watch. */
+    Result head(int lines, String... arguments) {
         String call = "aionctl " + String.join(" ", arguments);
         String jar = Programs.jar("aionctl");
         try {
@@ -52,10 +60,17 @@ final class Aionctl {
             command.addAll(List.of(arguments));
             Path out = Files.createTempFile(folder, "aionctl", ".out");
             Path err = Files.createTempFile(folder, "aionctl", ".err");
-            ProcessBuilder builder =
-                    new ProcessBuilder(command).redirectOutput(out.toFile()).redirectError(err.toFile());
+            ProcessBuilder builder = new ProcessBuilder(command).redirectError(err.toFile());
+            if (lines == ALL_LINES) {
+                builder.redirectOutput(out.toFile());
+            }
             builder.environment().putAll(environment);
             Process process = builder.start();
+            if (lines != ALL_LINES) {
+                try (BufferedReader reader = process.inputReader(StandardCharsets.UTF_8)) {
+                    Files.write(out, reader.lines().limit(lines).toList());
+                }
+            }
             if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
                 throw new AssertionError(call + " has not ended after " + LIMIT_SECONDS + " s");

@@ -136,7 +136,7 @@ class CommandLineTest {
         assertThat(services).hasSize(6);
         assertThat(aionctl.run("get", "services").exits(0).out()).contains("source", "middle", "sink", "running");
         assertThat(aionctl.run("get", "services", "-o", "yaml").exits(0).out()).contains("name: middle");
-        assertThat(aionctl.run("get", "services", "-w", "--every", "500ms", "--for", "2s", "-o", "json")
+        assertThat(aionctl.head(2, "get", "services", "-w", "--every", "500ms", "--for", "60s", "-o", "json")
                         .exits(0)
                         .out()
                         .lines())
