@@ -176,6 +176,12 @@ class CommandLineTest {
                         .json()
                         .path("kanban")
                         .isEmpty());
+        // The copy for the log and the output of relay arrive in either order.
+        await("the trace has both hops").atMost(Progress.LIMIT).untilAsserted(() -> {
+            JsonNode hops = device.get("/api/trace/" + flow).path("hops");
+            assertThat(hops).anyMatch(hop -> hop.path("service").asString().equals("(by hand)"));
+            assertThat(hops).anyMatch(hop -> hop.path("service").asString().equals("relay"));
+        });
         JsonNode trace = aionctl.run("trace", flow, "-o", "json").exits(0).json();
         JsonNode first = trace.path("hops").path(0);
         assertThat(first.path("service").asString()).as("%s", trace).isEqualTo("(by hand)");
