@@ -32,16 +32,7 @@ class LogFollowerTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final Clock CLOCK = Clock.systemUTC();
     private static final Start OLDEST = new Start.Oldest();
-    private static final LogReaderSettings SETTINGS = new LogReaderSettings(
-            Names.LOG,
-            64,
-            Duration.ofMillis(5),
-            100,
-            1 << 20,
-            Duration.ZERO,
-            Duration.ofSeconds(2),
-            Duration.ofMillis(50),
-            Duration.ofMillis(200));
+    private static final LogReaderSettings SETTINGS = settings(SOON);
 
     private final TestVirtualHost host = TestBroker.get().newVirtualHost();
     private Connection connection;
@@ -142,7 +133,8 @@ class LogFollowerTest {
     @Test
     void aStreamMadeAnewIsReadFromWhereItsHandlerSays() throws Exception {
         publish(0, 20);
-        try (Noted noted = follow(OLDEST)) {
+        // The new stream is shorter, so only the end of this wait tells that it is new.
+        try (Noted noted = follow(OLDEST, settings(Duration.ofSeconds(2)))) {
             noted.awaitIds(0, 20);
             channel.queueDelete(Names.LOG);
             await().atMost(SOON).until(() -> noted.follower.state() instanceof LogState.Waiting);
@@ -187,8 +179,25 @@ class LogFollowerTest {
         channel.waitForConfirmsOrDie(SOON.toMillis());
     }
 
+    private static LogReaderSettings settings(Duration firstAnswer) {
+        return new LogReaderSettings(
+                Names.LOG,
+                64,
+                Duration.ofMillis(5),
+                100,
+                1 << 20,
+                Duration.ZERO,
+                firstAnswer,
+                Duration.ofMillis(50),
+                Duration.ofMillis(200));
+    }
+
     private Noted follow(Start first) {
-        Noted noted = new Noted(first, new LogReader(new BrokerAddress(host.amqp()), "test", SETTINGS));
+        return follow(first, SETTINGS);
+    }
+
+    private Noted follow(Start first, LogReaderSettings settings) {
+        Noted noted = new Noted(first, new LogReader(new BrokerAddress(host.amqp()), "test", settings));
         noted.follower.start();
         return noted;
     }

@@ -33,7 +33,7 @@ class SharedLogTest {
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final Clock CLOCK = Clock.systemUTC();
     private static final LogReaderSettings SETTINGS =
-            new LogReaderSettings(Names.LOG, 64, SHORT, 100, 1 << 20, SHORT, Duration.ofSeconds(2), PAUSE, PAUSE);
+            new LogReaderSettings(Names.LOG, 64, SHORT, 100, 1 << 20, SHORT, SOON, PAUSE, PAUSE);
 
     private final TestVirtualHost host = TestBroker.get().newVirtualHost();
     private final SharedLog shared = new SharedLog(new BrokerAddress(host.amqp()), CLOCK);
@@ -109,7 +109,8 @@ class SharedLogTest {
         soon().until(() -> first.follower.state() instanceof LogState.Waiting
                 && second.follower.state() instanceof LogState.Waiting);
         makeLog();
-        publish(3, 1);
+        // Longer than the old stream, so another entry is at their position and they need not wait for one.
+        publish(2 * published, 1);
         awaitSharing();
         assertThat(List.of(first.madeAnew, second.madeAnew)).containsOnly(true);
     }

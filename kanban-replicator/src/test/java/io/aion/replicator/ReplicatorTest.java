@@ -237,7 +237,7 @@ class ReplicatorTest {
     void aStreamMadeAnewIsReadFromItsBeginning() throws Exception {
         stream.make(Map.of());
         stream.publish(0, 300);
-        try (Running running = start()) {
+        try (Running running = Running.start(host.amqp(), url, Duration.ofSeconds(2))) {
             awaitStored(running, 300);
             stream.delete();
             // Shorter than the stored position

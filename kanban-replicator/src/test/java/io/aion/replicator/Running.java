@@ -13,6 +13,11 @@ import java.time.Duration;
 record Running(Replicator replicator, KanbanStore store, ReplicatorProgress progress) implements AutoCloseable {
 
     static Running start(String broker, String storeUrl) {
+        return start(broker, storeUrl, Duration.ofSeconds(60));
+    }
+
+    /** @param firstAnswer how long it takes to notice a new stream that is shorter than the stored position */
+    static Running start(String broker, String storeUrl, Duration firstAnswer) {
         LogReaderSettings settings = new LogReaderSettings(
                 Names.LOG,
                 64,
@@ -20,7 +25,7 @@ record Running(Replicator replicator, KanbanStore store, ReplicatorProgress prog
                 500,
                 4 << 20,
                 Duration.ofMillis(50),
-                Duration.ofSeconds(2),
+                firstAnswer,
                 Duration.ofMillis(50),
                 Duration.ofMillis(500));
         KanbanStore store = Stores.open(storeUrl);
