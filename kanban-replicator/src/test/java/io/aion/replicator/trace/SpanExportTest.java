@@ -166,6 +166,8 @@ class SpanExportTest {
         // At most the queue and the batch in work are kept; offering came back although nobody takes them.
         assertThat(count("aion.traces.dropped")).isGreaterThanOrEqualTo(1_000 - 20 - 5);
         open.countDown();
+        // Closing gives up after 3 s, and does not count what is left then.
+        await().atMost(LONG).until(() -> count("aion.traces.dropped") + count("aion.traces.sent") >= 1_000);
         export.close();
         assertThat(count("aion.traces.dropped") + count("aion.traces.sent")).isEqualTo(1_000);
     }
