@@ -54,6 +54,7 @@ class UnconfirmedTest {
                 long begun = System.nanoTime();
                 assertThat(statusOf(() -> b.answer(n)).getCode()).isEqualTo(Status.Code.UNAVAILABLE);
                 assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofMillis(1_000));
+                assertThat(wires.ready(tap)).as("full, not only slow").isGreaterThan(1);
             });
             int n = refused.getLast();
             assertThat(statusOf(() -> b.answer(n)).getCode()).isEqualTo(Status.Code.UNAVAILABLE);
@@ -81,9 +82,11 @@ class UnconfirmedTest {
     @Test
     void aFullQueueOfOneInstanceStopsNoOther() throws Exception {
         wires.host().policy("full", "^tap\\.", Map.of("max-length", 1, "overflow", "reject-publish"));
-        wires.tap("b", Map.of("x-queue-type", "quorum"));
+        String tap = wires.tap("b", Map.of("x-queue-type", "quorum"));
+        // A slow confirm is unavailable too. A quorum queue is full when it is over its limit.
         await().atMost(SOON)
-                .until(() -> statusOf(() -> gateway.microservice("b").answer(1)).getCode() != Status.Code.OK);
+                .until(() -> statusOf(() -> gateway.microservice("b").answer(1)).getCode() != Status.Code.OK
+                        && wires.ready(tap) > 1);
         await().atMost(SOON)
                 .until(() -> statusOf(() -> gateway.microservice("a").answer(1)).isOk());
         assertThat(statusOf(() -> gateway.microservice("b").answer(2)).getCode())
