@@ -1,8 +1,8 @@
 package io.aion.avis;
 
 import static io.aion.avis.Service.assertProblem;
+import static io.aion.testing.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.aion.avis.logs.lines.Level;
 import io.aion.avis.logs.lines.LogLine;

@@ -4,9 +4,9 @@ import static io.aion.avis.logs.ForwardSender.bytes;
 import static io.aion.avis.logs.ForwardSender.chunk;
 import static io.aion.avis.logs.ForwardSender.entry;
 import static io.aion.avis.logs.ForwardSender.record;
+import static io.aion.testing.Patience.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.aion.avis.logs.forward.ForwardServer;
 import io.aion.avis.logs.forward.ForwardSettings;

@@ -1,7 +1,7 @@
 package io.aion.avis.logs;
 
+import static io.aion.testing.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.aion.avis.logs.journal.Journal;
 import io.aion.avis.logs.journal.JournalSettings;

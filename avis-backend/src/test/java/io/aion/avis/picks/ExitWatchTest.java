@@ -1,7 +1,7 @@
 package io.aion.avis.picks;
 
+import static io.aion.testing.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import io.aion.store.EmbeddedStore;
