@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,8 @@ class JournalTest {
                         .containsExactly(
                                 line(Level.ERROR, 1_769_853_600_123L, "kernel: Out of memory"),
                                 line(Level.INFO, 1_769_853_602_000L, "\u001b[1m€"));
+                // Closing waits only a moment for the write.
+                logs.writer.settled().get(30, TimeUnit.SECONDS);
             }
             try (Logs logs = new Logs(database, "journal");
                     Journal journal = journal(logs, program)) {

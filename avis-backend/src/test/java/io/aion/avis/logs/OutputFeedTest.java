@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tools.jackson.databind.json.JsonMapper;
@@ -50,6 +51,8 @@ class OutputFeedTest {
                         .extracting(LogLine::service, LogLine::number, LogLine::level, LogLine::text)
                         .containsExactly(
                                 tuple("camera", 2, Level.NONE, "one"), tuple("camera", 2, Level.ERROR, "ERROR two"));
+                // Closing waits only a moment for the write.
+                logs.writer.settled().get(30, TimeUnit.SECONDS);
             }
             int before = asked.size();
             try (Logs logs = new Logs(database, "output");
