@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.aion.avis.picks.rules.PickRulesFile;
 import io.aion.avis.picks.state.PickView;
+import io.aion.avis.picks.state.Picks;
 import io.aion.spring.AionHome;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
@@ -215,14 +216,19 @@ class PickNotifierTest {
     /** Neither those who hang nor those who fail keep others waiting, and nobody is asked for ever. */
     @Test
     void whoNeverAnswersIsGivenUp() throws Exception {
-        handOn = handOn(Duration.ofSeconds(1), Duration.ofSeconds(2));
         rules("  - {name: a, pattern: no camera, webhook: '" + address() + "/hangs'}\n"
                 + "  - {name: b, pattern: no labels, webhook: '" + address() + "/broken'}\n"
                 + "  - {name: c, pattern: no power, webhook: '" + address() + "/moved'}\n"
                 + "  - {name: d, pattern: no light, webhook: '" + address() + "/well'}\n"
                 + "  - {name: e, pattern: no door, webhook: '" + address() + "/refused'}\n");
-        scene.say("no camera", "no labels", "no power", "no light", "no door");
-        until("/well", 1);
+        scene.say("no camera", "no labels", "no power", "no light", "no door", "waiting");
+        until("/refused", 1);
+        await().until(() -> due().size() == 3);
+
+        // Short limits only now: those who answer might miss them on a busy machine, and be asked again.
+        handOn.close();
+        handOn = handOn(Duration.ofSeconds(1), Duration.ofSeconds(2));
+        handOn.look();
         untilAllIsTold();
         int tries = asked.size();
         handOn.look();
@@ -236,9 +242,11 @@ class PickNotifierTest {
     private void untilAllIsTold() {
         await().atMost(Duration.ofSeconds(40)).until(() -> {
             look();
-            return scene.picker
-                    .ask(picks -> picks.due(new PickView.Period(0, Long.MAX_VALUE / 1_000_000, 0)))
-                    .isEmpty();
+            return due().isEmpty();
         });
+    }
+
+    private List<Picks.Due> due() {
+        return scene.picker.ask(picks -> picks.due(new PickView.Period(0, Long.MAX_VALUE / 1_000_000, 0)));
     }
 }

@@ -179,12 +179,16 @@ class RoundsTest {
     @Test
     void eachRoundLooksForEndsWhileMicroservicesPrint() throws Exception {
         status = 200;
-        try (Scene scene = new Scene(store, "ends").started();
+        try (Scene scene = new Scene(store, "ends");
                 PickNotifier handOn = handOn(scene)) {
             Rounds rounds = rounds(scene, handOn);
+            // A line that comes while the picker catches up may be counted twice.
+            scene.say("frame read");
+            scene.picker.start();
+            await().until(() -> scene.picker.microserviceLines() == 1);
             rounds.round(0);
             for (int round = 1; round < 4; round++) {
-                int lines = round;
+                int lines = 1 + round;
                 scene.say("frame read");
                 await().until(() -> scene.picker.microserviceLines() == lines);
                 rounds.round(round);
