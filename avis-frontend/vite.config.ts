@@ -17,5 +17,6 @@ export default defineConfig({
   server: { host: "127.0.0.1", proxy },
   // As avis-backend serves it: the policy shows what would break there.
   preview: { host: "127.0.0.1", proxy, headers: { "Content-Security-Policy": "default-src 'self'" } },
-  test: { include: ["src/**/*.test.ts"] },
+  // Some tests import modules, which takes seconds on a busy machine.
+  test: { include: ["src/**/*.test.ts"], testTimeout: 60_000 },
 });

@@ -70,9 +70,11 @@ describe("the layout", () => {
 
   it("takes 200 services with 400 edges in a moment", () => {
     const graph = random(7, 200, 400);
-    const began = performance.now();
+    // Processor time, which a busy machine does not stretch.
+    const began = process.cpuUsage();
     layOut(graph);
-    expect(performance.now() - began).toBeLessThan(2_000);
+    const { user, system } = process.cpuUsage(began);
+    expect((user + system) / 1_000).toBeLessThan(2_000);
   });
 });
 
