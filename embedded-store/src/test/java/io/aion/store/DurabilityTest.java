@@ -170,10 +170,9 @@ class DurabilityTest {
         Path file = folder.resolve("data").resolve("store.mv");
         try (MongoClient client = MongoClients.create("mongodb://127.0.0.1:" + port(process, ready))) {
             MongoCollection<Document> collection = client.getDatabase("d").getCollection("c");
-            long before = Files.getLastModifiedTime(file).toMillis();
             collection.insertOne(new Document("_id", 1));
-            await().atMost(Duration.ofSeconds(30))
-                    .until(() -> Files.getLastModifiedTime(file).toMillis() > before);
+            // The file's time changes when a commit begins, so only its content tells that one is complete.
+            await().atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> documentsInCopyOf(file) == 1);
         } finally {
             process.destroyForcibly().waitFor();
         }
@@ -181,6 +180,14 @@ class DurabilityTest {
                 MongoClient client = MongoClients.create(store.url())) {
             assertThat(client.getDatabase("d").getCollection("c").countDocuments())
                     .isEqualTo(1);
+        }
+    }
+
+    private int documentsInCopyOf(Path file) throws IOException {
+        Path data = Files.createTempDirectory(folder, "copy");
+        Files.copy(file, data.resolve(StoreFile.NAME));
+        try (StoreFile copy = StoreFile.open(StoreOptions.in(data), _ -> {})) {
+            return copy.documents(StoreDatabase.DOCUMENTS + "d.c").size();
         }
     }
 
