@@ -9,6 +9,7 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.GetResponse;
 import io.aion.broker.rabbit.Owners;
 import io.aion.broker.rabbit.TopologyOwner;
+import io.aion.broker.rabbit.UnhurriedMover;
 import io.aion.broker.topology.Files;
 import io.aion.messaging.message.DeadHeaders;
 import io.aion.services.Microservice;
@@ -36,6 +37,7 @@ class DrainTest {
     private static final Microservice OTHER = Files.service("other", 1, true, true, true, false, Map.of());
 
     private final TestVirtualHost host = TestBroker.get().newVirtualHost();
+    private final UnhurriedMover mover = new UnhurriedMover(host);
     private TopologyOwner owner;
     private Drain drain;
     private Connection connection;
@@ -47,7 +49,7 @@ class DrainTest {
     @BeforeEach
     void open() throws Exception {
         owner = Owners.open(host, home);
-        drain = new Drain(owner, owner.mover(), Clock.systemUTC());
+        drain = new Drain(owner, mover.get(), Clock.systemUTC());
         connection = host.connect();
         channel = connection.createChannel();
         channel.confirmSelect();
@@ -65,6 +67,7 @@ class DrainTest {
 
     @AfterEach
     void close() {
+        mover.close();
         owner.close();
         connection.abort();
         host.close();

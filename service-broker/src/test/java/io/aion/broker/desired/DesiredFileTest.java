@@ -107,11 +107,11 @@ class DesiredFileTest {
         write(A);
         await().until(() -> file.current().microservices().containsKey("a"));
         write(WRONG);
-        await().until(() -> !file.faults().isEmpty());
-        assertThat(file.faults()).anySatisfy(fault -> {
+        // A look in the middle of the writing finds an empty file, which is a fault too.
+        await().untilAsserted(() -> assertThat(file.faults()).anySatisfy(fault -> {
             assertThat(fault.line()).isEqualTo(3);
             assertThat(fault.severity()).isEqualTo(Fault.Severity.ERROR);
-        });
+        }));
         assertThat(file.current().microservices()).containsOnlyKeys("a");
         assertThat(new String(file.text(), StandardCharsets.UTF_8)).isEqualTo(A);
         write(B);

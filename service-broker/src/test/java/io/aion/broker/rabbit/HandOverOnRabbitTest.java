@@ -161,8 +161,8 @@ class HandOverOnRabbitTest {
             channel.basicPublish("", "from", properties(i), body(i));
         }
         channel.waitForConfirmsOrDie(20_000);
-        try (TopologyOwner owner = Owners.open(host, home)) {
-            KanbanMover mover = owner.mover();
+        try (UnhurriedMover unhurried = new UnhurriedMover(host)) {
+            KanbanMover mover = unhurried.get();
             assertThat(mover.move("from", new KanbanMover.ToQueue("nowhere"), false))
                     .isEqualTo(new KanbanMover.Moved(0, "from was not moved: nowhere leads to no queue"));
             assertThat(mover.move("gone", new KanbanMover.ToQueue("to"), false))

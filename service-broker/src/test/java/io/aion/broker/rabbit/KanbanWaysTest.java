@@ -95,11 +95,13 @@ class KanbanWaysTest extends OwnedTopology {
         publish("after.watch", Names.afterKey("alert", 1, "ot.her"), "b");
         assertThat(take("unrouted")).isEqualTo("b");
 
-        Drain drain = new Drain(owner, owner.mover(), Clock.systemUTC());
-        assertThat(drain.knows("ot.her")).isFalse();
-        assertThat(drain.knows("device.ot%2Eher")).isTrue();
-        assertThat(drain.toDead("device.ot%2Eher"))
-                .containsExactly(new Drain.Drained("device.ot%2Eher", "dead", 1, ""));
+        try (UnhurriedMover mover = new UnhurriedMover(host)) {
+            Drain drain = new Drain(owner, mover.get(), Clock.systemUTC());
+            assertThat(drain.knows("ot.her")).isFalse();
+            assertThat(drain.knows("device.ot%2Eher")).isTrue();
+            assertThat(drain.toDead("device.ot%2Eher"))
+                    .containsExactly(new Drain.Drained("device.ot%2Eher", "dead", 1, ""));
+        }
         assertThat(take("dead")).isEqualTo("a");
         await().until(() -> observe().queues().get("device.ot%2Eher") == null);
     }
@@ -148,7 +150,7 @@ class KanbanWaysTest extends OwnedTopology {
         // first.
         do {
             assertThat(changes.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
-        } while (hints().isEmpty());
+        } while (hints().size() < 3);
         assertThat(hints()).containsExactlyInAnyOrder("alert.1", "alert.2", "1");
         publish("after.watch", "alert.1", "c");
         // The only hint there has been: none was made of a and b.

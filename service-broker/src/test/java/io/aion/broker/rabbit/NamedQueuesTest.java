@@ -104,7 +104,9 @@ class NamedQueuesTest {
                     .as("it may configure nothing")
                     .isInstanceOf(IOException.class);
         }
-        assertThat(owner.parking()).as("what is parked there is shown").containsExactly(host);
+        // The owner learns of "dead" at its next look.
+        await().untilAsserted(() ->
+                assertThat(owner.parking()).as("what is parked there is shown").containsExactly(host));
         NamedQueueView edge = view("register-queue");
         assertThat(edge.writers()).containsExactly("identify");
         assertThat(edge.readers()).containsExactly("register");

@@ -78,7 +78,7 @@ abstract class OwnedTopology {
     }
 
     final ObservedTopology observe() throws Exception {
-        try (ManagementApi api = new ManagementApi(URI.create(host.management()), Duration.ofSeconds(5))) {
+        try (ManagementApi api = new ManagementApi(URI.create(host.management()), Duration.ofSeconds(60))) {
             return new TopologyObserver(api, host.name(), new SteadyClock(Clock.systemUTC())).observe();
         }
     }

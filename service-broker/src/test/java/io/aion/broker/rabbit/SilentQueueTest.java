@@ -32,6 +32,7 @@ class SilentQueueTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final Queue OLD = new Queue("before.old.001", QueueKind.ORDERED);
     private static final Queue NEW = new Queue("before.new.001", QueueKind.ORDERED);
+    private static final Moved SILENT = new Moved(0, OLD.name() + " does not answer; AION tries again");
 
     private final TestBroker broker = TestBroker.own();
     private final TestVirtualHost host = broker.newVirtualHost();
@@ -71,22 +72,28 @@ class SilentQueueTest {
             assertThat(delete(OLD)).isZero();
         }
         await().until(() -> host.countMessages(OLD.name()) == 1);
-        assertThat(delete(NEW)).as("an empty one is").isOne();
+        // A slow answer of an empty queue counts as none, and the owner asks again.
+        await().alias("an empty one is").pollDelay(Duration.ZERO).until(() -> delete(NEW) == 1);
     }
 
     @Test
     void aQueueThatDoesNotAnswerIsNotHandedOver() throws Exception {
         try (SilentQueue _ = new SilentQueue(host, OLD.name())) {
-            assertThat(move()).isEqualTo(new Moved(0, OLD.name() + " does not answer; AION tries again"));
+            assertThat(move()).isEqualTo(SILENT);
         }
         await().until(() -> host.countMessages(OLD.name()) == 1);
-        assertThat(move()).isEqualTo(new Moved(1, ""));
-        assertThat(move()).isEqualTo(new Moved(0, ""));
+        assertThat(moveWhenItAnswers()).isEqualTo(new Moved(1, ""));
+        assertThat(moveWhenItAnswers()).isEqualTo(new Moved(0, ""));
     }
 
     private int delete(Queue queue) throws IOException, InterruptedException {
         return executor.execute(List.of(new TopologyAction.DeleteQueue(queue, false)), () -> true)
                 .done();
+    }
+
+    /** On a busy machine a queue may answer too late, and then nothing is moved. */
+    private Moved moveWhenItAnswers() {
+        return await().pollDelay(Duration.ZERO).until(this::move, moved -> !moved.equals(SILENT));
     }
 
     private Moved move() throws IOException, InterruptedException {

@@ -10,6 +10,7 @@ import com.rabbitmq.client.GetResponse;
 import io.aion.broker.named.Bridges;
 import io.aion.broker.named.NamedQueueView;
 import io.aion.messaging.BrokerAddress;
+import io.aion.messaging.connection.QueueDepths;
 import io.aion.services.ServicesFile;
 import io.aion.testing.Management;
 import io.aion.testing.OnRabbitMq;
@@ -212,12 +213,14 @@ class TracedQueuesTest {
     @Test
     void whatIsNotInTheLogYetIsBroughtThereByTheBrokerThatActsNext() throws Exception {
         apply(FILE.formatted(user, host));
-        term.set(0);
-        owner.wake();
-        await().until(() -> api().get("/queues/" + host + "/traced." + own.name())
-                        .path("consumers")
-                        .asInt(-1)
-                == 0);
+        String password = java.net.URI.create(own.amqp()).getUserInfo().split(":")[1];
+        // Over AMQP: the management API may still show the 0 from before the broker began to read.
+        try (NamedHosts.Client broker = hosts.client(own.name(), password, host)) {
+            awaitReadersOfCopies(broker.channel(), 1);
+            term.set(0);
+            owner.wake();
+            awaitReadersOfCopies(broker.channel(), 0);
+        }
         try (NamedHosts.Client identify = hosts.client(user, "pw", host)) {
             identify.publish(BRIDGE, "{\"n\":1}");
             take(identify.channel(), "my.queue", 1);
@@ -281,6 +284,12 @@ class TracedQueuesTest {
                 .toList());
         all.addAll(List.of(more));
         return all;
+    }
+
+    private void awaitReadersOfCopies(Channel channel, int count) {
+        await().until(() -> QueueDepths.ask(channel, "traced." + own.name())
+                .filter(depth -> depth.consumers() == count)
+                .isPresent());
     }
 
     private long waiting(String virtualHost, String queue) {
