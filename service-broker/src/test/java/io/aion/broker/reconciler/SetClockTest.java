@@ -32,8 +32,7 @@ class SetClockTest {
             clock.set(HOUR.negated());
             int restarts = fixture.only("broken").restarts();
             await().until(() -> fixture.only("broken").restarts() > restarts + 1);
-            await().until(() -> fixture.only("broken").state().equals("backing-off"));
-            InstanceView seen = fixture.only("broken");
+            InstanceView seen = await().until(() -> fixture.only("broken"), SetClockTest::backsOff);
             assertThat(seen.reason()).matches("exited 3.* next try in [0-9]+ (m?s);.*");
             assertThat(Duration.between(clock.instant(), Objects.requireNonNull(seen.nextTry())))
                     .as("the date of the next try")
@@ -58,5 +57,9 @@ class SetClockTest {
                 assertThat(fixture.only("report").lastExit()).isNull();
             }
         }
+    }
+
+    private static boolean backsOff(InstanceView view) {
+        return view.state().equals("backing-off");
     }
 }
