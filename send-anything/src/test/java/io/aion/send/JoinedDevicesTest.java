@@ -84,7 +84,8 @@ class JoinedDevicesTest {
             String renamed = RECEIVING.replace("deviceName: edge-2", "deviceName: kitchen");
             try (RunningDevice kitchen = new RunningDevice(world.there, world.receiver.amqp(), renamed, two.port)) {
                 world.put(DevicePair.RECORDER, "k2", Kanban.empty());
-                soon().until(() -> arrived.size() == 2);
+                // Without its answer, it would be back in its queue when the connection ends.
+                soon().until(() -> arrived.size() == 2 && !one.isSending());
 
                 kitchen.call(200, "DELETE", "/api/trust/edge-1", "");
                 kitchen.call(404, "DELETE", "/api/trust/edge-1", "");

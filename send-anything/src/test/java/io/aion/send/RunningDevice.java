@@ -2,6 +2,8 @@ package io.aion.send;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aion.send.outgoing.DeviceSenderStatus;
+import io.aion.send.outgoing.DeviceSenders;
 import io.aion.spring.ServiceProgram;
 import io.aion.testing.FreePorts;
 import java.io.IOException;
@@ -77,6 +79,11 @@ final class RunningDevice implements AutoCloseable {
                                 .build(),
                         BodyHandlers.ofString())
                 .body();
+    }
+
+    /** Whether kanban are on their way that the other device has not answered. */
+    boolean isSending() {
+        return context.getBean(DeviceSenders.class).sending().values().stream().anyMatch(DeviceSenderStatus::busy);
     }
 
     @Override

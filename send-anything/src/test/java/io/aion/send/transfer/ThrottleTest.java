@@ -44,8 +44,14 @@ class ThrottleTest {
     void transfersShareTheLimitInTurn() {
         AtomicLong one = new AtomicLong();
         AtomicLong two = new AtomicLong();
-        CompletableFuture<Void> first = CompletableFuture.runAsync(() -> send(LIMIT, one), THREADS);
+        CompletableFuture<Boolean> begun = new CompletableFuture<>();
+        Runnable other = () -> {
+            begun.complete(true);
+            send(LIMIT, one);
+        };
         double took = seconds(() -> {
+            CompletableFuture<Void> first = CompletableFuture.runAsync(other, THREADS);
+            begun.join();
             send(LIMIT, two);
             assertThat(one.get()).isGreaterThan(LIMIT / 2);
             first.join();

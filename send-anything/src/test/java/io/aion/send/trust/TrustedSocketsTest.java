@@ -142,11 +142,12 @@ class TrustedSocketsTest {
 
     @Test
     void unknownClientsDoNotBlockJoinedDevices() throws Exception {
-        try (SocketDevice one = new SocketDevice(
-                        "edge-1", false, Clock.systemUTC(), Duration.ofDays(30), Duration.ofSeconds(2));
-                SocketDevice two = new SocketDevice("edge-2")) {
+        try (SocketDevice one = new SocketDevice("edge-1");
+                SocketDevice two = new SocketDevice("edge-2");
+                SocketDevice impatient = new SocketDevice(
+                        "edge-3", false, Clock.systemUTC(), Duration.ofDays(30), Duration.ofSeconds(2))) {
             SocketDevice.join(one, two);
-            try (Socket half = new Socket("127.0.0.1", one.port)) {
+            try (Socket half = new Socket("127.0.0.1", impatient.port)) {
                 half.getOutputStream().write(new byte[] {0x16, 3, 1, 2, 0, 1});
                 assertThat(half.getInputStream().read()).as("the limit ends it").isNegative();
             }
