@@ -9,6 +9,7 @@ type held struct {
 	trail
 	message  amqp.Delivery
 	repeated bool
+	givenUp  bool
 	tags     []tag // its own, and those of its copies
 	frees    []Reference
 }
@@ -44,7 +45,8 @@ func (h *inHand) arrived(k *held) arrival {
 		if h.handled.has(k.id) {
 			return handled
 		}
-		if first := h.byID[k.id]; first != nil {
+		// A person can resend one from "dead" before this receiver has seen the confirm of its parking.
+		if first := h.byID[k.id]; first != nil && (k.repeated || !first.givenUp) {
 			first.tags = append(first.tags, k.tags...)
 			return copied
 		}
@@ -73,7 +75,7 @@ func (h *inHand) release(k *held) bool {
 		return false
 	}
 	delete(h.all, k)
-	if k.named {
+	if h.byID[k.id] == k {
 		delete(h.byID, k.id)
 	}
 	return true

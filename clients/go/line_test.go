@@ -136,6 +136,23 @@ func TestInHand(t *testing.T) {
 	}
 }
 
+func TestOneResentBeforeItsParkingIsConfirmedIsHandled(t *testing.T) {
+	h := newInHand()
+	message := func(repeated bool) *held {
+		return &held{trail: trail{id: "a", named: true}, repeated: repeated, tags: []tag{{}}}
+	}
+	first, resent := message(false), message(false)
+	h.arrived(first)
+	first.givenUp = true
+	if h.arrived(message(true)) != copied || h.arrived(resent) != fresh {
+		t.Error("only a redelivered one is a copy of one that is given up")
+	}
+	h.settled(first, false)
+	if h.arrived(message(false)) != copied || len(resent.tags) != 2 {
+		t.Error("the resent one stays in hand when the first is settled")
+	}
+}
+
 func TestOnlyTheLastIDsAreRemembered(t *testing.T) {
 	ids := newLastIDs(3)
 	for _, id := range []string{"a", "b", "a", "c", "d"} {

@@ -55,6 +55,7 @@ func (r *receiver) publish(k *held, outputs []finished, entered, left time.Time)
 func (r *receiver) giveUp(k *held, why string) {
 	r.log.about(k.id, k.flow).Warn("the kanban from " + r.env.Queue + " is given up: " + why)
 	r.mu.Lock()
+	k.givenUp = true
 	r.givenUp++
 	r.makeWay()
 	if r.parker == nil {

@@ -200,7 +200,7 @@ export class Handling {
     const { url, instance } = this.environment;
     // On a connection of its own: a full dead must not hold up the outputs of the others.
     this.#parker ??= new Sender(url, `${instance} dead`, true, this.log);
-    await this.#reader.giveUp();
+    await this.#reader.giveUp(held);
     for (;;) {
       try {
         const { body, properties } = dead;

@@ -26,6 +26,7 @@ export class InHand<Tag> {
   readonly #handled = new KnownIds(REMEMBERED);
   readonly #held = new Map<object, Tag[]>();
   readonly #byId = new Map<string, object>();
+  readonly #givenUp = new WeakSet<object>();
 
   get size(): number {
     return this.#held.size;
@@ -37,11 +38,12 @@ export class InHand<Tag> {
    * @param kanban what it will be known by
    * @param id undefined where it has none: then it can't be known again
    */
-  arrived(kanban: object, id: string | undefined, tag: Tag): Arrival {
+  arrived(kanban: object, id: string | undefined, tag: Tag, redelivered = false): Arrival {
     if (id !== undefined) {
       if (this.#handled.has(id)) return 'handled';
       const first = this.#byId.get(id);
-      if (first) {
+      // A person can resend one from `dead` before this reader has seen the confirm of its parking.
+      if (first && (redelivered || !this.#givenUp.has(first))) {
         this.#held.get(first)!.push(tag);
         return 'copy';
       }
@@ -49,6 +51,11 @@ export class InHand<Tag> {
     }
     this.#held.set(kanban, [tag]);
     return 'new';
+  }
+
+  /** It is on its way to `dead`; `settled` follows when it is there. */
+  giveUp(kanban: object): void {
+    this.#givenUp.add(kanban);
   }
 
   /** It and its copies; nothing where it is not in hand. */

@@ -75,9 +75,11 @@ export class Reader implements ChannelUser {
    */
   settle(held: Held, wasHandled: boolean, acknowledged?: () => void): void {
     if (!wasHandled) this.#givenUp--;
+    // Without a tag of this channel, a kanban may be under way while the consumer changes, and would lose its place.
+    const isCurrent = this.isCurrent(held);
     const tags = this.#inHand.settled(held, held.id, wasHandled);
     const channel = this.#channel;
-    if (channel && this.#reading && wasHandled && tags.length > 0 && !this.#raised && !held.message.fields.redelivered && !this.#closing) {
+    if (channel && this.#reading && wasHandled && isCurrent && !this.#raised && !held.message.fields.redelivered && !this.#closing) {
       this.#raised = true;
       this.#raising = this.#raise(channel).then(() => this.#acknowledge(tags, acknowledged));
     } else {
@@ -87,7 +89,8 @@ export class Reader implements ChannelUser {
   }
 
   /** One is given up. Until `dead` takes it, it holds a place of the prefetch: of the first prefetch the only one. */
-  giveUp(): Promise<void> {
+  giveUp(held: Held): Promise<void> {
+    this.#inHand.giveUp(held);
     this.#givenUp++;
     return this.#makeWay();
   }
@@ -162,7 +165,7 @@ export class Reader implements ChannelUser {
     }
     this.#noteActivity();
     const held: Held = { message, id: idOf(message.properties), epoch: this.#epoch };
-    const arrival = this.#inHand.arrived(held, held.id, held);
+    const arrival = this.#inHand.arrived(held, held.id, held, message.fields.redelivered);
     if (arrival === 'new') this.handOut(held);
     else if (arrival === 'handled') this.#acknowledge([held]);
   }

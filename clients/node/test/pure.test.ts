@@ -106,6 +106,18 @@ test('in hand: new, copies, handled, given up, given back', () => {
   assert.equal(inHand.size, 0);
 });
 
+test('in hand: one that is resent before its parking is confirmed is new', () => {
+  const inHand = new InHand<number>();
+  const [first, resent] = [{}, {}];
+  inHand.arrived(first, 'a', 1);
+  inHand.giveUp(first);
+  assert.equal(inHand.arrived({}, 'a', 2, true), 'copy');
+  assert.equal(inHand.arrived(resent, 'a', 3), 'new');
+  assert.deepEqual(inHand.settled(first, 'a', false), [1, 2]);
+  assert.equal(inHand.arrived({}, 'a', 4), 'copy');
+  assert.deepEqual(inHand.settled(resent, 'a', true), [3, 4]);
+});
+
 test('in hand: ten thousand ids are known, the oldest is forgotten', () => {
   const inHand = new InHand<number>();
   for (let n = 0; n <= 10_000; n++) {

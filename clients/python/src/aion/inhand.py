@@ -45,35 +45,47 @@ class KnownIds:
 
 @dataclass(slots=True)
 class InHand:
-    """Ids in hand with their tags, and known ids."""
+    """Kanban in hand with their tags, and known ids. ``kanban`` is any object that stands for one message."""
 
-    _held: dict[str, list[Tag]] = field(default_factory=dict)
+    _held: dict[object, list[Tag]] = field(default_factory=dict)
+    _by_id: dict[str, object] = field(default_factory=dict)
+    _given_up: set[object] = field(default_factory=set)
     _handled: KnownIds = field(default_factory=lambda: KnownIds(REMEMBERED))
 
     def __len__(self) -> int:
         return len(self._held)
 
-    def arrived(self, id: str, tag: Tag) -> Arrival:
+    def arrived(self, kanban: object, id: str, tag: Tag, redelivered: bool = False) -> Arrival:
         """A message has come; a new one is in hand from now on. A foreign one without an id comes with a new one."""
         if id in self._handled:
             return Arrival.HANDLED
-        if id in self._held:
-            self._held[id].append(tag)
+        first = self._by_id.get(id)
+        # A person can resend one from ``dead`` before this receiver has seen the confirm of its parking.
+        if first is not None and (redelivered or first not in self._given_up):
+            self._held[first].append(tag)
             return Arrival.COPY
-        self._held[id] = [tag]
+        self._by_id[id] = kanban
+        self._held[kanban] = [tag]
         return Arrival.NEW
 
-    def settled(self, id: str, handled: bool) -> list[Tag]:
+    def give_up(self, kanban: object) -> None:
+        """It is on its way to ``dead``; ``settled`` follows when it is there."""
+        self._given_up.add(kanban)
+
+    def settled(self, kanban: object, id: str, handled: bool) -> list[Tag]:
         """It was handled or given up. Returns what is to be acknowledged."""
         # One that was given up must be handled when somebody sends it again, under the same id. If it is redelivered because its
         # acknowledgement was lost, it is handled again too: nothing tells the two apart.
         if handled:
             self._handled.add(id)
-        return self._held.pop(id, [])
+        return self.release(kanban, id)
 
-    def release(self, id: str) -> None:
-        """It is not in hand any more and not settled: it comes again."""
-        self._held.pop(id, None)
+    def release(self, kanban: object, id: str) -> list[Tag]:
+        """It is not in hand any more; unless it is settled, it comes again. Returns its tag and those of its copies."""
+        self._given_up.discard(kanban)
+        if self._by_id.get(id) is kanban:
+            del self._by_id[id]
+        return self._held.pop(kanban, [])
 
 
 class Acks:

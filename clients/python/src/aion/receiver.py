@@ -113,7 +113,7 @@ class Receiver:
     async def _until_settled(self, working: asyncio.Task[None]) -> None:
         """What the handler has is finished, confirmed and acknowledged; what waits for it is given back."""
         for delivery in self._next:
-            self._in_hand.release(delivery.trail.id)
+            self._in_hand.release(delivery, delivery.trail.id)
         self._next.clear()
         try:
             async with asyncio.timeout(STOP_LIMIT):
@@ -140,7 +140,7 @@ class Receiver:
         self._channel = None
         # They come again; what is in the handler goes on, and is known then.
         for delivery in self._next:
-            self._in_hand.release(delivery.trail.id)
+            self._in_hand.release(delivery, delivery.trail.id)
         self._next.clear()
         self._settled.set()
 
@@ -151,7 +151,7 @@ class Receiver:
         self._last = asyncio.get_running_loop().time()
         delivery = unpack(self._here, self._now(), deliver.redelivered, channel.number, properties, body)
         tag = Tag(channel.number, deliver.delivery_tag)
-        arrival = self._in_hand.arrived(delivery.trail.id, tag)
+        arrival = self._in_hand.arrived(delivery, delivery.trail.id, tag, delivery.repeated)
         if arrival is Arrival.HANDLED:
             self._acknowledge([tag])
         elif arrival is Arrival.NEW and delivery.fault:
@@ -208,7 +208,7 @@ class Receiver:
             else:
                 await self._publish(delivery, work, entered, self._now())
                 return
-        self._in_hand.release(delivery.trail.id)
+        self._in_hand.release(delivery, delivery.trail.id)
         self._settled.set()
 
     async def _stopped_within(self, pause: float) -> None:
@@ -246,6 +246,7 @@ class Receiver:
 
     def _give_up(self, delivery: Delivery, reason: str) -> None:
         about(delivery.trail.id, delivery.trail.flow).warning("given up: %s", reason)
+        self._in_hand.give_up(delivery)
         self._keep(asyncio.create_task(self._park(delivery, reason)))
 
     async def _park(self, delivery: Delivery, reason: str) -> None:
@@ -265,7 +266,7 @@ class Receiver:
 
     def _settle(self, delivery: Delivery, handled: bool) -> None:
         self._last = asyncio.get_running_loop().time()
-        tags = self._in_hand.settled(delivery.trail.id, handled)
+        tags = self._in_hand.settled(delivery, delivery.trail.id, handled)
         channel = self._channel
         here = channel is not None and channel.number == delivery.channel
         if handled and here and not delivery.repeated and not self._raised and not self._stopping.is_set():

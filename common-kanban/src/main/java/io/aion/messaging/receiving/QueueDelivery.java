@@ -46,7 +46,7 @@ public final class QueueDelivery implements Delivery {
 
     @Override
     public void park(String reason) {
-        parking.park(properties, body, reason, window::parkingBegun, () -> window.settle(slot, false, null));
+        parking.park(properties, body, reason, () -> window.parkingBegun(slot), () -> window.settle(slot, false, null));
     }
 
     @Override

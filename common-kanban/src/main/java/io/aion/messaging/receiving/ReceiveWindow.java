@@ -45,6 +45,8 @@ final class ReceiveWindow {
         /** Its own tag, then those of its copies. */
         private final List<DeliveryTag> tags = new ArrayList<>(1);
 
+        private boolean givenUp;
+
         WindowSlot(@Nullable String id, DeliveryTag tag, boolean redelivered, boolean foreign) {
             this.id = id;
             this.redelivered = redelivered;
@@ -94,12 +96,14 @@ final class ReceiveWindow {
                 unwrittenAcks++;
                 return Admission.HANDLED;
             }
-            WindowSlot first = unsettledById.putIfAbsent(slot.id, slot);
-            if (first != null) {
+            WindowSlot first = unsettledById.get(slot.id);
+            // A person can resend one from "dead" before this reader has seen the confirm of its parking.
+            if (first != null && (slot.redelivered || !first.givenUp)) {
                 duplicates++;
                 first.tags.addAll(slot.tags);
                 return Admission.COPY;
             }
+            unsettledById.put(slot.id, slot);
         }
         unsettled.add(slot);
         delivered++;
@@ -161,8 +165,9 @@ final class ReceiveWindow {
     }
 
     /** A delivery is on its way to {@code dead}; {@link #settle} follows when it is there. */
-    void parkingBegun() {
+    void parkingBegun(WindowSlot slot) {
         synchronized (this) {
+            slot.givenUp = true;
             beingParked++;
         }
         raiseWhileParking();

@@ -10,11 +10,13 @@ import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
 import io.aion.messaging.BrokerScene;
 import io.aion.messaging.GiveUp;
+import io.aion.messaging.ReaderSettings;
 import io.aion.messaging.ReceiverSettings;
 import io.aion.messaging.SenderSettings;
 import io.aion.messaging.SenderStats;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.message.Target;
+import io.aion.messaging.receiving.KanbanReader;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.testing.OnRabbitMq;
 import io.aion.topology.Names;
@@ -71,12 +73,7 @@ class FullQueueTest {
     /** What was given up waits for room in {@code dead}; the others are handled, and their outputs go out. */
     @Test
     void aFullDeadHoldsUpOnlyWhatWasGivenUp() throws Exception {
-        scene.host.policy("dead", "^dead$", Map.of("max-length", 1, "overflow", "reject-publish"));
-        scene.channel.confirmSelect();
-        soon().until(() -> {
-            scene.publish(Names.DEAD, "application/json", "in the way", "{}");
-            return !scene.channel.waitForConfirms(BrokerScene.SOON.toMillis());
-        });
+        fillDead();
         String queue = scene.before("b", 1);
         String finished = scene.after("b");
         scene.fill(queue, 0, 100);
@@ -113,6 +110,42 @@ class FullQueueTest {
         }
         assertThat(scene.drain(finished)).hasSizeGreaterThanOrEqualTo(108);
         assertThat(scene.host.countMessages(queue)).isZero();
+    }
+
+    /** The full {@code dead} stands for the moment in which the reader has not yet seen the confirm of the parking. */
+    @Test
+    void oneResentBeforeItsParkingIsConfirmedIsHandled() throws Exception {
+        fillDead();
+        String queue = scene.before("b", 1);
+        List<String> got = BrokerScene.shared();
+        try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, delivery -> {
+            got.add(delivery.trail().id());
+            if (got.size() == 1) {
+                delivery.park("on purpose");
+            } else {
+                delivery.handled();
+            }
+        })) {
+            // The second comes only when the parking has begun and has raised the prefetch.
+            for (String id : List.of("a", "a", "last")) {
+                scene.publish(queue, "application/json", id, "{}");
+            }
+            soon().until(() -> got.contains("last"));
+            assertThat(got).containsExactly("a", "a", "last");
+            soon().until(() -> {
+                scene.drain(Names.DEAD);
+                return reader.stats().parked() == 1;
+            });
+        }
+    }
+
+    private void fillDead() throws Exception {
+        scene.host.policy("dead", "^dead$", Map.of("max-length", 1, "overflow", "reject-publish"));
+        scene.channel.confirmSelect();
+        soon().until(() -> {
+            scene.publish(Names.DEAD, "application/json", "in the way", "{}");
+            return !scene.channel.waitForConfirms(BrokerScene.SOON.toMillis());
+        });
     }
 
     /** What happens without it: a client that passes over the nacks has lost these kanban in the full queue. */
