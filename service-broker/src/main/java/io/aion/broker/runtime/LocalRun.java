@@ -28,7 +28,7 @@ final class LocalRun {
     /** Processes that are not children of this one tell nobody when they end. */
     private static final Duration LOOK = Duration.ofMillis(200);
     /** How long the wrapper is given to write down an exit code. */
-    private static final Duration WRITING = Duration.ofSeconds(1);
+    private static final Duration WRITING = Duration.ofSeconds(5);
 
     private static final int LAST_LINES = 3;
     private static final int LAST_CHARACTERS = 500;
@@ -167,7 +167,7 @@ final class LocalRun {
             while (main().isPresent() || wrapperLives()) {
                 Thread.sleep(LOOK);
             }
-            List<Entry> left = ProcessTable.members(started.runId());
+            List<Entry> left = members();
             if (!left.isEmpty()) {
                 LOG.warn(
                         "{} has ended and left {} processes of its own behind; they are ended",
@@ -234,14 +234,15 @@ final class LocalRun {
         Set<Long> asked = new HashSet<>();
         boolean gone = await(
                 () -> {
+                    // Right after its start there is only the wrapper. It may make the rest while the table is read.
+                    boolean made = process().isPresent() || !wrapperLives();
                     List<Entry> members = members();
                     for (Entry member : members) {
                         if (asked.add(member.pid())) {
                             ProcessHandle.of(member.pid()).ifPresent(ProcessHandle::destroy);
                         }
                     }
-                    // Right after its start there is only the wrapper, which is about to make the rest.
-                    return members.isEmpty() && (process().isPresent() || !wrapperLives());
+                    return made && members.isEmpty();
                 },
                 stopLimit);
         if (!gone) {
@@ -262,7 +263,7 @@ final class LocalRun {
 
     private List<Entry> members() {
         long last = wrapper.map(Pid::pid).orElse(-1L);
-        return ProcessTable.members(started.runId()).stream()
+        return ProcessTable.members(started.runId(), last).stream()
                 .filter(entry -> entry.pid() != last)
                 .toList();
     }

@@ -96,9 +96,18 @@ final class ProcessTable {
      * session is not this process's own (a program may have cleaned its environment).
      */
     static List<Entry> members(String runId) {
+        return members(runId, -1);
+    }
+
+    /**
+     * The same, with the session of a leader that may have ended. A process also has no environment while it changes its program.
+     *
+     * @param leader the run's first process, or -1
+     */
+    static List<Entry> members(String runId, long leader) {
         List<Entry> all = all();
         Map<Long, Boolean> marked = new HashMap<>();
-        Set<Long> sessions = new HashSet<>();
+        Set<Long> sessions = new HashSet<>(Set.of(leader));
         long own = entry(ProcessHandle.current().pid()).map(Entry::session).orElse(0L);
         for (Entry entry : all) {
             boolean its = marked(entry.pid(), runId);

@@ -156,6 +156,13 @@ class LocalRuntimeTest extends RealProcesses {
     }
 
     @Test
+    void whatACrashedOneLeftBehindIsEndedAlsoWithoutItsEnvironment() {
+        start("env -i sleep 1000 & while grep -q AION /proc/$!/environ; do :; done; echo $!; exit 1", Map.of());
+        long left = Long.parseLong(awaitEnd().lastLines());
+        assertThat(ProcessTable.entry(left).filter(entry -> !entry.gone())).isEmpty();
+    }
+
+    @Test
     void aKilledWrapperDoesNotMakeASecondOne() {
         start("exec sleep 1000", Map.of());
         long pid = awaitPid();
