@@ -8,6 +8,8 @@ import com.rabbitmq.client.ShutdownSignalException;
 import io.aion.broker.rabbit.KanbanMover.Destination;
 import io.aion.broker.rabbit.KanbanMover.Moved;
 import io.aion.log.EmptiedNotice;
+import io.aion.messaging.connection.QueueDepths;
+import io.aion.messaging.connection.QueueDepths.Depth;
 import io.aion.messaging.message.Micros;
 import io.aion.messaging.message.TrailHeaders;
 import java.io.IOException;
@@ -15,6 +17,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +38,8 @@ public final class QueueTakeover implements AutoCloseable {
     private static final int LOOKS_IF_EMPTY = 5;
 
     private static final int LOOKS_IF_HELD = 50;
+    /** A queue that does not answer takes 250 ms each time. */
+    private static final int ASKS = 10;
 
     private final KanbanMover mover;
     private final String queue;
@@ -53,9 +59,9 @@ public final class QueueTakeover implements AutoCloseable {
         began = Micros.now(clock);
         channel = mover.channel();
         try {
-            var before = channel.queueDeclarePassive(queue);
-            ready = before.getMessageCount();
-            hadReader = before.getConsumerCount() > 0;
+            Depth before = depth(channel, queue);
+            ready = before.ready();
+            hadReader = before.consumers() > 0;
             channel.confirmSelect();
             channel.addReturnListener(returned::set);
             channel.basicQos(BATCH);
@@ -64,6 +70,16 @@ public final class QueueTakeover implements AutoCloseable {
             channel.abort();
             throw new IOException("RabbitMQ does not give access to " + queue + ": " + e, e);
         }
+    }
+
+    private static Depth depth(Channel channel, String queue) throws IOException {
+        for (int asked = 0; asked < ASKS; asked++) {
+            Optional<Depth> depth = QueueDepths.ask(channel, queue);
+            if (depth.isPresent()) {
+                return depth.get();
+            }
+        }
+        throw new IOException("the queue does not answer");
     }
 
     /** Whether another consumer was there first, which has to leave. */
@@ -113,7 +129,7 @@ public final class QueueTakeover implements AutoCloseable {
                 return new Moved(count, "");
             }
         }
-        boolean held = count == 0 && ready > 0 && left() > 0;
+        boolean held = count == 0 && ready > 0 && !isEmpty();
         return new Moved(
                 count, held ? "a consumer that AION did not start reads " + queue + "; end it and try again" : "");
     }
@@ -143,15 +159,16 @@ public final class QueueTakeover implements AutoCloseable {
                 taken.drainTo(batch);
                 break;
             }
-            if (looks >= LOOKS_IF_EMPTY && left() == 0 && taken.isEmpty()) {
+            if (looks >= LOOKS_IF_EMPTY && isEmpty() && taken.isEmpty()) {
                 break;
             }
         }
         return batch;
     }
 
-    private int left() throws IOException {
-        return channel.queueDeclarePassive(queue).getMessageCount();
+    /** False also if the queue does not answer. */
+    private boolean isEmpty() throws IOException {
+        return QueueDepths.left(channel, queue).equals(OptionalInt.of(0));
     }
 
     /** Gives back what it has taken and not acknowledged, in front and in order. */

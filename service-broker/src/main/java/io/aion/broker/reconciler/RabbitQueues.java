@@ -38,8 +38,8 @@ public final class RabbitQueues implements QueueWatch {
     /** One look waits this long at most for queues that do not respond, plus one answer. */
     private static final Duration LOOK = Duration.ofSeconds(1);
 
-    /** Half a second at the most. */
-    private static final int PUT_BACK_LOOKS = 100;
+    /** Three seconds at the most. */
+    private static final int PUT_BACK_LOOKS = 600;
 
     private static final Duration PUT_BACK_PAUSE = Duration.ofMillis(5);
 

@@ -2,6 +2,7 @@ package io.aion.broker.rabbit;
 
 import static io.aion.testing.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
@@ -17,6 +18,7 @@ import io.aion.testing.TestBroker;
 import io.aion.testing.TestVirtualHost;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -80,6 +82,9 @@ class SilentQueueTest {
     void aQueueThatDoesNotAnswerIsNotHandedOver() throws Exception {
         try (SilentQueue _ = new SilentQueue(host, OLD.name())) {
             assertThat(move()).isEqualTo(SILENT);
+            assertThatThrownBy(() -> new QueueTakeover(mover, OLD.name(), Clock.systemUTC()))
+                    .as("nor emptied")
+                    .hasMessageContaining("the queue does not answer");
         }
         await().until(() -> host.countMessages(OLD.name()) == 1);
         assertThat(moveWhenItAnswers()).isEqualTo(new Moved(1, ""));
