@@ -20,6 +20,8 @@ import org.slf4j.LoggerFactory;
 final class FolderWatch implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(FolderWatch.class);
+    private static final long CLOSE_MILLIS = 5_000;
+
     private final WatchServices services;
     private final Path folder;
     private final Duration poll;
@@ -45,6 +47,12 @@ final class FolderWatch implements AutoCloseable {
     @Override
     public void close() {
         thread.interrupt();
+        try {
+            // A look that has begun may still write a revision.
+            thread.join(CLOSE_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Where watch services come from. */
