@@ -2,6 +2,7 @@ package io.aion.ctl;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -18,7 +19,21 @@ record CommandResult(int code, String out, String err) {
     /** Against that AION, with the token at hand. */
     static CommandResult of(
             FakeAion aion, Map<String, String> variables, String input, boolean terminal, String... args) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        return head(Long.MAX_VALUE, aion, variables, input, terminal, args);
+    }
+
+    /** The same, piped into {@code head}: the output fails once it has so many lines, which ends a watch. */
+    static CommandResult head(
+            long lines, FakeAion aion, Map<String, String> variables, String input, boolean terminal, String... args) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream() {
+            @Override
+            public void flush() throws IOException {
+                if (lines < Long.MAX_VALUE
+                        && toString(StandardCharsets.UTF_8).lines().count() >= lines) {
+                    throw new IOException("Broken pipe");
+                }
+            }
+        };
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Map<String, String> environment = new HashMap<>(variables);
         environment.putIfAbsent("AION_URL", aion.url());

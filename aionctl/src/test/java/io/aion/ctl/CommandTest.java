@@ -39,4 +39,8 @@ abstract class CommandTest {
     protected final CommandResult run(String... args) {
         return CommandResult.of(aion, variables, "", false, args);
     }
+
+    protected final CommandResult head(int lines, String... args) {
+        return CommandResult.head(lines, aion, variables, "", false, args);
+    }
 }

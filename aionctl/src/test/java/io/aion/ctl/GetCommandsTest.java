@@ -75,7 +75,7 @@ class GetCommandsTest extends CommandTest {
     @Test
     void watchingJsonIsALineEachTime() {
         aion.on("GET /api/services", 200, "[{\"name\":\"a\"}]").on("GET /api/services", 200, "[{\"name\":\"b\"}]");
-        CommandResult run = run("get", "services", "-o", "json", "--watch", "--every", "10ms", "--for", "2s");
+        CommandResult run = head(2, "get", "services", "-o", "json", "--watch", "--every", "10ms", "--for", "60s");
         assertThat(run.out()).startsWith("[{\"name\":\"a\"}]\n[{\"name\":\"b\"}]\n");
         assertThat(run.code()).isZero();
     }

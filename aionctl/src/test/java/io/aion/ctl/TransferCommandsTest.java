@@ -32,7 +32,7 @@ class TransferCommandsTest extends CommandTest {
         aion.on("GET /api/transfers", 200, CROSSING)
                 .on("GET /api/transfers", 200, CROSSING)
                 .on("GET /api/transfers", 200, CROSSING.replace("\"done\":52000000", "\"done\":990000000"));
-        String out = run("get", "transfers", "--watch", "--every", "10ms", "--for", "1s")
+        String out = head(4, "get", "transfers", "--watch", "--every", "10ms", "--for", "60s")
                 .out();
         assertThat(out).isEqualTo("""
                 edge-2 crossing, waiting 12

@@ -13,12 +13,12 @@ import java.util.Set;
 /**
  * Ports for servers that are killed and come back. They lie below the range that the kernel gives to outgoing connections:
  * one of those could take the port while its server is away, even by connecting to it.
- * They also lie below those of {@code free_ports} in {@code scripts/lib/common.sh}, whose tests run at the same time.
+ * The scripts' tests run at the same time, with ports below these ({@code free_base}) and above them ({@code free_ports}).
  */
 public final class FreePorts {
 
-    private static final int FIRST = 16_000;
-    private static final int COUNT = 8_000;
+    private static final int FIRST = 20_000;
+    private static final int COUNT = 4_000;
 
     private static final Random RANDOM = new Random();
     private static final Set<Integer> TRIED = new HashSet<>();

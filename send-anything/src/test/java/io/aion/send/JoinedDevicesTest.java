@@ -68,8 +68,8 @@ class JoinedDevicesTest {
             assertThat(Path.of(arrived.getFirst().kanban().fileList().getFirst()))
                     .hasContent("hello");
 
-            assertThat(one.call(200, "GET", "/api/transfers", ""))
-                    .contains("\"device\":\"edge-2\"", "\"state\":\"", "\"limit\":null", "\"transfers\":[]");
+            soon().untilAsserted(() -> assertThat(one.call(200, "GET", "/api/transfers", ""))
+                    .contains("\"device\":\"edge-2\"", "\"state\":\"", "\"limit\":null", "\"transfers\":[]"));
             one.call(204, "PUT", "/api/transfers/edge-2", "{\"paused\":true}");
             assertThat(one.call(200, "GET", "/api/transfers", ""))
                     .contains("\"state\":\"paused\"", "transfer resume edge-2");

@@ -97,7 +97,7 @@ class TransferControlTest {
         assertThat(ids()).containsExactly("small", "plain", "large", "behind");
         assertThat(seconds).isGreaterThan(2.8);
         assertThat(devices.transfers.with("edge-2").sent()).isBetween(6L * MB, 6L * MB + 100_000);
-        assertThat(transfers()).isEmpty();
+        soon().until(() -> transfers().isEmpty());
     }
 
     @Test

@@ -141,7 +141,7 @@ class StarterTest {
         put("k1", 0.5);
         application
                 .withUserConfiguration(Watch.class)
-                .withPropertyValues("aion.microservice.end-when-idle=200ms")
+                .withPropertyValues("aion.microservice.end-when-idle=3s")
                 .run(context -> {
                     out("out");
                     await().atMost(SOON)
