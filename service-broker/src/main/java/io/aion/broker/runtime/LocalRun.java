@@ -43,6 +43,9 @@ final class LocalRun {
     private volatile Optional<Pid> wrapper = Optional.empty();
     private volatile Optional<Pid> pid = Optional.empty();
     private volatile boolean lost;
+    /** The program has outlived its wrapper, whose number may be that of another session by now. */
+    private volatile boolean orphaned;
+
     private volatile boolean stopping;
     private volatile @Nullable Exit exit;
 
@@ -165,6 +168,7 @@ final class LocalRun {
     private void watch() {
         try {
             while (main().isPresent() || wrapperLives()) {
+                orphaned = !wrapperLives();
                 Thread.sleep(LOOK);
             }
             List<Entry> left = members();
@@ -263,7 +267,7 @@ final class LocalRun {
 
     private List<Entry> members() {
         long last = wrapper.map(Pid::pid).orElse(-1L);
-        return ProcessTable.members(started.runId(), last).stream()
+        return ProcessTable.members(started.runId(), orphaned ? -1 : last).stream()
                 .filter(entry -> entry.pid() != last)
                 .toList();
     }

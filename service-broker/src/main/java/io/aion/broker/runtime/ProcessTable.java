@@ -102,7 +102,7 @@ final class ProcessTable {
     /**
      * The same, with the session of a leader that may have ended. A process also has no environment while it changes its program.
      *
-     * @param leader the run's first process, or -1
+     * @param leader the run's first process if it lives or has just ended, else -1: its number may have been given to another
      */
     static List<Entry> members(String runId, long leader) {
         List<Entry> all = all();
