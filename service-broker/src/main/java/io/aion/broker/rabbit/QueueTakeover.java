@@ -50,6 +50,8 @@ public final class QueueTakeover implements AutoCloseable {
     private final AtomicReference<@Nullable Return> returned = new AtomicReference<>();
     private final int ready;
     private final boolean hadReader;
+    /** The kanban that waited at the last look; empty if the queue did not answer. */
+    private OptionalInt left = OptionalInt.empty();
 
     /** Subscribes to the queue. */
     public QueueTakeover(KanbanMover mover, String queue, Clock clock) throws IOException {
@@ -129,7 +131,10 @@ public final class QueueTakeover implements AutoCloseable {
                 return new Moved(count, "");
             }
         }
-        boolean held = count == 0 && ready > 0 && !isEmpty();
+        if (left.isEmpty()) {
+            return new Moved(count, queue + " does not answer; try again");
+        }
+        boolean held = count == 0 && ready > 0 && left.getAsInt() > 0;
         return new Moved(
                 count, held ? "a consumer that AION did not start reads " + queue + "; end it and try again" : "");
     }
@@ -159,16 +164,14 @@ public final class QueueTakeover implements AutoCloseable {
                 taken.drainTo(batch);
                 break;
             }
-            if (looks >= LOOKS_IF_EMPTY && isEmpty() && taken.isEmpty()) {
-                break;
+            if (looks >= LOOKS_IF_EMPTY) {
+                left = QueueDepths.left(channel, queue);
+                if (left.equals(OptionalInt.of(0)) && taken.isEmpty()) {
+                    break;
+                }
             }
         }
         return batch;
-    }
-
-    /** False also if the queue does not answer. */
-    private boolean isEmpty() throws IOException {
-        return QueueDepths.left(channel, queue).equals(OptionalInt.of(0));
     }
 
     /** Gives back what it has taken and not acknowledged, in front and in order. */

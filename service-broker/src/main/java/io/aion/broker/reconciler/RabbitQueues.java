@@ -38,8 +38,9 @@ public final class RabbitQueues implements QueueWatch {
     /** One look waits this long at most for queues that do not respond, plus one answer. */
     private static final Duration LOOK = Duration.ofSeconds(1);
 
-    /** Three seconds at the most. */
-    private static final int PUT_BACK_LOOKS = 600;
+    private static final Duration PUT_BACK = Duration.ofSeconds(3);
+    /** After a look that got no kanban: the consumer that remains may be another one, which never leaves. */
+    private static final Duration PUT_BACK_IF_ANY = Duration.ofMillis(500);
 
     private static final Duration PUT_BACK_PAUSE = Duration.ofMillis(5);
 
@@ -131,13 +132,14 @@ public final class RabbitQueues implements QueueWatch {
             return new Examined.Unanswered(question.runId(), "RabbitMQ can't be reached");
         }
         try {
-            Examined answer;
+            boolean gotOne = false;
             try (Channel channel = current.get().createChannel()) {
-                answer = new FirstKanban(channel, question, clock).look();
+                Examined answer = new FirstKanban(channel, question, clock).look();
+                gotOne = answer instanceof Examined.Found || answer instanceof Examined.Parked;
+                return answer;
             } finally {
-                awaitPutBack(question.queue());
+                awaitPutBack(question.queue(), gotOne ? PUT_BACK : PUT_BACK_IF_ANY);
             }
-            return answer;
         } catch (IOException | TimeoutException | RuntimeException e) {
             LOG.warn("the first kanban of {} could not be looked at: {}", question.queue(), e.toString());
             return new Examined.Unanswered(question.runId(), e.toString());
@@ -148,8 +150,9 @@ public final class RabbitQueues implements QueueWatch {
     }
 
     /** A closed channel's kanban is back some 10 ms later: until then the queue looks emptier than it is. */
-    private void awaitPutBack(String queue) throws InterruptedException {
-        for (int i = 0; i < PUT_BACK_LOOKS; i++) {
+    private void awaitPutBack(String queue, Duration limit) throws InterruptedException {
+        long end = System.nanoTime() + limit.toNanos();
+        while (System.nanoTime() < end) {
             if (!(backlog(queue) instanceof Backlog.Known known) || known.consumers() == 0) {
                 return;
             }
