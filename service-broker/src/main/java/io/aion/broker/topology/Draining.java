@@ -26,10 +26,17 @@ import java.util.stream.Stream;
  * @param draining AION's queues that the file does not name
  * @param done those of them that may go
  * @param idle those of them that have surely nothing in a reader's hands, and may go although they are read
+ * @param closed those of them to which no removed instance needs a way
  * @param units removed instances that still have queues
  * @param sending services that publish by the file, perhaps with fewer instances than before
  */
-record Draining(Set<String> draining, Set<String> done, Set<String> idle, Set<Unit> units, Set<String> sending) {
+record Draining(
+        Set<String> draining,
+        Set<String> done,
+        Set<String> idle,
+        Set<String> closed,
+        Set<Unit> units,
+        Set<String> sending) {
 
     /** RabbitMQ counts what readers hold every 5 s: what it shows for twice as long was so at some moment of that time. */
     private static final Duration COUNTED = Duration.ofSeconds(10);
@@ -70,12 +77,21 @@ record Draining(Set<String> draining, Set<String> done, Set<String> idle, Set<Un
                 .filter(name -> name.startsWith(Names.ACTIVATE_PREFIX) || !fed.contains(name))
                 .filter(name -> Ownership.unitOf(name).filter(active::contains).isEmpty())
                 .collect(Collectors.toCollection(TreeSet::new));
+        // A replaced queue gets idle only when nothing leads to it, and somebody else's binding may keep an idle sender
+        // for ever.
+        Set<String> closed = new HashSet<>(done);
+        replaced.stream().filter(name -> !fed.contains(name)).forEach(closed::add);
         Set<String> sending = desired.exchanges().keySet().stream()
                 .filter(exchange -> exchange.startsWith(Names.AFTER_PREFIX))
                 .flatMap(exchange -> Ownership.publisherOf(exchange).stream())
                 .collect(Collectors.toSet());
         return new Draining(
-                Collections.unmodifiableSet(draining), Collections.unmodifiableSet(done), idle, removed, sending);
+                Collections.unmodifiableSet(draining),
+                Collections.unmodifiableSet(done),
+                idle,
+                closed,
+                removed,
+                sending);
     }
 
     private static boolean isQuiet(ObservedQueue queue, Instant now, Duration quiet) {
@@ -158,7 +174,7 @@ record Draining(Set<String> draining, Set<String> done, Set<String> idle, Set<Un
 
     /** Removed instances of the service that publishes by this binding. */
     private Stream<Unit> users(Binding binding) {
-        if (units.isEmpty() || (binding.toQueue() && done.contains(binding.destination()))) {
+        if (units.isEmpty() || (binding.toQueue() && closed.contains(binding.destination()))) {
             return Stream.empty();
         }
         Optional<String> service = Ownership.publisherOf(binding.source());

@@ -111,6 +111,24 @@ class HandOverTest {
         assertThat(world.messages).containsEntry("before.b.001", 3);
     }
 
+    /** Somebody else's binding keeps the queue of the removed sender for ever, and that kept its way to the old queue. */
+    @Test
+    void anIdleRemovedSenderDoesNotHoldUpAChangeOfType() {
+        world.exchanges.put("orders", new Exchange("orders", "topic", ""));
+        world.bindings.add(Binding.queue("orders", "new", "before.a.001"));
+        world.consumers.put("before.b.001", 1);
+        Topology desired = TopologyCompiler.compile(
+                Files.file(Files.service("b", 2, true, true, true, false, Map.of())), Files.LIMITS);
+        for (int i = 0; i < 30; i++) {
+            round(desired);
+            later(5);
+        }
+        assertThat(world.queues)
+                .containsEntry("before.b.001", new Queue("before.b.001", QueueKind.SHARED))
+                .containsKey("before.a.001")
+                .doesNotContainKey("before.b.001.next");
+    }
+
     /** RabbitMQ tells of a reader, and of what it holds, up to 5 s late: the queue went with a kanban in its hands. */
     @Test
     void aQueueThatOnlyLooksUnreadIsNotDeletedUnderAReader() {

@@ -103,7 +103,7 @@ class TopologyPlanPropertyTest {
                     .filter(queue -> !desired.queues().containsKey(queue.getKey()))
                     .allMatch(queue -> queue.getValue() == 0 && world.consumers.getOrDefault(queue.getKey(), 0) == 0);
             // A queue that was made a moment ago is bound by the clock alone.
-            boolean waits = plan.next().isPresent() || waits(world, desired);
+            boolean waits = plan.next().isPresent() || waits(world, desired) || changesType(world, plan);
             if (plan.actions().isEmpty() && idle && round > 20 && !waits) {
                 return plan;
             }
@@ -118,6 +118,12 @@ class TopologyPlanPropertyTest {
                 .filter(queue -> Ownership.owns(queue) && !desired.queues().containsKey(queue.name()))
                 .anyMatch(queue ->
                         !world.now.minusSeconds(11).isAfter(world.emptySince.getOrDefault(queue.name(), world.now)));
+    }
+
+    /** The old queue goes only when it has been empty for a while. */
+    private static boolean changesType(World world, Plan plan) {
+        Set<String> held = heldByOthers(world);
+        return plan.pending().stream().anyMatch(reason -> held.stream().noneMatch(reason::contains));
     }
 
     private static void assertAddsBeforeRemoves(List<TopologyAction> actions) {
