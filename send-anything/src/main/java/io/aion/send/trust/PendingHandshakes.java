@@ -13,16 +13,19 @@ import org.slf4j.LoggerFactory;
 final class PendingHandshakes {
 
     private static final Logger LOG = LoggerFactory.getLogger(PendingHandshakes.class);
-    /** Each takes up to 250 kB of memory. */
-    private static final int MOST = 32;
 
+    private final int most;
     private final Set<Socket> waiting = new LinkedHashSet<>();
+
+    PendingHandshakes(int most) {
+        this.most = most;
+    }
 
     void add(Socket socket) throws IOException {
         Socket oldest = null;
         synchronized (this) {
             waiting.add(socket);
-            if (waiting.size() > MOST) {
+            if (waiting.size() > most) {
                 oldest = waiting.iterator().next();
                 waiting.remove(oldest);
             }

@@ -32,6 +32,11 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     /** {@code aionctl} waits for 10 s. */
     private static final Duration JOIN_WITHIN = Duration.ofSeconds(8);
 
+    /** Each takes up to 250 kB of memory. */
+    private static final int MOST_HANDSHAKES = 32;
+    /** Connections that have sent nothing yet. Each takes only a file descriptor and a virtual thread. */
+    static final int MOST_SILENT = 256;
+
     private final Supplier<String> name;
     private final boolean plainText;
     private final DeviceTls tls;
@@ -39,7 +44,10 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     private final TrustedDevices devices;
     private final MasterChoice masterChoice;
     private final Invitations invitations = new Invitations(System::nanoTime);
-    private final PendingHandshakes handshakes = new PendingHandshakes();
+    private final PendingHandshakes handshakes = new PendingHandshakes(MOST_HANDSHAKES);
+    /** Counted apart, so that they never end the handshake of a device. */
+    private final PendingHandshakes silent = new PendingHandshakes(MOST_SILENT);
+
     private final Map<TlsSocket, String> open = new ConcurrentHashMap<>();
     private final PlainSockets plain = new PlainSockets();
     private volatile Consumer<AcceptedSocket> workers = accepted -> close(accepted.socket());
@@ -255,10 +263,11 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     }
 
     private Optional<AcceptedSocket> greeted(Socket socket, Duration within) throws IOException {
-        handshakes.add(socket);
+        silent.add(socket);
         try (SocketDeadline _ = new SocketDeadline(socket, within)) {
             PushbackInputStream in = new PushbackInputStream(socket.getInputStream());
             int first = in.read();
+            silent.remove(socket);
             if (first < 0) {
                 return Optional.empty();
             }
@@ -270,9 +279,11 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
                         "",
                         plainText ? "" : "kanban come here only encrypted; " + HOW_TO_JOIN));
             }
+            handshakes.add(socket);
             TlsSocket accepted = handshaker.accept(socket, in);
             return accepted.protocol().equals(DeviceTls.JOIN) ? answered(accepted) : Optional.of(entered(accepted));
         } finally {
+            silent.remove(socket);
             handshakes.remove(socket);
         }
     }

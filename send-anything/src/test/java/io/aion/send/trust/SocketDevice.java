@@ -41,7 +41,7 @@ final class SocketDevice implements AutoCloseable {
         this.name = name;
         this.greetWithin = greetWithin;
         sockets = new TrustedSockets(folder, () -> name, plainText, renewal, clock);
-        server = new ServerSocket(0, 100, InetAddress.getLoopbackAddress());
+        server = new ServerSocket(0, 500, InetAddress.getLoopbackAddress());
         port = server.getLocalPort();
         assertThat(sockets.refusalToListen(server.getInetAddress())).isEmpty();
         Thread.ofVirtual().start(this::accept);

@@ -21,6 +21,8 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
@@ -167,6 +169,46 @@ class TrustedSocketsTest {
             for (Socket socket : silent) {
                 socket.close();
             }
+        }
+    }
+
+    @Test
+    void silentClientsMakeRoomForADeviceAndDoNotEndItsHandshake() throws Exception {
+        List<Socket> silent = new ArrayList<>();
+        try (SocketDevice one = new SocketDevice("edge-1");
+                SocketDevice two = new SocketDevice("edge-2");
+                ServerSocket between = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            SocketDevice.join(one, two);
+            FutureTask<Socket> slow = new FutureTask<>(
+                    () -> two.sockets.connect("edge-1", "127.0.0.1", between.getLocalPort(), SocketDevice.WITHIN));
+            Thread.ofVirtual().start(slow);
+            try (Socket in = between.accept();
+                    Socket out = new Socket("127.0.0.1", one.port)) {
+                Thread.ofVirtual().start(() -> copy(in, out, new ByteArrayOutputStream()));
+                // The answer is held back, as on a slow link.
+                int answer = out.getInputStream().read();
+                int tooMany = 10;
+                CountDownLatch closed = new CountDownLatch(tooMany);
+                for (int i = 0; i < TrustedSockets.MOST_SILENT + tooMany; i++) {
+                    Socket socket = new Socket("127.0.0.1", one.port);
+                    silent.add(socket);
+                    Thread.ofVirtual().start(() -> {
+                        copy(socket, socket, new ByteArrayOutputStream());
+                        closed.countDown();
+                    });
+                }
+                closed.await();
+                in.getOutputStream().write(answer);
+                Thread.ofVirtual().start(() -> copy(out, in, new ByteArrayOutputStream()));
+                try (Socket socket = slow.get()) {
+                    SocketDevice.talk(socket, one.accepted());
+                }
+            }
+            try (Socket later = two.connect(one)) {
+                SocketDevice.talk(later, one.accepted());
+            }
+        } finally {
+            silent.forEach(TrustedSockets::close);
         }
     }
 
