@@ -2,7 +2,7 @@ package io.aion.status.statics;
 
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -99,13 +99,12 @@ public final class StaticTopics implements AutoCloseable {
                 }
                 try {
                     last.keySet().retainAll(watched);
-                    Map<String, String> after = new LinkedHashMap<>();
-                    for (String topic : watched) {
-                        after.put(topic, last.computeIfAbsent(topic, store::last));
-                    }
-                    Set<String> news = store.await(after, recheck);
-                    last.keySet().removeAll(news);
+                    Set<String> news = new HashSet<>(watched);
+                    news.removeAll(last.keySet());
+                    news.forEach(topic -> last.put(topic, store.last(topic)));
+                    // Only now: subscriptions read all up to the last entry, and Redis reports what comes behind it.
                     wake(news);
+                    last.keySet().removeAll(store.await(last, recheck));
                 } catch (StaticsUnavailable e) {
                     LOG.debug("{}", e.getMessage());
                     last.clear();

@@ -16,6 +16,9 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -90,6 +93,19 @@ class StaticTopicsTest {
             other.add("t", kanban(7));
         }
         assertThat(read(subscription, 1)).containsExactly(7);
+    }
+
+    @Test
+    void whatIsKeptWhileTheWatcherIsNotLookingWakesASubscriber() throws Exception {
+        try (StaticTopics late = new StaticTopics(store, 5, Duration.ofMillis(500))) {
+            Subscription subscription = late.subscribe("t", StaticStore.BEGINNING);
+            FutureTask<List<Integer>> read = new FutureTask<>(() -> read(subscription, 1));
+            Thread reader = Thread.ofPlatform().start(read);
+            await().atMost(WAIT).until(() -> LockSupport.getBlocker(reader) instanceof Condition);
+            store.add("t", kanban(7));
+            late.start();
+            assertThat(read.get()).containsExactly(7);
+        }
     }
 
     @Test
