@@ -216,6 +216,8 @@ final class StoreFile implements AutoCloseable {
             // Under the lock: an interrupt during a write would close the file.
             committer.interrupt();
             if (!store.isClosed()) {
+                // H2 misses the end of a read during a commit until the next read ends, and expects none to be open.
+                store.deregisterVersionUsage(store.registerVersionUsage());
                 // Without compaction: H2 looks at its time limit only after moving up to 16 MB, with a sync for each
                 // chunk.
                 store.close();

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -60,6 +61,40 @@ class StoreFileTest {
             try (StoreFile file = StoreFile.open(options, failure::set)) {
                 assertThat(file.documents("d").size()).isEqualTo(50);
             }
+        }
+    }
+
+    /** With assertions on, H2 fails a close for a version that it still takes to be in use. */
+    @Test
+    void closesAfterAReadThatEndedDuringTheLastCommit() {
+        CompletableFuture<Void> reading = new CompletableFuture<>();
+        CompletableFuture<Void> committing = new CompletableFuture<>();
+        CompletableFuture<Void> read = new CompletableFuture<>();
+        OrderedFileStore disk = new OrderedFileStore(1) {
+            @Override
+            public void sync() {
+                if (reading.isDone()) {
+                    committing.complete(null);
+                    read.join();
+                }
+            }
+        };
+        try (StoreFile file = StoreFile.open(StoreOptions.in(folder), disk, failure::set)) {
+            // One write, so that the store's own commits do not come between the steps.
+            file.write(true, () -> {
+                Thread.startVirtualThread(() -> {
+                    file.read(() -> {
+                        reading.complete(null);
+                        return committing.join();
+                    });
+                    read.complete(null);
+                });
+                reading.join();
+                return file.documents("d").put(1L, new byte[] {7});
+            });
+        }
+        try (StoreFile file = open()) {
+            assertThat(file.documents("d").get(1L)).containsExactly(7);
         }
     }
 
