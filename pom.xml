@@ -231,6 +231,11 @@
             <excludedGroups>${left-out-tests}</excludedGroups>
             <!-- Mockito is not used; jline and netty reach for native access. -->
             <argLine>--enable-native-access=ALL-UNNAMED -Xmx768m ${tests.jvm}</argLine>
+            <systemPropertyVariables>
+              <!-- A JVM has one Logback, which each start of a service would set up anew: of two at once, one may fail. So tests log
+                   with its defaults. Programs that tests start as processes log as they do for users. -->
+              <org.springframework.boot.logging.LoggingSystem>none</org.springframework.boot.logging.LoggingSystem>
+            </systemPropertyVariables>
             <properties>
               <!-- Classes wait for servers more than they work, so four run at once; the tests of one class run in turn. A class that
                    can't bear others beside it says so with @Isolated, and why. -->
