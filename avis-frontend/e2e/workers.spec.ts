@@ -40,6 +40,8 @@ test("shows a real worker through its master: plan, flow, dead kanban, logs and 
     await expect(page.locator(".device-plan").filter({ hasText: /^On packing-line/ })).toContainText("stamp");
     await page.getByRole("button", { name: "Apply", exact: true }).click();
     await expect(page.getByText("In effect since")).toBeVisible();
+    // AION binds a new queue after a pause. Until then the camera's kanban take the old way, which does not lead to the worker.
+    await expect.poll(async () => (await request.get("./api/topology")).json()).toMatchObject({ inPlace: true });
 
     await page.goto(`./#flow/${await send("camera", 1, { bottle: 1 })}`);
     await expect(page.locator(".timeline li").filter({ hasText: "camera" }).first()).toContainText("press-line-2");
