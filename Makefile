@@ -38,7 +38,7 @@ test-clients: ## the clients' own tests in Python, Go and Node; LANGUAGES="pytho
 system-test: ## the packages, the images, and AION on a cluster of two nodes, where one can be had
 	@scripts/system-test
 
-bench: ## the figures of README; WHAT=name for one of them, WHAT=figures for docs/figures.md
+bench: ## the figures of README; WHAT=name for one of them, WHAT=figures for docs/reference/figures.md
 	@scripts/bench $(WHAT)
 
 # Of the images: TO=tar|engine|registry PREFIX= TAG= PLATFORM= BASE=; scripts/images says what they mean.
@@ -57,7 +57,7 @@ images: ## an image of each service and example; TO=tar|engine|registry, PREFIX=
 docker-build: ## of the original's guide: says what to type now
 	@printf '%s\n' "make docker-build is the original's, and builds nothing here. Type one of these:" \
 	  "  sh k8s/aion-start.sh    builds the images, and starts everything on a cluster of one node" \
-	  "  make images TO=engine   only builds the images, into Docker" "More: docs/original.md" >&2; exit 2
+	  "  make images TO=engine   only builds the images, into Docker" "More: docs/guides/original.md" >&2; exit 2
 
 docker-push: ## the same
 	@printf '%s\n' "make docker-push is the original's, and pushes nothing here. Type:" \

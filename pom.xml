@@ -211,7 +211,7 @@
                 <artifactId>nullaway</artifactId>
                 <version>${nullaway.version}</version>
               </path>
-              <!-- Names and defaults of all properties, for "did you mean" and docs/ports.md. -->
+              <!-- Names and defaults of all properties, for "did you mean" and docs/reference/ports.md. -->
               <path>
                 <groupId>org.springframework.boot</groupId>
                 <artifactId>spring-boot-configuration-processor</artifactId>

@@ -77,7 +77,7 @@
       <artifactId>spring-test</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- docs/metrics.md names meters as Prometheus shows them. -->
+    <!-- docs/reference/metrics.md names meters as Prometheus shows them. -->
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>

@@ -37,7 +37,7 @@ fill() { # FOLDER, in which java is already
   find "$root" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +
 }
 
-# aionctl_page: the page of the manual, of what docs/aionctl.md has from the commands themselves.
+# aionctl_page: the page of the manual, of what docs/reference/aionctl.md has from the commands themselves.
 aionctl_page() {
   sed "s/@VERSION@/$version/" "$project/package/aionctl.1"
   # A backslash, and a dot or quote at the beginning of a line, mean something to man.
@@ -49,7 +49,7 @@ aionctl_page() {
     /^```text/ { text = 1; print ".nf"; next }
     /^```/ { text = 0; print ".fi"; next }
     text { gsub(/\\/, "\\e"); gsub(/-/, "\\-"); if (/^[.\x27]/) $0 = "\\&" $0; print }
-  ' "$project/docs/aionctl.md"
+  ' "$project/docs/reference/aionctl.md"
 }
 
 make_tar() { # FILE

@@ -3,7 +3,7 @@
 #   camera ──> detector ──> counter ──changed──> alert
 #      └─────────silent, or there again────────────┘
 #
-# `make run SERVICES=examples/camera-watch/services.yml` starts it. docs/camera.md has all settings.
+# `make run SERVICES=examples/camera-watch/services.yml` starts it. docs/guides/camera.md has all settings.
 deviceName: this-machine
 
 microservices:
@@ -16,7 +16,7 @@ microservices:
       FRAMES_PER_SECOND: 5
       AION_PAYLOAD_KEEP: 300          # seconds in the cache, for a frame that nobody handles; less if the cache is full
       AION_PAYLOAD_IN_CACHE: 16777216 # bytes; a frame that is larger goes through the disk
-    personalData: {keep: 24h}         # docs/personal-data.md says what goes then
+    personalData: {keep: 24h}         # docs/operating/personal-data.md says what goes then
     nextService:
       default:
         - name: detector

@@ -1,4 +1,4 @@
-# The first of two devices: measures, and is told when the second one finds something unusual. docs/devices.md shows how to run and join both.
+# The first of two devices: measures, and is told when the second one finds something unusual. docs/operating/devices.md shows how to run and join both.
 #
 #   edge-1: host-sensor ──────────> edge-2: load-watch ──default──> recorder
 #   edge-1: alert-report <──alert───────────────┘

@@ -1,3 +1,3 @@
-# What the master starts with: only its name. docs/workers.md shows how to go on.
+# What the master starts with: only its name. docs/operating/workers.md shows how to go on.
 deviceName: office
 microservices: {}

@@ -1,4 +1,4 @@
-"""The recipes of docs/clouds.md, against Mosquitto with the limits of each cloud, behind a TLS server with that cloud's demands."""
+"""The recipes of docs/guides/clouds.md, against Mosquitto with the limits of each cloud, behind a TLS server with that cloud's demands."""
 
 import contextlib
 import getpass
@@ -20,7 +20,7 @@ import yaml
 from conftest import PATIENCE, free_port, installed, listens, server
 from paho.mqtt import client as paho
 
-PAGE = Path(__file__).parents[2] / "docs" / "clouds.md"
+PAGE = Path(__file__).parents[2] / "docs" / "guides" / "clouds.md"
 
 
 class Cloud(NamedTuple):

@@ -54,7 +54,7 @@ class Certificates:
         names = [one.value for one in own.extensions if isinstance(one.value, x509.SubjectAlternativeName)]
         uris = names[0].get_values_for_type(x509.UniformResourceIdentifier) if names else []
         if not uris:
-            raise SystemExit("the setting 'certificate' has no URI in its subjectAltName, which OPC UA needs; docs/machines.md shows how to make one")
+            raise SystemExit("the setting 'certificate' has no URI in its subjectAltName, which OPC UA needs; docs/ready-made/machines.md shows how to make one")
         der = serialization.Encoding.DER
         self.uri: str = uris[0]
         self.own, self.server = own.public_bytes(der), server.public_bytes(der)

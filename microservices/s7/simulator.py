@@ -1,4 +1,4 @@
-"""A simulated press that speaks S7 on 127.0.0.1. docs/machines.md lists its values."""
+"""A simulated press that speaks S7 on 127.0.0.1. docs/ready-made/machines.md lists its values."""
 
 import struct
 import time

@@ -134,7 +134,7 @@ inside() {
   export CONFORMANCE_AION_AUTHORIZATION CONFORMANCE_RABBITMQ_AUTHORIZATION
   CONFORMANCE_AION_AUTHORIZATION="Bearer $(cat "$AION_HOME/token")"
   CONFORMANCE_RABBITMQ_AUTHORIZATION="Basic $(printf %s "$user" | base64 | tr -d '\n')"
-  # docs/ports.md: gRPC is 70 below HTTP.
+  # docs/reference/ports.md: gRPC is 70 below HTTP.
   export CONFORMANCE_GRPC=127.0.0.1:$((${CONFORMANCE_AION##*:} - 70))
   CONFORMANCE_AMQP=$(sed -n 's/^aion.rabbitmq.url=//p' "$AION_PROPERTIES")
   CONFORMANCE_REDIS=$(sed -n 's/^aion.redis.url=//p' "$AION_PROPERTIES")

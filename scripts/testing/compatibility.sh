@@ -50,7 +50,7 @@ test_compatibility_sees_an_option_that_only_the_manual_still_has() {
   cp -R "$project/scripts/lib/compatibility" "$own_project/scripts/lib/"
   cd "$own_project" || bad "no project"
   # shellcheck disable=SC2016 # Markdown
-  printf '### aionctl apply\n\n```text\nUsage: aionctl apply [--dry-run] [--keep]\n```\n' >docs/aionctl.md
+  printf '### aionctl apply\n\n```text\nUsage: aionctl apply [--dry-run] [--keep]\n```\n' >docs/reference/aionctl.md
   printf 'aionctl apply\naionctl apply --dry-run\naionctl apply --keep\naionctl apply -k\n' >config/compatibility/aionctl.txt
   printf '@Command(name = "apply")\nclass Apply extends Shared {\n@Option(names = "--dry-run")}' >aionctl/src/main/java/Apply.java
   printf 'class Shared {\n@Option(names = {"-k", "--keep"})}' >aionctl/src/main/java/Shared.java

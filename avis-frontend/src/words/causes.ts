@@ -1,5 +1,5 @@
 /**
- * The causes of docs/explain.md in Japanese. AION itself explains in English only; with these, a reader of Japanese learns what is
+ * The causes of docs/reference/explain.md in Japanese. AION itself explains in English only; with these, a reader of Japanese learns what is
  * wrong from the first line.
  */
 export const CAUSES: Readonly<Record<string, string>> = {

@@ -5,7 +5,7 @@ import { formatOf } from "./format";
 
 describe("the causes in Japanese", () => {
   it("are those of the manual", () => {
-    const manual = readFileSync(new URL("../../../docs/explain.md", import.meta.url), "utf8");
+    const manual = readFileSync(new URL("../../../docs/reference/explain.md", import.meta.url), "utf8");
     const codes = [...manual.matchAll(/^\| `([a-z-]+)` \| (?:process|pod|both) \|/gm)].map(([, code]) => code);
     expect(codes.length).toBeGreaterThan(50);
     expect(Object.keys(CAUSES).sort()).toEqual(codes.sort());

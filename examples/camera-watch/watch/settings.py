@@ -41,7 +41,7 @@ def choice(name: str, values: Sequence[str]) -> str:
 def path(name: str) -> Path:
     """A file: where it is relative, beside services.yml or else beside the programs. Raises ValueError where the variable is not set."""
     if not text(name):
-        raise ValueError(f"{name} is not set; docs/camera.md says what it takes")
+        raise ValueError(f"{name} is not set; docs/guides/camera.md says what it takes")
     named = Path(os.environ.get("AION_SERVICES_DIR", "."), text(name))
     own = PROGRAMS / text(name)
     return own if own.exists() and not named.exists() else named

@@ -12,7 +12,7 @@ from java_source import Records, in_parentheses, parts, without_comments
 def commands(project: Path) -> Iterator[str]:
     """Commands and options of aionctl, as its manual lists them: ``aionctl get services --output``."""
     in_code = _options_in_code(project)
-    manual = (project / "docs/aionctl.md").read_text("utf-8")
+    manual = (project / "docs/reference/aionctl.md").read_text("utf-8")
     long = dict(re.findall(r"`(-\w)`, `(--[\w-]+)", manual))
     for command, text in re.findall(r"^### (aionctl[^\n]*)\n+```text\n(.*?)^```", manual, re.MULTILINE | re.DOTALL):
         # A build writes the manual. Until then, it may still list what the code has lost.

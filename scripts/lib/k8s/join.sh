@@ -16,7 +16,7 @@ join_master() {
   fi
   if ! why=$(join_steps); then
     say "${red}✗${plain} $host has not joined the master: $why"
-    say "  Run this command again, or join it by hand: docs/workers.md"
+    say "  Run this command again, or join it by hand: docs/operating/workers.md"
   fi
 }
 
@@ -32,7 +32,7 @@ join_steps() {
   fi
   ask_aion "$namespace" GET /api/services || return
   if [ "$answer" != '[]' ]; then
-    say "  $host runs a services.yml of its own, so it has not joined the master. To make it a worker: docs/workers.md"
+    say "  $host runs a services.yml of its own, so it has not joined the master. To make it a worker: docs/operating/workers.md"
     return 0
   fi
   reach "$master_namespace" || return
@@ -44,7 +44,7 @@ join_steps() {
   # targetNode means the node until the master has listed the worker.
   if until_true 60 reports_to_master >/dev/null; then
     good "$host has joined the master. Its services.yml there may now say  targetNode: $host"
-    say "  If $host reboots while the master is away, Kubernetes starts nothing there. A device with the package does: docs/workers.md"
+    say "  If $host reboots while the master is away, Kubernetes starts nothing there. A device with the package does: docs/operating/workers.md"
   else
     say "  $host has joined the master, but is not connected to it yet: $(json_text masterFault)"
   fi

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Each link of a document to another one, or to a heading, leads there; and README lists each page of docs. */
+/** Each link of a document to another one, or to a heading, leads there; and the manual's index leads to each page. */
 class DocumentLinksTest {
 
     private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
@@ -52,7 +52,7 @@ class DocumentLinksTest {
         assertThat(seen).isGreaterThan(40);
     }
 
-    /** In a sentence, such as "(docs/ports.md)". */
+    /** In a sentence, such as "(docs/reference/ports.md)". */
     @Test
     void everyDocumentThatIsNamedExists() throws IOException {
         int seen = 0;
@@ -67,10 +67,9 @@ class DocumentLinksTest {
     }
 
     @Test
-    void everyPageIsInReadme() throws IOException {
-        Path readme = PROJECT.resolve("README.md");
+    void everyPageIsInAnIndex() throws IOException {
         Set<Path> listed = links().stream()
-                .filter(link -> link.from().equals(readme))
+                .filter(link -> link.from().endsWith("README.md"))
                 .map(Link::file)
                 .collect(Collectors.toSet());
         List<Path> pages = documents().stream()

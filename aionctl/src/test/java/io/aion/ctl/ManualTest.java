@@ -21,10 +21,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** {@code docs/aionctl.md}: its exit codes and commands are those of the program. */
+/** {@code docs/reference/aionctl.md}: its exit codes and commands are those of the program. */
 class ManualTest {
 
-    private static final Path MANUAL = Path.of("..", "docs", "aionctl.md");
+    private static final Path MANUAL = Path.of("..", "docs", "reference", "aionctl.md");
     /** The usage line with those that continue it. */
     private static final Pattern SYNOPSIS = Pattern.compile("Usage: .*\\R(?: .*\\R)*");
 

@@ -132,7 +132,7 @@ class ArchitectureTest {
         }
     }
 
-    /** The way of a kanban reads from top to bottom: see docs/architecture.md. */
+    /** The way of a kanban reads from top to bottom: see docs/internals/architecture.md. */
     @Test
     void messagingDependsInOneDirectionOnly() {
         List<String> layers = Stream.of("", ".connection", ".message", ".sending", ".receiving", ".handling")

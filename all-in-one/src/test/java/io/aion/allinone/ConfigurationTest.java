@@ -34,7 +34,7 @@ class ConfigurationTest {
     @TempDir
     Path home;
 
-    /** docs/configuration.md says what the records say; {@code -Daion.update=true} writes it anew. */
+    /** docs/reference/configuration.md says what the records say; {@code -Daion.update=true} writes it anew. */
     @Test
     void everyPropertyIsInTheDocs() throws IOException {
         TreeMap<String, String> lines = new TreeMap<>();
@@ -56,7 +56,7 @@ class ConfigurationTest {
         }
         assertThat(lines).hasSizeGreaterThan(40);
         Generated.part(
-                Path.of("../docs/configuration.md"),
+                Path.of("../docs/reference/configuration.md"),
                 "properties",
                 "| property | default | meaning, and the default's reason |\n|---|---|---|\n"
                         + String.join("", lines.values()));

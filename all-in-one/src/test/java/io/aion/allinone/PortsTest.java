@@ -21,11 +21,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** docs/ports.md says what the configuration and the controllers say; {@code -Daion.update=true} writes it anew. */
+/** docs/reference/ports.md says what the configuration and the controllers say; {@code -Daion.update=true} writes it anew. */
 class PortsTest {
 
     private static final String WEB = "org.springframework.web.bind.annotation.";
-    private static final Path DOC = Path.of("../docs/ports.md");
+    private static final Path DOC = Path.of("../docs/reference/ports.md");
 
     @Test
     void everyPortIsInTheDocs() throws IOException {

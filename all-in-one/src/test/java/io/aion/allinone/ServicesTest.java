@@ -23,7 +23,7 @@ class ServicesTest {
                 .flatMap(ServicesTest::lacking)
                 .distinct()
                 .toList();
-        assertThat(lacking).as("docs/new-service.md explains each of them").isEmpty();
+        assertThat(lacking).as("docs/internals/new-service.md explains each of them").isEmpty();
     }
 
     @Test
@@ -89,9 +89,9 @@ class ServicesTest {
                                 "  name: " + image + "\n",
                                 "{name: http, port: " + service.http() + ", targetPort: http}"),
                         lacking("k8s/base/network-policies.yaml", open.toArray(String[]::new)),
-                        lacking("docs/configuration.md", properties.toArray(String[]::new)),
+                        lacking("docs/reference/configuration.md", properties.toArray(String[]::new)),
                         lacking(
-                                "docs/containers.md",
+                                "docs/operating/containers.md",
                                 "| `" + image + "` |",
                                 service.http() + " HTTP",
                                 service.actuator() + " Actuator"))

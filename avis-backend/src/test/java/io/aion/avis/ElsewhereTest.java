@@ -123,7 +123,7 @@ class ElsewhereTest {
                 .as("a change has the operator's own name")
                 .isEqualTo("[otto]");
 
-        List<MatchResult> calls = CALL.matcher(Files.readString(Path.of("../docs/ports.md")))
+        List<MatchResult> calls = CALL.matcher(Files.readString(Path.of("../docs/reference/ports.md")))
                 .results()
                 .filter(call -> !call.group(2).matches("/api/(?:page/.*|session)"))
                 .toList();

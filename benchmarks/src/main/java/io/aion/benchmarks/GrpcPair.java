@@ -20,7 +20,7 @@ import java.util.function.LongConsumer;
  */
 final class GrpcPair implements Pair {
 
-    /** Of status-kanban, also in all-in-one (docs/ports.md). */
+    /** Of status-kanban, also in all-in-one (docs/reference/ports.md). */
     private static final int PORT = 11_010;
 
     private static final int CLOSE_SECONDS = 5;

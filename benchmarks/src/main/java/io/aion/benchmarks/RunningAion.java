@@ -10,7 +10,7 @@ import java.time.Duration;
 /** The AION that runs beside a benchmark, asked over HTTP. */
 final class RunningAion {
 
-    /** Of all-in-one (docs/ports.md), unless {@code -Dapi} names another. */
+    /** Of all-in-one (docs/reference/ports.md), unless {@code -Dapi} names another. */
     private static final String SERVICES = System.getProperty("api", "http://127.0.0.1:11080") + "/api/services/";
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();

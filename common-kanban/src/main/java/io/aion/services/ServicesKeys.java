@@ -68,7 +68,7 @@ final class ServicesKeys {
                             new MapOf(
                                     TextRules.VALUE_NAME, new Text(TextRules.ENV_VALUE), MAX_ENTRIES, "plc: 10.0.4.2"),
                             "none",
-                            "what `${value:name}` stands for on this device, in a file with [workers](workers.md#values-that-differ-by-device)",
+                            "what `${value:name}` stands for on this device, in a file with [workers](../operating/workers.md#values-that-differ-by-device)",
                             "vars",
                             "variables"),
                     Key.of(
@@ -317,7 +317,7 @@ final class ServicesKeys {
                             "targetNode",
                             new Text(TextRules.TARGET_NODE),
                             "this node",
-                            "where it runs: a [worker](workers.md), a group of workers such as `press-*`, or else a node of the cluster",
+                            "where it runs: a [worker](../operating/workers.md), a group of workers such as `press-*`, or else a node of the cluster",
                             "node",
                             "nodeName",
                             "nodeSelector"),

@@ -25,12 +25,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * {@code docs/services-yml.md} has tables made of the parser's table. The parser reads each example of a services.yml, there and in all
+ * {@code docs/reference/services-yml.md} has tables made of the parser's table. The parser reads each example of a services.yml, there and in all
  * other pages.
  */
 class ServicesManualTest {
 
-    private static final Path MANUAL = Path.of("..", "docs", "services-yml.md");
+    private static final Path DOCS = Path.of("..", "docs");
+    private static final Path MANUAL = DOCS.resolve("reference/services-yml.md");
     /** A block and the messages it is shown to give, if any. */
     private static final Pattern BLOCK = Pattern.compile(
             "```yaml\n((?:deviceName|devices|microservices):.*?)```(?:\n+```text\n(.*?)```)?", Pattern.DOTALL);
@@ -43,15 +44,17 @@ class ServicesManualTest {
     }
 
     @Test
-    void thePageOfReadyMadesHasTheirSettings() throws IOException {
-        settings(ReadyMadeCatalog.GROUP);
+    void thePageOfEachReadyMadeHasItsSettings() throws IOException {
+        for (Key key : ReadyMadeCatalog.GROUP.keys()) {
+            settings(DOCS.resolve("ready-made/" + key.name() + ".md"), key);
+        }
     }
 
-    private static void settings(Group parent) throws IOException {
-        for (Key key : parent.keys()) {
-            if ((key.shape() instanceof ListOf list ? list.item() : key.shape()) instanceof Group group) {
-                Generated.part(MANUAL.resolveSibling("ready-made.md"), group.title(), table(group));
-                settings(group);
+    private static void settings(Path page, Key key) throws IOException {
+        if ((key.shape() instanceof ListOf list ? list.item() : key.shape()) instanceof Group group) {
+            Generated.part(page, group.title(), table(group));
+            for (Key inner : group.keys()) {
+                settings(page, inner);
             }
         }
     }
@@ -59,7 +62,7 @@ class ServicesManualTest {
     @TestFactory
     Stream<DynamicTest> examplesDoWhatThePageSays() throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
-        try (Stream<Path> docs = Files.walk(MANUAL.getParent())) {
+        try (Stream<Path> docs = Files.walk(DOCS)) {
             for (Path page : Stream.concat(Stream.of(Path.of("..", "README.md")), docs)
                     .filter(file -> file.toString().endsWith(".md"))
                     .toList()) {
@@ -118,7 +121,7 @@ class ServicesManualTest {
             when map.value() instanceof Group group ->
                 "name -> " + group.title().replaceFirst("an? ", "");
             case MapOf map -> "name -> " + what(map.value());
-            case Group group when group == ReadyMadeCatalog.GROUP -> "see [ready-made microservices](ready-made.md)";
+            case Group group when group == ReadyMadeCatalog.GROUP -> "see [ready-made microservices](../ready-made/README.md)";
             case Group group -> "see " + group.title();
         };
     }

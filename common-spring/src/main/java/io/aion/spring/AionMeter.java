@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Every meter of AION: the only place that spells a name or a tag of one. docs/metrics.md is made of it. Times are in
+ * Every meter of AION: the only place that spells a name or a tag of one. docs/reference/metrics.md is made of it. Times are in
  * seconds, ages and counts as they are seen at the last look ({@code aion.meters.every}).
  */
 public enum AionMeter {

@@ -23,7 +23,7 @@ class AionMeterTest {
 
     private final MeterRegistry registry = new SimpleMeterRegistry();
 
-    /** docs/metrics.md says what this class says; {@code -Daion.update=true} writes it anew. */
+    /** docs/reference/metrics.md says what this class says; {@code -Daion.update=true} writes it anew. */
     @Test
     void everyMeterIsInTheDocs() throws IOException {
         PrometheusNamingConvention naming = new PrometheusNamingConvention();
@@ -46,7 +46,7 @@ class AionMeterTest {
                             meter.tags().stream().map(Tag::key).collect(Collectors.joining(", ")),
                             meter.meaning()));
         }
-        Generated.part(Path.of("../docs/metrics.md"), "meters", table.toString());
+        Generated.part(Path.of("../docs/reference/metrics.md"), "meters", table.toString());
     }
 
     @Test

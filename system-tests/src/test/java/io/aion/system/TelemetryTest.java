@@ -81,7 +81,7 @@ class TelemetryTest {
     @Order(1)
     void metersShowWhatHasPassed() throws IOException {
         List<String> documented = Pattern.compile("^\\| `(aion_[a-z_]+)", Pattern.MULTILINE)
-                .matcher(Files.readString(Programs.root().resolve("docs/metrics.md")))
+                .matcher(Files.readString(Programs.root().resolve("docs/reference/metrics.md")))
                 .results()
                 .map(line -> line.group(1))
                 // Most about other devices are there only with one.

@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         versionProvider = RootCommand.Version.class,
         synopsisSubcommandLabel = "COMMAND",
-        footer = {"", "Data goes to standard output, messages to standard error. Exit codes: docs/aionctl.md."})
+        footer = {"", "Data goes to standard output, messages to standard error. Exit codes: docs/reference/aionctl.md."})
 final class RootCommand implements Runnable {
 
     @Spec

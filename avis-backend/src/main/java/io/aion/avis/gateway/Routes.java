@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Which service answers which call. docs/ports.md lists the calls, and a test compares it with this table. */
+/** Which service answers which call. docs/reference/ports.md lists the calls, and a test compares it with this table. */
 final class Routes {
 
     private static final String BROKER = "service-broker";

@@ -19,7 +19,7 @@ class RoutesTest {
     /** A new call of a service needs a line in {@link Routes}, unless the path above it has one. */
     @Test
     void everyCallInTheDocsHasItsWay() throws IOException {
-        List<MatchResult> calls = CALL.matcher(Files.readString(Path.of("../docs/ports.md")))
+        List<MatchResult> calls = CALL.matcher(Files.readString(Path.of("../docs/reference/ports.md")))
                 .results()
                 .toList();
         assertThat(calls).hasSizeGreaterThan(20);

@@ -163,7 +163,7 @@ class RulesFileTest {
 
     @Test
     void theExamplesOfTheManualAreRight() throws IOException {
-        List<String> examples = YAML.matcher(Files.readString(Path.of("..", "docs", "data-sweeper.md")))
+        List<String> examples = YAML.matcher(Files.readString(Path.of("..", "docs", "operating", "data-sweeper.md")))
                 .results()
                 .map(found -> found.group(1))
                 .toList();

@@ -3,7 +3,7 @@ package io.aion.broker.explain;
 import java.util.Locale;
 
 /**
- * The kinds of causes. A code, once published, keeps its meaning: scripts compare it. docs/explain.md is made of this.
+ * The kinds of causes. A code, once published, keeps its meaning: scripts compare it. docs/reference/explain.md is made of this.
  */
 public enum CauseCode {
     WAITING_FOR_KANBAN("A kanban starts it, and none is waiting.", Where.BOTH),

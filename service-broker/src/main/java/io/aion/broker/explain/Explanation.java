@@ -32,7 +32,7 @@ public record Explanation(String name, List<Instance> instances) {
     /**
      * A cause.
      *
-     * @param code one of those of docs/explain.md
+     * @param code one of those of docs/reference/explain.md
      * @param what what is wrong
      * @param todo what to do about it
      */

@@ -14,7 +14,7 @@ import java.util.Set;
 
 /**
  * {@code services.yml} to the topology that carries its kanban. The names and what they are for are in
- * {@code docs/topology.md}.
+ * {@code docs/internals/topology.md}.
  */
 public final class TopologyCompiler {
 

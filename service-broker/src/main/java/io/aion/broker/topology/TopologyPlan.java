@@ -152,7 +152,7 @@ public final class TopologyPlan {
                 && there.seenSince().plus(COUNTED).isBefore(now)) {
             refused.add("RabbitMQ has not counted what is in " + Names.LOG + " for " + COUNTED.toSeconds()
                     + " s. If senders get the error \"Stream not found\", the stream exists by name only: delete "
-                    + Names.LOG + " in RabbitMQ's management, and AION creates it again (docs/topology.md)");
+                    + Names.LOG + " in RabbitMQ's management, and AION creates it again (docs/internals/topology.md)");
         }
     }
 

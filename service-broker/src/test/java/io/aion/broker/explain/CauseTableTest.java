@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/explain.md}: its table is that of the program. */
+/** {@code docs/reference/explain.md}: its table is that of the program. */
 class CauseTableTest {
 
     @Test
@@ -22,7 +22,7 @@ class CauseTableTest {
                     .append(" | ");
             table.append(code.meaning()).append(" |\n");
         }
-        Generated.part(Path.of("..", "docs", "explain.md"), "causes", table.toString());
+        Generated.part(Path.of("..", "docs", "reference", "explain.md"), "causes", table.toString());
         assertThat(Arrays.stream(CauseCode.values()).map(CauseCode::text)).doesNotHaveDuplicates();
     }
 }

@@ -107,7 +107,7 @@ class PickRulesFileTest {
 
     @Test
     void theExamplesOfTheManualAreRight() throws IOException {
-        List<String> examples = YAML.matcher(Files.readString(Path.of("..", "docs", "picks.md")))
+        List<String> examples = YAML.matcher(Files.readString(Path.of("..", "docs", "operating", "picks.md")))
                 .results()
                 .map(found -> found.group(1))
                 .toList();

@@ -41,7 +41,7 @@ final class Nodes {
                         cause.what()
                                 + "; can't read nodes: AION lacks the permission to list them, and they would tell"
                                 + " more",
-                        cause.todo() + " To let AION read nodes: WITH=nodes (docs/explain.md).");
+                        cause.todo() + " To let AION read nodes: WITH=nodes (docs/reference/explain.md).");
             default -> cause;
         };
     }

@@ -1,4 +1,4 @@
-/** Decides a roll-out: which workers get a change next, and whether it does harm. docs/rollout.md has the rules. */
+/** Decides a roll-out: which workers get a change next, and whether it does harm. docs/operating/rollout.md has the rules. */
 @NullMarked
 package io.aion.broker.desired.rollout;
 
