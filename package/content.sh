@@ -9,7 +9,7 @@ fill() { # FOLDER, in which java is already
   mkdir "$root/config"
   cp -R "$project"/config/{java,rabbitmq,redis} "$root/config/"
   cp "$here"/{run,servers,aionctl,jdk} "$project/package"/{service,output,own-home,share-classes} "$root/scripts/"
-  cp "$here"/lib/{common,engine,environment,install,instances,options,packages,program-files,programs,state,store}.sh "$root/scripts/lib/"
+  cp "$here"/lib/*.sh "$root/scripts/lib/"
   cp "$project/package/aion" "$root/bin/"
   ln -s ../scripts/aionctl "$root/bin/aionctl"
 

@@ -13,8 +13,8 @@ modules=$modules,jdk.charsets,jdk.security.auth,jdk.security.jgss,jdk.jcmd
 find_jmods() {
   [ -z "$jmods" ] || [ -f "$jmods/java.base.jmod" ] || fail "There is no java.base.jmod in '$jmods' (--jmods, JMODS=)."
   [ -z "$jmods" ] && [ "$processor" != "$own" ] || return 0
-  # shellcheck source=SCRIPTDIR/../scripts/lib/tools.sh
-  . "$here/lib/tools.sh"
+  # shellcheck source=SCRIPTDIR/../scripts/building/tools.sh
+  . "$here/building/tools.sh"
   local architecture=x64 url
   [ "$processor" = amd64 ] || architecture=aarch64
   jmods=$tools/jmods-$processor-$jdk_version
@@ -28,8 +28,8 @@ find_jmods() {
 
 # find_jlink: sets `jdk` to one of the modules' release, since jlink takes no other modules.
 find_jlink() {
-  # shellcheck source=SCRIPTDIR/../scripts/lib/tools.sh
-  . "$here/lib/tools.sh"
+  # shellcheck source=SCRIPTDIR/../scripts/building/tools.sh
+  . "$here/building/tools.sh"
   ! grep -q "^JAVA_VERSION=\"${jdk_version%%.*}\b" "$jdk/release" || return 0
   jdk=$tools/jdk
   grep -qs "^JAVA_VERSION=\"${jdk_version%%.*}\b" "$jdk/release" || fetch "JDK $jdk_version" "$jdk_url" sha256sum "$jdk_hash" "$jdk" ||

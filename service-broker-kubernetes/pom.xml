@@ -119,7 +119,7 @@
         </configuration>
         <executions>
           <execution>
-            <!-- For scripts/testing/causes.sh, which asks a real cluster with these classes. -->
+            <!-- For scripts/testing/system/causes.sh, which asks a real cluster with these classes. -->
             <id>libraries</id>
             <phase>package</phase>
             <goals><goal>copy-dependencies</goal></goals>

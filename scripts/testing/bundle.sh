@@ -10,8 +10,8 @@ a_bundle() {
   printf '#!/bin/sh\necho "$*" >>"%s/done"\n' "$own" >"$own/content/scripts/k8s"
   mkdir -p "$own/content/aionctl/target"
   touch "$own/content/aionctl/target/aionctl.jar" "$own/content/scripts/aionctl" "$own/content/scripts/jdk" "$own/content/scripts/bundle" "$own/content/k8s/aion-start.sh"
-  # shellcheck source=../lib/bundle.sh
-  . "$here/lib/bundle.sh"
+  # shellcheck source=../kubernetes/bundle.sh
+  . "$here/kubernetes/bundle.sh"
   key=$own/key
   key 2>/dev/null
   pack "$own/content" "$own/a.bundle"

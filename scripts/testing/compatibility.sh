@@ -4,9 +4,9 @@
 test_compatibility_holds_what_was_promised() {
   has_python || return 0
   local own_project=$own/project
-  mkdir -p "$own_project/scripts/lib" "$own_project/clients/python/src/aion"
+  mkdir -p "$own_project/scripts/testing" "$own_project/clients/python/src/aion"
   cp "$project/scripts/compatibility" "$own_project/scripts/"
-  cp -R "$project/scripts/lib/compatibility" "$own_project/scripts/lib/"
+  cp -R "$project/scripts/testing/compatibility" "$own_project/scripts/testing/"
   cd "$own_project" || bad "no project"
   echo 'from aion.client import run' >clients/python/src/aion/__init__.py
   echo >clients/python/src/aion/testing.py
@@ -45,9 +45,9 @@ test_compatibility_holds_what_was_promised() {
 test_compatibility_sees_an_option_that_only_the_manual_still_has() {
   has_python || return 0
   local own_project=$own/project
-  mkdir -p "$own_project"/{docs,scripts/lib,config/compatibility,aionctl/src/main/java}
+  mkdir -p "$own_project"/{docs,scripts/testing,config/compatibility,aionctl/src/main/java}
   cp "$project/scripts/compatibility" "$own_project/scripts/"
-  cp -R "$project/scripts/lib/compatibility" "$own_project/scripts/lib/"
+  cp -R "$project/scripts/testing/compatibility" "$own_project/scripts/testing/"
   cd "$own_project" || bad "no project"
   # shellcheck disable=SC2016 # Markdown
   printf '### aionctl apply\n\n```text\nUsage: aionctl apply [--dry-run] [--keep]\n```\n' >docs/reference/aionctl.md
@@ -64,9 +64,9 @@ test_compatibility_sees_an_option_that_only_the_manual_still_has() {
 test_compatibility_knows_a_parameter_by_the_name_that_callers_use() {
   has_python || return 0
   local own_project=$own/project query=kanban-replicator/src/main/java/io/aion/replicator/query
-  mkdir -p "$own_project"/{scripts/lib,config/compatibility,$query}
+  mkdir -p "$own_project"/{scripts/testing,config/compatibility,$query}
   cp "$project/scripts/compatibility" "$own_project/scripts/"
-  cp -R "$project/scripts/lib/compatibility" "$own_project/scripts/lib/"
+  cp -R "$project/scripts/testing/compatibility" "$own_project/scripts/testing/"
   cd "$own_project" || bad "no project"
   touch $query/KanbanQuery.java
   printf 'class FileController {\n    @GetMapping("/api/files")\n    String get(@RequestParam("path") String file, @RequestParam(defaultValue = "1") int lines) {}\n}' \

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Tests of scripts/k8s and scripts/images that need no cluster. Sourced by scripts/test.
-# shellcheck source=../lib/services.sh
-. "$here/lib/services.sh"
+# shellcheck source=../kubernetes/services.sh
+. "$here/kubernetes/services.sh"
 
 k8s() { AION_GENERATED=$own/generated AION_IMAGES=$own/images KUBECONFIG=/none "$here/k8s" "$@"; }
 
@@ -93,7 +93,7 @@ T
   local PATH=$own/bin:$PATH AION_GENERATED=$own/generated AION_IMAGES=$own/images KUBECTL=kubectl part
   for part in place render cluster first-start; do
     # shellcheck source=/dev/null
-    . "$here/lib/k8s/$part.sh"
+    . "$here/kubernetes/$part.sh"
   done
   # shellcheck disable=SC2034 # for what was sourced
   local here=$own/bin command=start host='' namespace='' load='' root=$own/disk
@@ -148,7 +148,7 @@ rendered_with() {
   printf -v "${2#--}" %s "$3"
   for part in place render cluster; do
     # shellcheck source=/dev/null
-    . "$here/lib/k8s/$part.sh"
+    . "$here/kubernetes/$part.sh"
   done
   place "$1"
   can_render
@@ -236,7 +236,7 @@ T
   chmod +x "$own/bin/kubectl"
   for part in place render cluster check; do
     # shellcheck source=/dev/null
-    . "$here/lib/k8s/$part.sh"
+    . "$here/kubernetes/$part.sh"
   done
   # shellcheck disable=SC2034 # for what was sourced
   kubectl=$own/bin/kubectl manifest=$own/manifest namespace=prj node=edge host=edge directories_advice=make

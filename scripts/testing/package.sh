@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # What of the packages is checked without building AION: the service's unit, the pages of man, the Debian package around a small
-# content, and what is refused. Sourced by scripts/test; scripts/testing/installed.sh installs whole ones.
+# content, and what is refused. Sourced by scripts/test; scripts/testing/system/installed.sh installs whole ones.
 
 test_package_has_a_valid_unit() {
   command -v systemd-analyze >/dev/null || { left_out "there is no systemd-analyze"; return 0; }

@@ -11,8 +11,8 @@ an_archive() { # FILE: with a folder around its files, as the real ones
 test_tools_are_fetched_and_checked() {
   an_archive "$own/maven.tar.gz"
   export AION_MAVEN_URL=file://$own/maven.tar.gz
-  # shellcheck source=../lib/tools.sh
-  . "$here/lib/tools.sh"
+  # shellcheck source=../building/tools.sh
+  . "$here/building/tools.sh"
   project=$own tools=$own/tools
   maven_hash=$(sha512sum <"$own/maven.tar.gz" | cut -d' ' -f1)
   fetch_maven 2>"$own/said" || bad "$(cat "$own/said")"

@@ -15,7 +15,7 @@ spec:
       terminationGracePeriodSeconds: 60
       initContainers:
         # Without it MongoDB would end with an illegal instruction, and no word. The list of names is that of the image's own
-        # start script, which only warns; scripts/lib/k8s/check.sh asks the same.
+        # start script, which only warns; scripts/kubernetes/check.sh asks the same.
         - name: processor
           image: mongo:8.0
           imagePullPolicy: IfNotPresent

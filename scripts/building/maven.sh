@@ -1,10 +1,10 @@
 # shellcheck shell=bash
 # Maven with the right JDK, quiet, with progress. Sourced after common.sh.
 
-# shellcheck source=install.sh
+# shellcheck source=../lib/install.sh
 . "$project/scripts/lib/install.sh"
 # shellcheck source=tools.sh
-. "$project/scripts/lib/tools.sh"
+. "$project/scripts/building/tools.sh"
 
 # maven TEXT LOG ARGUMENTS...
 maven() {

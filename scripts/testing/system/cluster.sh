@@ -215,7 +215,7 @@ kanban() {
   forward aion-statuskanban 10000
   gateway=$forwarded
   quietly "$jdk/bin/java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -cp "$work/all-in-one/lib/*" \
-    "$here/testing/KanbanThrough.java" "$1" "$gateway" from_outside to_outside "$2" "$3"
+    "$here/testing/system/KanbanThrough.java" "$1" "$gateway" from_outside to_outside "$2" "$3"
 }
 
 kanban_go_through_and_into_the_log() {

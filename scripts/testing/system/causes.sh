@@ -120,7 +120,7 @@ explained() {
   local built=$project/service-broker-kubernetes/target
   jdk=$("$here/jdk")
   # shellcheck disable=SC2086 # words
-  "${@:2}" "$jdk/bin/java" --sun-misc-unsafe-memory-access=allow -cp "$built/classes:$built/lib/*" "$here/testing/Explained.java" $1
+  "${@:2}" "$jdk/bin/java" --sun-misc-unsafe-memory-access=allow -cp "$built/classes:$built/lib/*" "$here/testing/system/Explained.java" $1
 }
 
 # Who asks may what the broker may: in one namespace without nodes, in the others with them.

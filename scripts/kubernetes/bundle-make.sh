@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Gathers what goes into a bundle. Sourced by scripts/bundle.
 # shellcheck source=services.sh
-. "$here/lib/services.sh"
+. "$here/kubernetes/services.sh"
 
 images=${AION_IMAGES:-$project/k8s/generated/images}
 # scripts/images builds this one. The blank sets it apart from a longer tag.
@@ -56,8 +56,8 @@ tool() {
   local line
   while IFS= read -r line; do
     case $line in
-      *'. "$here/lib/bundle-make.sh"') echo '    fail "Only a clone of AION can make bundles: make bundle"' ;;
-      *'. "$here/lib/'*) line=${line#*lib/}; cat "$here/lib/${line%\"}" ;;
+      *'. "$here/kubernetes/bundle-make.sh"') echo '    fail "Only a clone of AION can make bundles: make bundle"' ;;
+      *'. "$here/'*) line=${line#*here/}; cat "$here/${line%\"}" ;;
       *) printf '%s\n' "$line" ;;
     esac
   done <"$here/bundle"
@@ -93,8 +93,8 @@ files_of_project() {
   while read -r name; do
     mkdir -p "$1/$(dirname "$name")"
     cp "$project/$name" "$1/$name"
-  done < <(cd "$project" && find LICENSE scripts/k8s scripts/aionctl scripts/jdk scripts/bundle scripts/lib k8s/base k8s/components k8s/overlays k8s/places \
-    k8s/*.sh config docs/kubernetes -type f)
+  done < <(cd "$project" && find LICENSE scripts/k8s scripts/aionctl scripts/jdk scripts/bundle scripts/lib scripts/kubernetes \
+    k8s/base k8s/components k8s/overlays k8s/places k8s/*.sh config docs/kubernetes -type f)
 }
 
 # java_of_aionctl FOLDER: what aionctl needs of Java, for machines of this one's kind; jlink makes it for no other.
@@ -129,7 +129,7 @@ other_images() {
   } >"$folder/kustomization.yaml"
   "$kubectl" kustomize "$folder" >"$folder/all.yml" || fail "kubectl can't render $folder."
   sed -n 's/^ *-* image: //p' "$folder/all.yml" | grep -v '^latonaio/' | sort -u
-  # Which MongoDB a device can run is seen there (scripts/lib/k8s/check.sh).
+  # Which MongoDB a device can run is seen there (scripts/kubernetes/check.sh).
   ! grep -q 'name: processor$' "$folder/all.yml" || echo "mongo:$(sed -n 's/.*newTag: //p' "$project/k8s/components/mongo-4.4/kustomization.yaml")"
 }
 

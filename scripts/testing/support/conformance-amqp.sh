@@ -2,9 +2,9 @@
 # The AMQP clients of clients/: how their scripted microservices are made ready, and the runner of their cases. Sourced after
 # conformance.sh, some of whose names it gives another meaning.
 
-# shellcheck source=packages.sh
+# shellcheck source=../../lib/packages.sh
 . "$here/lib/packages.sh"
-# shellcheck source=engine.sh
+# shellcheck source=../../lib/engine.sh
 . "$here/lib/engine.sh"
 cases_file=$kit/amqp.json
 page=$project/docs/clients/amqp.md

@@ -127,7 +127,9 @@ def environment(project: Path) -> Iterator[str]:
     pages = [project / "README.md", *project.glob("docs/**/*.md"), *project.glob("clients/*/README.md")]
     pages += project.glob("config/compatibility/environment.txt")
     told = {variable for page in pages for variable in re.findall(rf"\b{name}\b", page.read_text("utf-8"))}
-    sources = [*project.glob("*/src/main/java/**/*.java"), *project.glob("scripts/*"), *project.glob("scripts/lib/**/*.sh")]
+    sources = [*project.glob("*/src/main/java/**/*.java"), *project.glob("scripts/*")]
+    for role in ("lib", "kubernetes", "building", "testing/support"):
+        sources += project.glob(f"scripts/{role}/*.sh")
     for source in filter(Path.is_file, sources):
         used = re.findall(rf"(?:\"|\$\{{?)({name})\b", source.read_text("utf-8"))
         yield from (variable for variable in used if variable in told and not variable.startswith("AION_TEST"))

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# What scripts/lib/k8s/backup.sh has kept, on a node where nothing of it runs. Sourced by scripts/k8s.
+# What scripts/kubernetes/backup.sh has kept, on a node where nothing of it runs. Sourced by scripts/k8s.
 
 restore() {
   local about image size room

@@ -1,8 +1,8 @@
 # shellcheck shell=bash
 # Tests of the images: what is in the tars, and one of them running. Sourced by scripts/system-test.
 
-# shellcheck source=../lib/services.sh
-. "$project/scripts/lib/services.sh"
+# shellcheck source=../../kubernetes/services.sh
+. "$project/scripts/kubernetes/services.sh"
 
 mapfile -t services < <(service_images && echo aion-all-in-one)
 examples=(host-sensor load-watch recorder alert-report)
