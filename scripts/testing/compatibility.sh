@@ -45,7 +45,7 @@ test_compatibility_holds_what_was_promised() {
 test_compatibility_sees_an_option_that_only_the_manual_still_has() {
   has_python || return 0
   local own_project=$own/project
-  mkdir -p "$own_project"/{docs,scripts/testing,config/compatibility,aionctl/src/main/java}
+  mkdir -p "$own_project"/{docs/reference,scripts/testing,config/compatibility,aionctl/src/main/java}
   cp "$project/scripts/compatibility" "$own_project/scripts/"
   cp -R "$project/scripts/testing/compatibility" "$own_project/scripts/testing/"
   cd "$own_project" || bad "no project"
