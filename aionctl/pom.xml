@@ -91,8 +91,8 @@
                   <artifact>io.aion:common-kanban</artifact>
                   <includes>
                     <include>io/aion/json/*.class</include>
-                    <include>io/aion/services/*.class</include>
-                    <include>io/aion/services/ready-made.json</include>
+                    <include>io/aion/services/**/*.class</include>
+                    <include>io/aion/services/keys/ready-made/**</include>
                     <include>io/aion/topology/*.class</include>
                   </includes>
                 </filter>

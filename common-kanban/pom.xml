@@ -55,6 +55,15 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <!-- The parser checks a ready-made's settings by the schema that its program reads too. -->
+      <resource>
+        <directory>../microservices</directory>
+        <includes><include>*/settings.json</include></includes>
+        <targetPath>io/aion/services/keys/ready-made</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>io.github.ascopes</groupId>

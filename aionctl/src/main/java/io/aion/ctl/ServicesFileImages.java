@@ -1,8 +1,8 @@
 package io.aion.ctl;
 
 import io.aion.ctl.output.Table;
-import io.aion.services.ServiceImages;
-import io.aion.services.TextEncoding;
+import io.aion.services.split.ServiceImages;
+import io.aion.services.yaml.TextEncoding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

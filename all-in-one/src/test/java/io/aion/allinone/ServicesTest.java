@@ -23,7 +23,9 @@ class ServicesTest {
                 .flatMap(ServicesTest::lacking)
                 .distinct()
                 .toList();
-        assertThat(lacking).as("docs/internals/new-service.md explains each of them").isEmpty();
+        assertThat(lacking)
+                .as("docs/internals/new-service.md explains each of them")
+                .isEmpty();
     }
 
     @Test

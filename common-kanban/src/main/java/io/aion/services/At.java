@@ -8,5 +8,5 @@ package io.aion.services;
  */
 public record At(int line, int column) {
 
-    static final At START = new At(1, 1);
+    public static final At START = new At(1, 1);
 }

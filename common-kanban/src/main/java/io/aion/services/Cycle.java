@@ -1,5 +1,6 @@
 package io.aion.services;
 
+import io.aion.services.shape.TextRule;
 import java.math.BigDecimal;
 
 /**
@@ -13,20 +14,20 @@ public record Cycle(long micros, double goal) {
     /** Up to this length, waking a thread or waiting for a core takes a good part of a cycle. */
     public static final long SHORT_MICROS = 10_000;
 
-    static final TextRule LENGTH = TextRule.of(
+    public static final TextRule LENGTH = TextRule.of(
                     "(?=.*[1-9])([0-9]{1,6}us|[0-9]{1,6}(\\.[0-9]{1,3})?(ms|s|m|h))",
                     12,
                     "a length of time above 0 in us, ms, s, m or h",
                     "500us, 1ms or 2.5s")
             .explained(text -> text.matches("[0-9.]+") ? "has no unit" : "");
-    static final TextRule GOAL = TextRule.of(
+    public static final TextRule GOAL = TextRule.of(
                     "(100(\\.0{1,3})?|[0-9]{1,2}(\\.[0-9]{1,3})?) ?%",
                     9, "a percentage from 0% to 100% with at most three decimals", "99.9%")
             .explained(text -> text.matches("[0-9.]+") ? "has no percent sign" : "");
-    static final String DEFAULT_GOAL = "99%";
+    public static final String DEFAULT_GOAL = "99%";
 
     /** From texts that keep {@link #LENGTH} and {@link #GOAL}. */
-    static Cycle read(String length, String goal) {
+    public static Cycle read(String length, String goal) {
         String count = length.replaceFirst("[a-z]+$", "");
         long unit = switch (length.substring(count.length())) {
             case "us" -> 1;

@@ -20,11 +20,11 @@ public final class Faults {
     private int errors;
     private int warnings;
 
-    Faults(String file) {
+    public Faults(String file) {
         this.file = file;
     }
 
-    void error(At at, String message) {
+    public void error(At at, String message) {
         error(at, message, "");
     }
 
@@ -43,12 +43,12 @@ public final class Faults {
     }
 
     /** How many errors there were, kept or not. */
-    int errors() {
+    public int errors() {
         return errors;
     }
 
     /** All of them in the order of the file. */
-    List<Fault> inOrder() {
+    public List<Fault> inOrder() {
         List<Fault> sorted = new ArrayList<>(kept);
         sorted.sort(Comparator.comparingInt(Fault::line).thenComparingInt(Fault::column));
         countOmitted(errors, Severity.ERROR, "errors", sorted);

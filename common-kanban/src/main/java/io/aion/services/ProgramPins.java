@@ -63,7 +63,7 @@ public final class ProgramPins {
         return plain.stripTrailing().equals(second.stripTrailing());
     }
 
-    static String lines(Map<String, String> pins) {
+    public static String lines(Map<String, String> pins) {
         return pins.isEmpty()
                 ? ""
                 : new TreeMap<>(pins)

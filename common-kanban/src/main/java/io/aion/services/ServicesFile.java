@@ -56,7 +56,7 @@ public record ServicesFile(
     }
 
     /** The same file with those of the pins that its microservices use. */
-    ServicesFile withPrograms(Map<String, String> pins) {
+    public ServicesFile withPrograms(Map<String, String> pins) {
         Map<String, String> used = new TreeMap<>();
         microservices.values().forEach(service -> used.putAll(ProgramFolders.pinned(service, pins)));
         return new ServicesFile(deviceName, debug, devices, microservices, pages, used);

@@ -1,6 +1,28 @@
 package io.aion.services;
 
-import io.aion.services.Item.Fields;
+import io.aion.services.check.CycleCheck;
+import io.aion.services.check.EdgeChecks;
+import io.aion.services.check.EnvChecks;
+import io.aion.services.check.ForeignFile;
+import io.aion.services.check.NameChecks;
+import io.aion.services.check.OptionChecks;
+import io.aion.services.check.PortChecks;
+import io.aion.services.check.QueueChecks;
+import io.aion.services.check.ReadyMadeChecks;
+import io.aion.services.check.ResourceChecks;
+import io.aion.services.check.ServicesCheck;
+import io.aion.services.check.ServicesDraft;
+import io.aion.services.check.UserPageChecks;
+import io.aion.services.keys.ModelBuilder;
+import io.aion.services.keys.ServicesKeys;
+import io.aion.services.shape.Item.Fields;
+import io.aion.services.shape.ShapeReader;
+import io.aion.services.split.DevicePart;
+import io.aion.services.yaml.IndentationCheck;
+import io.aion.services.yaml.TextEncoding;
+import io.aion.services.yaml.WrongYaml;
+import io.aion.services.yaml.YamlDocument;
+import io.aion.services.yaml.YamlReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -11,7 +33,7 @@ import java.util.function.Function;
  */
 public final class ServicesParser {
 
-    static final List<ServicesCheck> CHECKS = List.of(
+    public static final List<ServicesCheck> CHECKS = List.of(
             new NameChecks(),
             new EdgeChecks(),
             new CycleCheck(),
@@ -77,7 +99,7 @@ public final class ServicesParser {
         return misplaced ? Optional.empty() : fields.map(read -> checked(read, faults));
     }
 
-    static Optional<Fields> fields(YamlDocument document, Faults faults) {
+    public static Optional<Fields> fields(YamlDocument document, Faults faults) {
         return new ShapeReader(document, faults)
                 .read(document.root(), ServicesKeys.FILE, "the file")
                 .map(Fields.class::cast);

@@ -17,7 +17,7 @@ public final class Spelling {
     }
 
     /** Whether a word is so near that nothing else can have been meant: at most two slips in a long enough word. */
-    static boolean slip(String written, String word) {
+    public static boolean slip(String written, String word) {
         int length = Math.min(written.length(), word.length());
         return near(written, word, length >= 6 ? 2 : length >= 3 ? 1 : 0);
     }

@@ -1,5 +1,6 @@
 package io.aion.services;
 
+import io.aion.services.shape.TextRule;
 import java.time.Duration;
 
 /** Lengths of time as people write them into AION's files. */
@@ -23,7 +24,7 @@ public final class TimeSpans {
     }
 
     /** The shortest way to write it, in whole units. */
-    static String write(Duration span) {
+    public static String write(Duration span) {
         long seconds = span.toSeconds();
         if (seconds % 86_400 == 0 && seconds > 0) {
             return seconds / 86_400 + "d";

@@ -1,23 +1,24 @@
 package io.aion.services;
 
 import io.aion.services.Microservice.VolumeMount;
+import io.aion.services.shape.TextRules;
 import java.util.List;
 
 /** Volumes as the original writes them, the mount path first: {@code container:host[:propagation]}. */
-final class Volumes {
+public final class Volumes {
 
     static final List<String> PROPAGATIONS = List.of("None", "HostToContainer", "Bidirectional");
 
     private Volumes() {}
 
     /** Reads a text that {@link TextRules#VOLUME} accepts. */
-    static VolumeMount parse(String text) {
+    public static VolumeMount parse(String text) {
         String[] parts = text.split(":", -1);
         return new VolumeMount(parts[0], parts[1], parts.length > 2 ? parts[2] : "");
     }
 
     /** Why a text is no volume; empty where only the general reason can be given. */
-    static String explain(String text) {
+    public static String explain(String text) {
         String[] parts = text.split(":", -1);
         if (parts.length < 2) {
             return "has no ':' between the path in the container and the path on the host";

@@ -1,4 +1,4 @@
-/** The model of {@code services.yml}, its parser and its JSON Schema. */
+/** The model of {@code services.yml}, and {@code ServicesParser}, which makes it: yaml, then shape, then keys, then check. */
 @NullMarked
 package io.aion.services;
 

@@ -19,20 +19,20 @@ import java.util.stream.Stream;
  * The right and wrong files of {@code src/test/resources/services}. Each begins with what is expected of it, a comment for
  * each fault: {@code # error 3:12 text that the fault contains}. What is not announced must not be found.
  */
-final class SampleFiles {
+public final class SampleFiles {
 
     private static final Pattern EXPECTED = Pattern.compile("# (error|warning) (\\d+):(\\d+) (.+)");
 
     private SampleFiles() {}
 
-    record Sample(String name, byte[] content, List<Expected> expected) {
+    public record Sample(String name, byte[] content, List<Expected> expected) {
         @Override
         public String toString() {
             return name;
         }
     }
 
-    record Expected(Fault.Severity severity, int line, int column, String text) {
+    public record Expected(Fault.Severity severity, int line, int column, String text) {
         boolean announces(Fault fault) {
             return fault.severity() == severity
                     && fault.line() == line
@@ -41,7 +41,7 @@ final class SampleFiles {
         }
     }
 
-    static List<Sample> in(String folder) {
+    public static List<Sample> in(String folder) {
         try (Stream<Path> files =
                 Files.list(Path.of(Objects.requireNonNull(SampleFiles.class.getResource("/services/" + folder))
                         .toURI()))) {

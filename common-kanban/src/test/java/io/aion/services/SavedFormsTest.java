@@ -5,8 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.services.MappingEntries.Entry;
 import io.aion.services.SampleFiles.Sample;
+import io.aion.services.keys.ServicesKeys;
+import io.aion.services.shape.Key;
+import io.aion.services.shape.Shape;
+import io.aion.services.shape.UnknownKey;
+import io.aion.services.yaml.MappingEntries.Entry;
+import io.aion.services.yaml.TextEncoding;
 import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -3,6 +3,10 @@ package io.aion.services;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.services.UserPage.Access;
+import io.aion.services.change.Change;
+import io.aion.services.change.Changes;
+import io.aion.services.keys.UserPageKeys;
+import io.aion.services.shape.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;

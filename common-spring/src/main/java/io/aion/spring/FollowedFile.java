@@ -2,7 +2,7 @@ package io.aion.spring;
 
 import io.aion.services.Fault;
 import io.aion.services.Fault.Severity;
-import io.aion.services.TextEncoding;
+import io.aion.services.yaml.TextEncoding;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.aion.spring;
 
-import io.aion.services.TextEncoding;
+import io.aion.services.yaml.TextEncoding;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;

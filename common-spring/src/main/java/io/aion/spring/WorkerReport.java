@@ -1,6 +1,6 @@
 package io.aion.spring;
 
-import io.aion.services.Worker.MasterAddress;
+import io.aion.services.split.Worker.MasterAddress;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;

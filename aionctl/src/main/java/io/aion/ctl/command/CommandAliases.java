@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** The command line as people type it, in the words that the commands know. */
-final class CommandAliases {
+public final class CommandAliases {
 
     /** What people call a microservice or its instances. */
     private static final Set<String> SERVICE_KINDS = Set.of(
@@ -167,7 +167,7 @@ final class CommandAliases {
     }
 
     /** Whether a word says that a microservice is meant. */
-    static boolean isService(String word) {
+    public static boolean isService(String word) {
         return SERVICE_KINDS.contains(word);
     }
 
@@ -176,7 +176,7 @@ final class CommandAliases {
      *
      * @throws Failure for another kind: a web server refuses a slash within a name without saying why
      */
-    static String service(String word) {
+    public static String service(String word) {
         String name = withoutKind(word);
         if (name.contains("/") || name.isEmpty()) {
             throw new Failure(
@@ -186,7 +186,7 @@ final class CommandAliases {
     }
 
     /** The word without {@code service/} or the like before it. */
-    static String withoutKind(String word) {
+    public static String withoutKind(String word) {
         int slash = word.indexOf('/');
         return slash > 0 && isService(word.substring(0, slash)) ? word.substring(slash + 1) : word;
     }

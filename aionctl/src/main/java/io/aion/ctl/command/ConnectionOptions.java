@@ -4,7 +4,7 @@ import io.aion.ctl.Env;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.api.ApiAddresses;
-import io.aion.services.TextEncoding;
+import io.aion.services.yaml.TextEncoding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -19,15 +19,15 @@ import java.util.stream.Stream;
  * @param all the master's answer first, each with {@code device}, {@code status} and {@code body}; none without workers
  * @param failure why the workers could not be asked at all; empty if they could, or if there are none
  */
-record DeviceAnswers(List<Json> all, String failure) {
+public record DeviceAnswers(List<Json> all, String failure) {
 
-    static final DeviceAnswers NONE = new DeviceAnswers(List.of(), "");
+    public static final DeviceAnswers NONE = new DeviceAnswers(List.of(), "");
 
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
 
     /** @throws Failure only if AION does not answer at all */
-    static DeviceAnswers ask(AionApi api, String path) {
+    public static DeviceAnswers ask(AionApi api, String path) {
         HttpAnswer answer;
         try {
             answer = api.exchange(ApiService.BROKER, "GET", "/api/workers/*" + path, "", "");
@@ -47,7 +47,7 @@ record DeviceAnswers(List<Json> all, String failure) {
     }
 
     /** False also if AION does not say. */
-    static boolean hasWorkers(AionApi api) {
+    public static boolean hasWorkers(AionApi api) {
         try {
             return !api.get(ApiService.BROKER, "/api/workers").items().isEmpty();
         } catch (Failure e) {
@@ -60,7 +60,7 @@ record DeviceAnswers(List<Json> all, String failure) {
      *
      * @throws Failure if several workers have one of that id
      */
-    static <T> T whereParked(AionApi api, DeviceOption device, String path, Function<AionApi, T> call) {
+    public static <T> T whereParked(AionApi api, DeviceOption device, String path, Function<AionApi, T> call) {
         try {
             return call.apply(device.of(api));
         } catch (Failure e) {
@@ -81,23 +81,23 @@ record DeviceAnswers(List<Json> all, String failure) {
         }
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return all.isEmpty();
     }
 
     /** The answers of those that have what was asked for. */
-    Stream<Json> found() {
+    public Stream<Json> found() {
         return all.stream().filter(answer -> answer.at("status").number(0) == OK);
     }
 
     /** Whether nobody knows what this device has. */
-    static boolean isMissing(Json answer) {
+    public static boolean isMissing(Json answer) {
         double status = answer.at("status").number(0);
         return status != OK && status != NOT_FOUND;
     }
 
     /** For when no device has what was asked for. */
-    Failure notFound() {
+    public Failure notFound() {
         String own = all.getFirst().at("problem").text();
         return all.stream().anyMatch(DeviceAnswers::isMissing)
                 ? new Failure(ExitCode.UNREACHABLE, "no device that answers has it\n" + warning())
@@ -105,7 +105,7 @@ record DeviceAnswers(List<Json> all, String failure) {
     }
 
     /** A line for each device that is missing from the answer, with what was last known of it. */
-    String warning() {
+    public String warning() {
         if (!failure.isEmpty()) {
             return Table.printable("aionctl: the workers are not shown: " + failure);
         }
@@ -116,11 +116,11 @@ record DeviceAnswers(List<Json> all, String failure) {
     }
 
     /** The same after another warning. */
-    String warning(String first) {
+    public String warning(String first) {
         return first.isEmpty() || warning().isEmpty() ? first + warning() : first + "\n" + warning();
     }
 
-    static String missingLine(Json answer) {
+    public static String missingLine(Json answer) {
         String device = answer.at("device").text();
         String problem = answer.at("problem").text();
         return Table.printable("aionctl: " + (problem.startsWith(device + " ") ? "" : device + ": ") + problem + "; "

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Lets a command on a master work on one of its devices. */
-final class DeviceOption {
+public final class DeviceOption {
 
     @Option(
             names = "--device",
@@ -15,17 +15,17 @@ final class DeviceOption {
             description = "On a master: only this worker, or the master itself.")
     private @Nullable String device;
 
-    Optional<String> name() {
+    public Optional<String> name() {
         return Optional.ofNullable(device);
     }
 
     /** That device; without the option, the one that the command talks to. */
-    AionApi of(AionApi api) {
+    public AionApi of(AionApi api) {
         return device == null ? api : api.on(device);
     }
 
     /** The answers of the master and all workers; none with the option. */
-    DeviceAnswers askAll(AionApi api, String path) {
+    public DeviceAnswers askAll(AionApi api, String path) {
         return device == null ? DeviceAnswers.ask(api, path) : DeviceAnswers.NONE;
     }
 }

@@ -3,7 +3,7 @@ package io.aion.ctl.command;
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
-import io.aion.services.TextEncoding;
+import io.aion.services.yaml.TextEncoding;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -14,14 +14,14 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** A text file that the command line names; {@code -} is standard input. */
-final class InputFile {
+public final class InputFile {
 
     private static final String STANDARD_INPUT = "-";
 
     private InputFile() {}
 
     /** As messages name it. */
-    static String called(String name) {
+    public static String called(String name) {
         return name.equals(STANDARD_INPUT) ? "standard input" : name;
     }
 
@@ -31,7 +31,7 @@ final class InputFile {
      * @param notText how the command ends where it is neither: sent as it is, it would arrive with other characters
      * @throws Failure where it can't be read
      */
-    static String text(Env env, String name, ExitCode notText) {
+    public static String text(Env env, String name, ExitCode notText) {
         byte[] bytes = TextEncoding.toUtf8(bytes(env, name));
         try {
             return StandardCharsets.UTF_8

@@ -8,7 +8,7 @@ import java.util.List;
 import picocli.CommandLine.Parameters;
 
 /** The entries of a list that are named on the command line; all where none is. */
-final class NamedEntries {
+public final class NamedEntries {
 
     @Parameters(paramLabel = "NAME", arity = "0..*", description = "Only these.")
     private List<String> names = new ArrayList<>();
@@ -19,7 +19,7 @@ final class NamedEntries {
      * @param key of the entry's name
      * @param list the command that shows all, for who has misspelt one
      */
-    Json of(Json all, String key, String list) {
+    public Json of(Json all, String key, String list) {
         if (names.isEmpty()) {
             return all;
         }

@@ -11,7 +11,7 @@ import java.util.function.IntFunction;
 import picocli.CommandLine.Option;
 
 /** How an answer is shown. JSON and YAML are AION's answer as it came, so that scripts see everything. */
-final class OutputOption {
+public final class OutputOption {
 
     @Option(
             names = {"-o", "--output"},
@@ -27,7 +27,7 @@ final class OutputOption {
      *
      * @param table lines for a person, given a width
      */
-    void show(Env env, Json answer, IntFunction<List<String>> table) {
+    public void show(Env env, Json answer, IntFunction<List<String>> table) {
         env.out().print(text(env, answer, table, false));
         env.out().flush();
     }
@@ -45,7 +45,7 @@ final class OutputOption {
         };
     }
 
-    boolean forPeople() {
+    public boolean forPeople() {
         return format == Format.table || format == Format.wide;
     }
 }

@@ -14,8 +14,9 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         versionProvider = RootCommand.Version.class,
         synopsisSubcommandLabel = "COMMAND",
-        footer = {"", "Data goes to standard output, messages to standard error. Exit codes: docs/reference/aionctl.md."})
-final class RootCommand implements Runnable {
+        footer = {"", "Data goes to standard output, messages to standard error. Exit codes: docs/reference/aionctl.md."
+        })
+public final class RootCommand implements Runnable {
 
     @Spec
     @SuppressWarnings("NullAway.Init") // set by picocli
@@ -26,7 +27,7 @@ final class RootCommand implements Runnable {
         throw new ParameterException(spec.commandLine(), "a command is missing; see: aionctl --help");
     }
 
-    static final class Version implements IVersionProvider {
+    public static final class Version implements IVersionProvider {
         @Override
         public String[] getVersion() {
             String version = Aionctl.class.getPackage().getImplementationVersion();

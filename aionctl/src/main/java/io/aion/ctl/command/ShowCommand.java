@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 
 /** A command that asks for something and shows it, once or again and again. */
 @Command
-abstract class ShowCommand extends AionCommand {
+public abstract class ShowCommand extends AionCommand {
 
     private static final String CLEAR = "\u001B[H\u001B[2J";
 
@@ -43,28 +43,28 @@ abstract class ShowCommand extends AionCommand {
     /** Why no answer has come yet; null once there was one. */
     private @Nullable Failure unanswered;
 
-    ShowCommand(Env env) {
+    public ShowCommand(Env env) {
         super(env);
     }
 
     /** Asks. */
-    abstract Json ask(AionApi api);
+    protected abstract Json ask(AionApi api);
 
     /** The answer for a person. */
-    abstract List<String> lines(Json answer, int width);
+    protected abstract List<String> lines(Json answer, int width);
 
     /** What else there is to say of an answer; empty for nothing. */
-    String note(Json answer) {
+    public String note(Json answer) {
         return "";
     }
 
     /** Why an answer may not show the present; empty for nothing. It is also said while watching. */
-    String warning(AionApi api) {
+    public String warning(AionApi api) {
         return "";
     }
 
     /** A line for each thing that changes: while watching without a terminal, only news are printed. None: the whole answer each time. */
-    List<String> news(Json answer) {
+    public List<String> news(Json answer) {
         return List.of();
     }
 

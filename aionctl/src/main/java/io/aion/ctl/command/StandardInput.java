@@ -8,19 +8,19 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /** Lines that a person types, or a script sends. */
-final class StandardInput {
+public final class StandardInput {
 
     private StandardInput() {}
 
     /** Asks, and returns whether the answer is yes. */
-    static boolean confirms(Env env, String question) {
+    public static boolean confirms(Env env, String question) {
         env.err().print(question + " [y/N] ");
         env.err().flush();
         return line(env).strip().matches("(?i)y(es)?");
     }
 
     /** The next line, without its line end and without the byte-order mark that Windows adds; empty at the end. */
-    static String line(Env env) {
+    public static String line(Env env) {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         try {
             for (int next = env.in().read();

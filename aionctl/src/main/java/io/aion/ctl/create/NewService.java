@@ -2,7 +2,7 @@ package io.aion.ctl.create;
 
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
-import io.aion.services.Addition;
+import io.aion.services.change.Addition;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;

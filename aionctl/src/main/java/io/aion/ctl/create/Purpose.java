@@ -1,7 +1,7 @@
 package io.aion.ctl.create;
 
-import io.aion.services.Addition;
 import io.aion.services.Spelling;
+import io.aion.services.change.Addition;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.aion.ctl.create;
 
-import io.aion.services.Addition;
-import io.aion.services.ReadyMadeCatalog;
 import io.aion.services.Spelling;
+import io.aion.services.change.Addition;
+import io.aion.services.keys.ReadyMadeCatalog;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

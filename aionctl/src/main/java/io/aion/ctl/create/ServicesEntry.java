@@ -1,9 +1,9 @@
 package io.aion.ctl.create;
 
-import io.aion.services.Addition;
 import io.aion.services.Fault;
 import io.aion.services.Parsed;
 import io.aion.services.ServicesParser;
+import io.aion.services.change.Addition;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

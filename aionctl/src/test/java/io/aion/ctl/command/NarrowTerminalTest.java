@@ -3,6 +3,10 @@ package io.aion.ctl.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.ctl.Env;
+import io.aion.ctl.command.kanban.DeadListCommand;
+import io.aion.ctl.command.kanban.GetKanbanCommand;
+import io.aion.ctl.command.kanban.TraceCommand;
+import io.aion.ctl.command.service.DescribeCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.json.JsonReader;
 import io.aion.ctl.output.Table;

@@ -1,21 +1,21 @@
 package io.aion.sweeper.rules;
 
-import static io.aion.services.Values.list;
-import static io.aion.services.Values.text;
-import static io.aion.services.Values.whole;
+import static io.aion.services.shape.Values.list;
+import static io.aion.services.shape.Values.text;
+import static io.aion.services.shape.Values.whole;
 
 import io.aion.services.Faults;
-import io.aion.services.Item.Fields;
-import io.aion.services.Key;
-import io.aion.services.Shape;
-import io.aion.services.Shape.Choice;
-import io.aion.services.Shape.Group;
-import io.aion.services.Shape.ListOf;
-import io.aion.services.Shape.Text;
-import io.aion.services.Shape.Whole;
-import io.aion.services.TextEncoding;
-import io.aion.services.TextRule;
-import io.aion.services.Values;
+import io.aion.services.shape.Item.Fields;
+import io.aion.services.shape.Key;
+import io.aion.services.shape.Shape;
+import io.aion.services.shape.Shape.Choice;
+import io.aion.services.shape.Shape.Group;
+import io.aion.services.shape.Shape.ListOf;
+import io.aion.services.shape.Shape.Text;
+import io.aion.services.shape.Shape.Whole;
+import io.aion.services.shape.TextRule;
+import io.aion.services.shape.Values;
+import io.aion.services.yaml.TextEncoding;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalTime;

@@ -1,6 +1,6 @@
 package io.aion.send.trust;
 
-import io.aion.services.Worker.MasterAddress;
+import io.aion.services.split.Worker.MasterAddress;
 import io.aion.spring.OwnFile;
 import java.io.IOException;
 import java.io.StringReader;

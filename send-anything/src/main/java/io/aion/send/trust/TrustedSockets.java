@@ -3,7 +3,7 @@ package io.aion.send.trust;
 import io.aion.send.protocol.DeviceRefused;
 import io.aion.send.protocol.DeviceSockets;
 import io.aion.services.ServicesFile;
-import io.aion.services.Worker.MasterAddress;
+import io.aion.services.split.Worker.MasterAddress;
 import java.io.IOException;
 import java.io.PushbackInputStream;
 import java.net.InetAddress;

@@ -5,7 +5,7 @@ import io.aion.send.protocol.DeviceSockets;
 import io.aion.send.trust.MasterChoice;
 import io.aion.send.trust.TrustedSockets;
 import io.aion.services.ServicesFile;
-import io.aion.services.Worker.MasterAddress;
+import io.aion.services.split.Worker.MasterAddress;
 import io.aion.spring.WorkerReport;
 import io.aion.spring.programs.ProgramStore;
 import java.io.IOException;

@@ -2,10 +2,10 @@ package io.aion.broker.desired;
 
 import io.aion.broker.desired.rollout.Rollout;
 import io.aion.broker.desired.rollout.RolloutState;
-import io.aion.services.DevicePart;
 import io.aion.services.Fault;
 import io.aion.services.Fault.Severity;
 import io.aion.services.ServicesFile;
+import io.aion.services.split.DevicePart;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;

@@ -2,9 +2,9 @@ package io.aion.broker.desired;
 
 import io.aion.broker.desired.WorkerStatus.Decision;
 import io.aion.broker.desired.WorkerStatus.State;
-import io.aion.services.DevicePart;
 import io.aion.services.ServicesFile;
-import io.aion.services.Worker;
+import io.aion.services.split.DevicePart;
+import io.aion.services.split.Worker;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.aion.broker.desired;
 
 import io.aion.broker.desired.rollout.PartChange;
-import io.aion.services.DevicePart;
-import io.aion.services.Worker;
+import io.aion.services.split.DevicePart;
+import io.aion.services.split.Worker;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.aion.broker.desired;
 
-import io.aion.services.Change;
-import io.aion.services.SplitFile;
+import io.aion.services.change.Change;
+import io.aion.services.split.SplitFile;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.aion.broker.desired;
 
-import io.aion.services.Worker;
+import io.aion.services.split.Worker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,8 +1,8 @@
 package io.aion.broker.desired;
 
-import io.aion.services.DevicePart;
 import io.aion.services.Fault;
-import io.aion.services.Worker;
+import io.aion.services.split.DevicePart;
+import io.aion.services.split.Worker;
 import io.aion.spring.WorkerHealth;
 import io.aion.spring.WorkerReport;
 import java.time.Duration;

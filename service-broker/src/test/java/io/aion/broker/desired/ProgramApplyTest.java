@@ -2,11 +2,11 @@ package io.aion.broker.desired;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.services.Change;
-import io.aion.services.DevicePart;
 import io.aion.services.Fault;
-import io.aion.services.Worker;
-import io.aion.services.Worker.MasterAddress;
+import io.aion.services.change.Change;
+import io.aion.services.split.DevicePart;
+import io.aion.services.split.Worker;
+import io.aion.services.split.Worker.MasterAddress;
 import io.aion.spring.programs.ProgramManifest.ProgramFile;
 import io.aion.spring.programs.ProgramStore;
 import java.io.IOException;

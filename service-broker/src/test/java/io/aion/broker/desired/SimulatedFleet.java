@@ -3,7 +3,7 @@ package io.aion.broker.desired;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.broker.desired.rollout.RolloutView;
-import io.aion.services.Worker.MasterAddress;
+import io.aion.services.split.Worker.MasterAddress;
 import io.aion.spring.WorkerHealth;
 import io.aion.spring.WorkerReport;
 import io.aion.spring.WorkerReport.FileStatus;

@@ -2,7 +2,7 @@ package io.aion.broker.desired;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.services.Worker.MasterAddress;
+import io.aion.services.split.Worker.MasterAddress;
 import io.aion.spring.ServicesView;
 import io.aion.spring.WorkerReport;
 import io.aion.spring.WorkerReport.Assignment;

@@ -27,7 +27,10 @@ class LostLogTest {
         assertThat(plan().refused()).isEmpty();
 
         world.now = world.now.plusSeconds(1);
-        assertThat(plan().refused()).singleElement().asString().contains("kanban.log", "delete", "docs/internals/topology.md");
+        assertThat(plan().refused())
+                .singleElement()
+                .asString()
+                .contains("kanban.log", "delete", "docs/internals/topology.md");
         assertThat(plan().actions()).isEmpty();
 
         world.messages.put("kanban.log", 0);

@@ -4,7 +4,7 @@ import io.aion.broker.instances.InstanceId.Numbered;
 import io.aion.broker.runtime.Variables;
 import io.aion.services.Microservice;
 import io.aion.services.Microservice.VolumeMount;
-import io.aion.services.ServiceImages;
+import io.aion.services.split.ServiceImages;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.HostAlias;

@@ -9,7 +9,7 @@ import io.aion.broker.desired.ProgramApply;
 import io.aion.broker.explain.InstanceFacts;
 import io.aion.services.Fault;
 import io.aion.services.ProgramPins;
-import io.aion.services.ServicesEdits;
+import io.aion.services.change.ServicesEdits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.aion.broker.desired.programs;
 
-import io.aion.services.TextEncoding;
+import io.aion.services.yaml.TextEncoding;
 import io.aion.spring.programs.ContentHash;
 import io.aion.spring.programs.ProgramManifest;
 import io.aion.spring.programs.ProgramManifest.ProgramFile;

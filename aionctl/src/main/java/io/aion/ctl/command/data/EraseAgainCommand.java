@@ -1,0 +1,29 @@
+package io.aion.ctl.command.data;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import picocli.CommandLine.Command;
+
+/** Does earlier erasures once more. */
+@Command(
+        name = "again",
+        description = "Does all earlier erasures once more, after you have put back data that were saved before."
+                + " 'make restore' has AION do so by itself.")
+public final class EraseAgainCommand extends AionCommand {
+
+    public EraseAgainCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        String begun = api.send(ApiService.BROKER, "POST", "/api/erasures/again", "", "")
+                .at("erasures")
+                .text();
+        env().out().println(begun + " erasures begin again; 'aionctl get erasures' shows how far they are");
+        return ExitCode.OK;
+    }
+}

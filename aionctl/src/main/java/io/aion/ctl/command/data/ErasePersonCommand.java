@@ -1,0 +1,34 @@
+package io.aion.ctl.command.data;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.command.StandardInput;
+import io.aion.ctl.json.Json;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Erases what is about one person. */
+@Command(
+        name = "person",
+        description =
+                "Erases all kanban that name a person, what was made from them, and their files. Which fields of the"
+                        + " metadata name people is said in services.yml (personalData).")
+public final class ErasePersonCommand extends EraseWhatCommand {
+
+    @Parameters(
+            paramLabel = "ID",
+            description =
+                    "ID of the person, exactly as it is in the metadata. '-' reads it from standard input, so that it"
+                            + " is not in the shell's history.")
+    @SuppressWarnings("NullAway.Init") // required
+    private String id;
+
+    public ErasePersonCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    Map<String, Json> what() {
+        return Map.of("person", Json.of(id.equals("-") ? StandardInput.line(env()) : id));
+    }
+}

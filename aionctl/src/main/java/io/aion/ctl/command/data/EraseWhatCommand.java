@@ -1,0 +1,78 @@
+package io.aion.ctl.command.data;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.command.OutputOption;
+import io.aion.ctl.command.StandardInput;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.json.JsonWriter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Says what would go, asks, and erases it. */
+@Command
+abstract class EraseWhatCommand extends AionCommand {
+
+    @Option(names = "--dry-run", description = "Shows what would go, and erases nothing.")
+    private boolean dryRun;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Does not ask.")
+    private boolean yes;
+
+    @Mixin
+    private final OutputOption output = new OutputOption();
+
+    EraseWhatCommand(Env env) {
+        super(env);
+    }
+
+    /** What it is about, for AION. */
+    abstract Map<String, Json> what();
+
+    @Override
+    protected final ExitCode run(AionApi api) {
+        Map<String, Json> what = what();
+        if (dryRun || !yes) {
+            Json plan = call(api, what, true);
+            if (dryRun) {
+                output.show(env(), plan, width -> lines("would go: ", plan));
+                return ExitCode.OK;
+            }
+            lines("will be erased for good: ", plan).forEach(env()::say);
+            if (!StandardInput.confirms(env(), "Erase it?")) {
+                throw new Failure(ExitCode.REFUSED, "nothing was erased; --yes does not ask");
+            }
+        }
+        Json done = call(api, what, false);
+        output.show(env(), done, width -> lines("erased: ", done));
+        if (!done.at("waits").items().isEmpty()) {
+            env().say("AION tries again until nothing is left; 'aionctl get erasures' shows how far it is");
+        }
+        return ExitCode.OK;
+    }
+
+    private static Json call(AionApi api, Map<String, Json> what, boolean dryRun) {
+        Map<String, Json> request = new LinkedHashMap<>(what);
+        request.put("dryRun", new Json.Bool(dryRun));
+        return api.send(
+                ApiService.BROKER, "POST", "/api/erasures", "application/json", JsonWriter.line(new Json.Obj(request)));
+    }
+
+    private static List<String> lines(String beginning, Json erasure) {
+        return Stream.concat(
+                        Stream.of(beginning + ErasureSummary.text(erasure.at("gone"))),
+                        erasure.at("waits").items().stream().map(reason -> "not yet: " + reason.text()))
+                .toList();
+    }
+}

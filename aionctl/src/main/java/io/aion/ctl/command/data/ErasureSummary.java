@@ -1,0 +1,28 @@
+package io.aion.ctl.command.data;
+
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.Sizes;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** What has gone of personal data, in words. */
+final class ErasureSummary {
+
+    private ErasureSummary() {}
+
+    /** Only what there was. */
+    static String text(Json gone) {
+        Map<String, String> words = new LinkedHashMap<>();
+        words.put("files", "files (" + Sizes.of(gone.at("bytes").number(0)) + ")");
+        words.put("kanban", "log entries");
+        words.put("parked", "parked kanban");
+        words.put("statics", "static kanban");
+        words.put("lines", "log lines");
+        String text = words.entrySet().stream()
+                .filter(word -> gone.at(word.getKey()).number(0) > 0)
+                .map(word -> gone.at(word.getKey()).text() + " " + word.getValue())
+                .collect(Collectors.joining(", "));
+        return text.isEmpty() ? "nothing" : text;
+    }
+}

@@ -1,0 +1,60 @@
+package io.aion.ctl.command.data;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.Ages;
+import io.aion.ctl.output.Table;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+
+/** What was erased, and what is still there. */
+@Command(
+        name = "erasures",
+        description =
+                "Lists what went of personal data, by their time or because somebody asked, and what could not go yet.")
+public final class GetErasuresCommand extends ShowCommand {
+
+    public GetErasuresCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected Json ask(AionApi api) {
+        return api.get(ApiService.BROKER, "/api/erasures");
+    }
+
+    @Override
+    protected List<String> lines(Json answer, int width) {
+        Table table = new Table("ASKED", "WHAT", "DONE", "GONE", "NOT YET");
+        for (Json erasure : answer.at("erasures").items()) {
+            table.row(
+                    erasure.at("asked").text(),
+                    erasure.at("what").text(),
+                    erasure.at("done").isNull() ? "no" : erasure.at("done").text(),
+                    ErasureSummary.text(erasure.at("gone")),
+                    waits(erasure));
+        }
+        for (Json term : answer.at("terms").items()) {
+            String age =
+                    Ages.of(Duration.ofSeconds((long) term.at("keepSeconds").number(0)));
+            table.row(
+                    "services.yml",
+                    "service " + term.at("service").text() + " after " + age,
+                    "goes on",
+                    ErasureSummary.text(term.at("gone")),
+                    waits(term));
+        }
+        boolean none = answer.at("erasures").items().isEmpty()
+                && answer.at("terms").items().isEmpty();
+        return none ? List.of("none") : table.lines(width);
+    }
+
+    private static String waits(Json one) {
+        return one.at("waits").items().stream().map(Json::text).collect(Collectors.joining("; "));
+    }
+}

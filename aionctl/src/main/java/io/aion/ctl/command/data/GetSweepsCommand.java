@@ -1,0 +1,43 @@
+package io.aion.ctl.command.data;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.Sizes;
+import io.aion.ctl.output.Table;
+import java.util.List;
+import picocli.CommandLine.Command;
+
+/** What was deleted so far. */
+@Command(name = "sweeps", description = "Lists the last sweeps of the data-sweeper, newest first.")
+public final class GetSweepsCommand extends ShowCommand {
+
+    public GetSweepsCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected Json ask(AionApi api) {
+        return api.get(ApiService.BROKER, "/api/sweeps");
+    }
+
+    @Override
+    protected List<String> lines(Json answer, int width) {
+        if (answer.items().isEmpty()) {
+            return List.of("none");
+        }
+        Table table = new Table("AT", "CAUSE", "FILES>", "SIZE>", "TOOK>", "FAILED>");
+        for (Json sweep : answer.items()) {
+            table.row(
+                    sweep.at("at").text(),
+                    sweep.at("cause").text(),
+                    sweep.at("files").text(),
+                    Sizes.of(sweep.at("bytes").number(0)),
+                    sweep.at("millis").text() + " ms",
+                    sweep.at("failed").text());
+        }
+        return table.lines(width);
+    }
+}

@@ -1,0 +1,72 @@
+package io.aion.ctl.command.data;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.json.Json;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Says which files stay, whatever the rules say. */
+@Command(
+        name = "keep",
+        description =
+                "Keeps files, or folders with all in them, until they are released: the data-sweeper does not delete"
+                        + " them, whatever its rules say. Without FILE it lists what is kept.")
+public final class KeepCommand extends AionCommand {
+
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "0..*",
+            description = "A path, or one from AION_HOME on, such as Data/camera_1/a.jpg.")
+    private List<String> files = new ArrayList<>();
+
+    @Option(names = "--release", description = "Lets the rules decide about them again.")
+    private boolean release;
+
+    public KeepCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        if (files.isEmpty()) {
+            if (release) {
+                throw new Failure(ExitCode.USAGE, "--release needs a file; 'aionctl keep' lists what is kept");
+            }
+            api.get(ApiService.BROKER, "/api/sweeps/kept").items().stream()
+                    .map(Json::text)
+                    .forEach(env().out()::println);
+            return ExitCode.OK;
+        }
+        for (String file : files) {
+            Json changed = api.send(
+                    ApiService.BROKER,
+                    release ? "DELETE" : "PUT",
+                    "/api/sweeps/kept?path=" + AionApi.escaped(path(file)),
+                    "",
+                    "");
+            env().out()
+                    .println((release ? "released " : "kept ")
+                            + changed.at("path").text());
+        }
+        return ExitCode.OK;
+    }
+
+    /** AION does not know where this command was typed. */
+    private static String path(String typed) {
+        Path path = Path.of(typed);
+        return Files.exists(path, LinkOption.NOFOLLOW_LINKS)
+                ? path.toAbsolutePath().normalize().toString()
+                : typed;
+    }
+}

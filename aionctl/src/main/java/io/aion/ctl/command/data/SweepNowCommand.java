@@ -1,0 +1,41 @@
+package io.aion.ctl.command.data;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.command.OutputOption;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.Sizes;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Sweeps. */
+@Command(
+        name = "now",
+        description =
+                "Deletes now what the rules say, without waiting for their times. 'aionctl sweep plan' shows it before.")
+public final class SweepNowCommand extends AionCommand {
+
+    @Mixin
+    private final OutputOption output = new OutputOption();
+
+    public SweepNowCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        Json swept = api.send(ApiService.BROKER, "POST", "/api/sweeps", "", "");
+        output.show(
+                env(),
+                swept,
+                width -> List.of("deleted " + swept.at("files").text() + " files with "
+                        + Sizes.of(swept.at("bytes").number(0)) + " in "
+                        + swept.at("millis").text() + " ms"));
+        swept.at("troubles").items().forEach(trouble -> env().say(trouble.text()));
+        return swept.at("failed").number(0) > 0 ? ExitCode.REFUSED : ExitCode.OK;
+    }
+}

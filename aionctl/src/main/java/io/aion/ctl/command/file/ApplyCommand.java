@@ -1,0 +1,28 @@
+package io.aion.ctl.command.file;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.api.AionApi;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Makes a file the one that AION runs by. */
+@Command(
+        name = "apply",
+        description =
+                "Applies a services.yml, also on the workers that it names. If it has errors, AION reports all of them and changes nothing.")
+public final class ApplyCommand extends FileCommand {
+
+    @Mixin
+    private final FileReplacement replacement = new FileReplacement();
+
+    public ApplyCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        replacement.run(env(), api, change(), false, "applied");
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,22 @@
+package io.aion.ctl.command.file;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.api.AionApi;
+import picocli.CommandLine.Command;
+
+/** Shows what a file would change. */
+@Command(name = "diff", description = "Shows what a services.yml would change. Exit code 0: nothing; 1: something.")
+public final class DiffCommand extends FileCommand {
+
+    public DiffCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        return change().send(api, "POST", "/api/file/diff", "no difference").different()
+                ? ExitCode.DIFFERENT
+                : ExitCode.OK;
+    }
+}

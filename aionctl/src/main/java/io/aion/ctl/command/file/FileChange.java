@@ -1,0 +1,92 @@
+package io.aion.ctl.command.file;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.api.HttpAnswer;
+import io.aion.ctl.command.OutputOption;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.json.JsonReader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Sends a file and shows what AION answers to it. */
+public final class FileChange {
+
+    private static final int UNPROCESSABLE = 422;
+
+    private final Env env;
+    private final OutputOption output;
+    private final String name;
+    private final String text;
+    private final Optional<Path> folder;
+
+    /**
+     * Sends nothing yet.
+     *
+     * @param name as messages name the file
+     * @param folder in which the file lies; empty where it is not read from a disk
+     */
+    public FileChange(Env env, OutputOption output, String name, String text, Optional<Path> folder) {
+        this.env = env;
+        this.output = output;
+        this.name = name;
+        this.text = text;
+        this.folder = folder;
+    }
+
+    String name() {
+        return name;
+    }
+
+    Optional<Path> folder() {
+        return folder;
+    }
+
+    /** Sends the file and shows nothing. */
+    public FileAnswer answer(AionApi api, String method, String path) {
+        HttpAnswer raw = api.exchange(ApiService.BROKER, method, path, "application/yaml", text);
+        return new FileAnswer(
+                raw.status() == UNPROCESSABLE && hasFaults(raw) ? JsonReader.read(raw.body()) : api.json(raw), name);
+    }
+
+    /**
+     * Sends the file and shows the answer; a wrong one ends the command.
+     *
+     * @param nothing what is said where nothing changes
+     */
+    FileAnswer send(AionApi api, String method, String path, String nothing) {
+        FileAnswer answer = answer(api, method, path);
+        Json body = answer.json();
+        answer.sayFaults(env);
+        if (answer.wrong()) {
+            if (!output.forPeople()) {
+                output.show(env, body, width -> List.of());
+            }
+            throw new Failure(ExitCode.WRONG_FILE, name + " has errors; nothing was changed");
+        }
+        List<String> changes = answer.changes();
+        if (output.forPeople() && changes.isEmpty()) {
+            env.say(nothing);
+        } else {
+            output.show(env, body, width -> changes);
+        }
+        folder.flatMap(answer::otherFolder).ifPresent(env::say);
+        UnprovenCycles.warnings(api, name, text).forEach(env::say);
+        if (answer.endsEverything()) {
+            env.say("\nWARNING: " + name + " ENDS EVERY MICROSERVICE THAT RUNS: " + answer.namesBefore() + "\n");
+        }
+        return answer;
+    }
+
+    private static boolean hasFaults(HttpAnswer answer) {
+        try {
+            return !JsonReader.read(answer.body()).at("faults").items().isEmpty();
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.aion.ctl.command.file;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.command.StandardInput;
+import io.aion.ctl.command.fleet.PartDelivery;
+import picocli.CommandLine.Option;
+
+/** Replaces AION's services.yml, for {@code apply} and {@code rollback}. */
+final class FileReplacement {
+
+    @Option(names = "--dry-run", description = "Shows what would change, and changes nothing.")
+    private boolean dryRun;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description =
+                    "Does not ask, even if the file ends every microservice, or AION will not find its programs. Only a terminal is asked.")
+    private boolean yes;
+
+    /**
+     * Sends the file and shows the answer.
+     *
+     * @param rollback whether the file is a revision, which names its workers' programs
+     * @param done what is said once the file is in effect
+     */
+    void run(Env env, AionApi api, FileChange change, boolean rollback, String done) {
+        String path = rollback ? "/api/file?rollback=true&dryRun=" : "/api/file?dryRun=";
+        if (!dryRun && !yes && env.inIsTerminal() && env.errIsTerminal()) {
+            askFirst(env, change.answer(api, "PUT", path + true), change);
+        }
+        FileAnswer answer = change.send(api, "PUT", path + dryRun, "no microservice changes");
+        if (answer.different() || answer.otherText()) {
+            env.say(dryRun ? "nothing was changed (--dry-run)" : done);
+        }
+        if (answer.endsEverything() && !dryRun) {
+            env.say("To undo it: aionctl rollback");
+        }
+        if (!dryRun && !answer.workers().isEmpty()) {
+            PartDelivery.await(env, api, answer.workers());
+        }
+    }
+
+    private static void askFirst(Env env, FileAnswer plan, FileChange change) {
+        change.folder()
+                .flatMap(plan::programsNotFound)
+                .ifPresent(why -> confirm(env, "A program would not be found: " + why, "Apply it anyway?"));
+        if (plan.endsEverything()) {
+            confirm(env, change.name() + " ends every microservice that runs: " + plan.namesBefore(), "End them all?");
+        }
+    }
+
+    private static void confirm(Env env, String harm, String question) {
+        env.say(harm);
+        if (!StandardInput.confirms(env, question)) {
+            throw new Failure(ExitCode.REFUSED, "nothing was changed; --yes does not ask");
+        }
+    }
+}

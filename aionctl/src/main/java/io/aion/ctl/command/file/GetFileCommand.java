@@ -1,0 +1,31 @@
+package io.aion.ctl.command.file;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The file AION runs by. */
+@Command(
+        name = "file",
+        description =
+                "Prints the current services.yml, with *** for secrets. For a file to edit and apply, add --secrets.")
+public final class GetFileCommand extends AionCommand {
+
+    @Option(names = "--secrets", description = "Prints the secrets too; needs the token.")
+    private boolean secrets;
+
+    public GetFileCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        String text = api.text(ApiService.BROKER, "/api/file", secrets);
+        env().out().print(text.endsWith("\n") || text.isEmpty() ? text : text + "\n");
+        return ExitCode.OK;
+    }
+}

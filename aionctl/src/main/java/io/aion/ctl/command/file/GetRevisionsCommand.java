@@ -1,0 +1,40 @@
+package io.aion.ctl.command.file;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.Table;
+import java.util.List;
+import picocli.CommandLine.Command;
+
+/** The files that AION ran by before. */
+@Command(
+        name = "revisions",
+        description = "Lists the revisions of services.yml, newest first. The first one is current.")
+public final class GetRevisionsCommand extends ShowCommand {
+
+    public GetRevisionsCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected Json ask(AionApi api) {
+        return api.get(ApiService.BROKER, "/api/file/revisions");
+    }
+
+    @Override
+    protected List<String> lines(Json answer, int width) {
+        Table table = new Table("REVISION", "SINCE", "BYTES>", "VIA", "BY");
+        for (Json one : answer.items()) {
+            table.row(
+                    one.at("id").text(),
+                    one.at("at").text(),
+                    one.at("bytes").text(),
+                    one.at("author").at("via").text(),
+                    one.at("author").at("name").text());
+        }
+        return table.lines(width);
+    }
+}

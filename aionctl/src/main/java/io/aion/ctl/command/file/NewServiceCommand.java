@@ -1,0 +1,112 @@
+package io.aion.ctl.command.file;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.command.RootCommand;
+import io.aion.ctl.create.NewService;
+import io.aion.ctl.create.NewService.Made;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Makes a microservice that runs at once. Needs no AION. */
+@Command(
+        name = "service",
+        description = {
+            "Creates a microservice that is ready to run: a folder NAME with code, a test, an image build and the"
+                    + " client, and an entry in the services.yml next to it. Overwrites nothing. If the entry can't be"
+                    + " appended to the file, prints it."
+        },
+        mixinStandardHelpOptions = true,
+        versionProvider = RootCommand.Version.class)
+public final class NewServiceCommand implements Callable<Integer> {
+
+    @Parameters(paramLabel = "NAME", description = "Name of the microservice in services.yml.")
+    @SuppressWarnings("NullAway.Init") // required
+    private String name;
+
+    @Option(
+            names = {"-l", "--lang"},
+            paramLabel = "LANG",
+            description = "Language: python, go, node or java. Needed unless there is --template or --from.")
+    private String language = "";
+
+    @Option(
+            names = {"-t", "--template"},
+            paramLabel = "TEMPLATE",
+            description =
+                    "What it does from the start. detector: finds things in the frames of a camera, with a model of"
+                            + " yours; in Python. cycle: sends a kanban in each cycle, on time; in Java.")
+    private String template = "";
+
+    @Option(
+            names = "--from",
+            paramLabel = "READY-MADE",
+            description =
+                    "Copies a ready-made microservice, such as mqtt, as your own code in Python. If services.yml has"
+                            + " NAME as that ready-made, its settings stay.")
+    private String from = "";
+
+    @Option(
+            names = "--in",
+            paramLabel = "FOLDER",
+            defaultValue = ".",
+            description = "Parent folder, with the services.yml. Default: the current folder.")
+    private Path in = Path.of(".");
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private CommandSpec spec;
+
+    private final Env env;
+
+    public NewServiceCommand(Env env) {
+        this.env = env;
+    }
+
+    @Override
+    public Integer call() {
+        if (language.isEmpty() && template.isEmpty() && from.isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "Missing required option: '--lang=LANG'");
+        }
+        Made made = make();
+        env.say(made.folder() + " was created; to test it: "
+                + made.folder().resolve("run").toAbsolutePath().normalize() + " --test");
+        if (made.entry().isEmpty()) {
+            String run = NewService.inClone(env.variable("AION_CLIENTS"))
+                    ? "type in AION's folder: make run SERVICES="
+                    : "type: aion run ";
+            env.say(made.file() + " has an entry for it; to run it, " + run
+                    + made.file().toAbsolutePath().normalize());
+        } else if (made.listed()) {
+            env.say(made.file() + " still starts the ready-made. To start your copy, add this line to '" + name + "':");
+            made.entry().forEach(env.out()::println);
+            env.out().flush();
+        } else {
+            env.say(made.file()
+                    + " was not changed, because its microservices are not at the end, one per line. Add this under"
+                    + " 'microservices':");
+            made.entry().forEach(line -> env.out().println("  " + line));
+            env.out().flush();
+        }
+        return ExitCode.OK.code();
+    }
+
+    private Made make() {
+        try {
+            String clients = env.variable("AION_CLIENTS");
+            return from.isEmpty()
+                    ? NewService.make(in.normalize(), name, language, template, clients)
+                    : NewService.copy(in.normalize(), name, from, language, template, clients);
+        } catch (IOException e) {
+            throw new Failure(ExitCode.REFUSED, "the microservice can't be created: " + e);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.aion.ctl.command.file;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.command.CommandAliases;
+import io.aion.ctl.command.OutputOption;
+import io.aion.ctl.command.fleet.RolloutStatusCommand;
+import io.aion.ctl.json.Json;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Makes an earlier file the one that AION runs by. */
+@Command(
+        name = "rollback",
+        description = "Applies an earlier services.yml again: the previous one, or the given revision.")
+public final class RollbackCommand extends AionCommand {
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "REVISION",
+            description = "Id from 'aionctl get revisions', or how it begins. Default: the previous one.")
+    private Optional<String> revision = Optional.empty();
+
+    @Mixin
+    private final FileReplacement replacement = new FileReplacement();
+
+    @Mixin
+    private final OutputOption output = new OutputOption();
+
+    public RollbackCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        List<String> ids = api.get(ApiService.BROKER, "/api/file/revisions").items().stream()
+                .map(one -> one.at("id").text())
+                .toList();
+        String id = revision.isEmpty() ? beforeRollout(api, ids).orElseGet(() -> chosen(ids)) : chosen(ids);
+        String text = api.text(ApiService.BROKER, "/api/file/revisions/" + id, true);
+        FileChange change = new FileChange(env(), output, "revision " + id, text, Optional.empty());
+        replacement.run(env(), api, change, true, "applied revision " + id);
+        return ExitCode.OK;
+    }
+
+    /** What the workers ran before an unfinished roll-out. After a stop, the previous revision would be the harmful one. */
+    private static Optional<String> beforeRollout(AionApi api, List<String> ids) {
+        Json rollout = RolloutStatusCommand.ask(api);
+        if (RolloutStatusCommand.isTakenBack(rollout)) {
+            return ids.stream().findFirst();
+        }
+        return Optional.of(rollout.at("previous").text())
+                .filter(id -> RolloutStatusCommand.isActive(rollout) && ids.contains(id));
+    }
+
+    /** Of those there are, newest first; the first is the present file. */
+    private String chosen(List<String> ids) {
+        if (revision.isEmpty()) {
+            return ids.stream()
+                    .skip(1)
+                    .findFirst()
+                    .orElseThrow(() -> new Failure(ExitCode.REFUSED, "there is no earlier file; nothing was changed"));
+        }
+        if (!CommandAliases.withoutKind(revision.get()).equals(revision.get())) {
+            throw new Failure(
+                    ExitCode.USAGE,
+                    "a rollback replaces the whole services.yml, not one microservice; 'aionctl rollback --dry-run' shows"
+                            + " what that would change");
+        }
+        List<String> meant =
+                ids.stream().filter(id -> id.startsWith(revision.get())).toList();
+        if (meant.size() != 1) {
+            throw new Failure(
+                    ExitCode.REFUSED,
+                    (meant.isEmpty() ? "no revision begins with " : meant.size() + " revisions begin with ")
+                            + revision.get() + "; 'aionctl get revisions' lists them");
+        }
+        return meant.getFirst();
+    }
+}

@@ -1,0 +1,67 @@
+package io.aion.ctl.command.file;
+
+import io.aion.ctl.Failure;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.CycleText;
+import io.aion.ctl.output.Table;
+import io.aion.services.Cycle;
+import io.aion.services.Microservice;
+import io.aion.services.ServicesFile;
+import io.aion.services.ServicesParser;
+import io.aion.topology.InstanceRoutes;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Warns of the cycles in a file that the device has not kept before. */
+final class UnprovenCycles {
+
+    private UnprovenCycles() {}
+
+    /** One line for each; none if status-kanban does not answer. */
+    static List<String> warnings(AionApi api, String name, String text) {
+        // Loading the parser takes longer than the rest of the command.
+        if (!text.contains("cycle")) {
+            return List.of();
+        }
+        ServicesFile file = ServicesParser.parse(text.getBytes(StandardCharsets.UTF_8), name)
+                .file()
+                .orElse(ServicesFile.empty());
+        List<Json> kept;
+        try {
+            kept = api.get(ApiService.STATUS, "/api/board/cycles/kept").items();
+        } catch (Failure e) {
+            return List.of();
+        }
+        List<String> lines = new ArrayList<>();
+        for (Microservice service : file.microservices().values()) {
+            service.cycle()
+                    .flatMap(cycle -> doubt(cycle, !InstanceRoutes.of(file).receives(service), kept))
+                    .ifPresent(doubt -> lines.add(Table.printable(
+                            name + ":" + service.line() + ": warning: '" + service.name() + "' " + doubt)));
+        }
+        return lines;
+    }
+
+    /** A device that has kept a cycle can keep a longer one. */
+    private static Optional<String> doubt(Cycle cycle, boolean source, List<Json> kept) {
+        Optional<Json> best = kept.stream()
+                .filter(one -> one.at("source").isTrue() == source)
+                .filter(one -> one.at("cycleMs").number(0) <= cycle.micros() / 1_000.0)
+                .max(Comparator.comparingDouble(one -> one.at("onTime").number(0)));
+        if (best.isPresent() && best.get().at("onTime").number(0) >= cycle.goal()) {
+            return Optional.empty();
+        }
+        String role = source ? "source" : "receiver";
+        return Optional.of("asks for " + cycle.goalText() + " on time for " + cycle.lengthText()
+                + ", which this device has not kept before ("
+                + best.map(one -> "the best of a " + role + " was " + CycleText.share(one) + " for "
+                                + CycleText.length(one.at("cycleMs").number(0)))
+                        .orElse("it has not yet measured a " + role + " with so short a cycle")
+                + ")");
+    }
+}

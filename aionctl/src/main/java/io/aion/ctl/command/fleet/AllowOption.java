@@ -1,0 +1,71 @@
+package io.aion.ctl.command.fleet;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.command.CommandAliases;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.Table;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Option;
+
+/** What another device may send to. */
+final class AllowOption {
+
+    @Option(
+            names = "--allow",
+            paramLabel = "SERVICE",
+            split = ",",
+            description = "Microservices here that the other device may send to, or all. Default: none.")
+    private List<String> services = List.of();
+
+    /** The body of a call. */
+    Map<String, Json> body() {
+        return body(services);
+    }
+
+    static Map<String, Json> body(List<String> services) {
+        Map<String, Json> body = new LinkedHashMap<>();
+        body.put(
+                "allow",
+                new Json.Arr(services.stream()
+                        .map(CommandAliases::service)
+                        .map(Json::of)
+                        .toList()));
+        return body;
+    }
+
+    boolean isNone() {
+        return services.isEmpty();
+    }
+
+    /** Says what came of {@code --manage} or {@code --no-manage}. */
+    static void describeManaging(Env env, Json device) {
+        String name = device.at("name").text();
+        if (device.at("manages").isNull()) {
+            throw new Failure(ExitCode.REFUSED, "this AION is too old to be a worker; update it");
+        }
+        env.out()
+                .println(Table.printable(
+                        device.at("manages").isTrue()
+                                ? name
+                                        + " manages this device: it replaces services.yml here as soon as a targetNode there names this device"
+                                : name + " does not manage this device; services.yml here stays as it is"));
+        if (device.at("manages").isTrue() && !device.at("masterFault").text().isEmpty()) {
+            env.say(Table.printable("Not connected to " + name + " yet: "
+                    + device.at("masterFault").text()));
+        }
+    }
+
+    /** How a device stands, for a person. */
+    static String describe(Json device) {
+        String services = device.at("allowed").items().stream().map(Json::text).collect(Collectors.joining(", "));
+        String name = device.at("name").text();
+        return services.isEmpty()
+                ? name + " may send to no microservice here. To allow one: aionctl device allow " + name + " SERVICE"
+                : name + " may send here to: " + services;
+    }
+}

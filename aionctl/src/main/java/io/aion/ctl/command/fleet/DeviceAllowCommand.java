@@ -1,0 +1,77 @@
+package io.aion.ctl.command.fleet;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.json.JsonWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Says what another device may send to. */
+@Command(
+        name = "allow",
+        description = "Lets a device that has joined send to more microservices here, or manage this device.")
+public final class DeviceAllowCommand extends AionCommand {
+
+    @Parameters(index = "0", paramLabel = "NAME", description = "Name of the device.")
+    @SuppressWarnings("NullAway.Init") // required
+    private String name;
+
+    @Parameters(index = "1..*", paramLabel = "SERVICE", arity = "0..*", description = "Microservices, or all.")
+    private List<String> services = new ArrayList<>();
+
+    @Option(names = "--only", description = "Takes away what is not named here.")
+    private boolean only;
+
+    @Option(
+            names = "--manage",
+            description =
+                    "Makes this device a worker: the other one may replace services.yml here, and so run any program.")
+    private boolean manage;
+
+    @Option(names = "--no-manage", description = "Takes that right away. What runs here goes on.")
+    private boolean noManage;
+
+    public DeviceAllowCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        if (manage && noManage) {
+            throw new Failure(ExitCode.USAGE, "--manage and --no-manage exclude each other");
+        }
+        boolean sending = !services.isEmpty() || only;
+        if (!sending && !manage && !noManage) {
+            throw new Failure(
+                    ExitCode.USAGE,
+                    "a microservice is missing, or all, or --manage; --only without one takes all away");
+        }
+        Map<String, Json> body = AllowOption.body(services);
+        body.put("only", new Json.Bool(only));
+        if (manage || noManage) {
+            body.put("manage", new Json.Bool(manage));
+        }
+        Json device = api.send(
+                ApiService.BROKER,
+                "PUT",
+                "/api/trust/" + AionApi.escaped(name),
+                "application/json",
+                JsonWriter.line(new Json.Obj(body)));
+        if (sending) {
+            env().out().println(AllowOption.describe(device));
+        }
+        if (manage || noManage) {
+            AllowOption.describeManaging(env(), device);
+        }
+        return ExitCode.OK;
+    }
+}

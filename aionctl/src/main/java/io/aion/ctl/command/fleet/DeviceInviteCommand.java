@@ -1,0 +1,59 @@
+package io.aion.ctl.command.fleet;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.json.JsonWriter;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Lets another device join. */
+@Command(
+        name = "invite",
+        description =
+                "Prints a code with which another device can join this one: once, and within an hour. Type it there"
+                        + " behind 'aionctl device join'.")
+public final class DeviceInviteCommand extends AionCommand {
+
+    @Mixin
+    private final AllowOption allowed = new AllowOption();
+
+    @Option(
+            names = "--address",
+            paramLabel = "HOST[:PORT]",
+            description = "How the other device reaches this one. Default: an address of this machine.")
+    private @Nullable String address;
+
+    public DeviceInviteCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        Map<String, Json> body = allowed.body();
+        if (address != null) {
+            body.put("address", Json.of(address));
+        }
+        String code = api.send(
+                        ApiService.BROKER,
+                        "POST",
+                        "/api/trust/invitations",
+                        "application/json",
+                        JsonWriter.line(new Json.Obj(body)))
+                .at("code")
+                .text();
+        env().out().println(code);
+        env().say("Within an hour, run on the other device: aionctl device join " + code);
+        env().say("To make that device a worker of this one, add --manage there.");
+        if (allowed.isNone()) {
+            env().say("It may then send to no microservice here. To allow one: aionctl device allow NAME SERVICE");
+        }
+        return ExitCode.OK;
+    }
+}

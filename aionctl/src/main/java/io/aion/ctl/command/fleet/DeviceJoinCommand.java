@@ -1,0 +1,88 @@
+package io.aion.ctl.command.fleet;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.command.OutputOption;
+import io.aion.ctl.command.file.FileAnswer;
+import io.aion.ctl.command.file.FileChange;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.json.JsonWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Joins another device. */
+@Command(name = "join", description = "Joins the device on which 'aionctl device invite' has printed the code.")
+public final class DeviceJoinCommand extends AionCommand {
+
+    @Parameters(
+            paramLabel = "CODE",
+            arity = "1..*",
+            description = "The code, in upper or lower case, with or without dashes and spaces.")
+    private List<String> code = new ArrayList<>();
+
+    @Mixin
+    private final AllowOption allowed = new AllowOption();
+
+    @Option(
+            names = "--manage",
+            description =
+                    "Makes this device a worker: the other one may replace services.yml here, and so run any program.")
+    private boolean manage;
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "Gives this device its deviceName first. Only for a device that runs no microservice yet.")
+    private String name = "";
+
+    public DeviceJoinCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        if (!name.isEmpty()) {
+            giveName(api);
+        }
+        Map<String, Json> body = allowed.body();
+        body.put("code", Json.of(String.join("", code)));
+        if (manage) {
+            body.put("manage", new Json.Bool(true));
+        }
+        Json device = api.send(
+                ApiService.BROKER, "POST", "/api/trust", "application/json", JsonWriter.line(new Json.Obj(body)));
+        env().out().println("joined " + device.at("name").text());
+        if (manage) {
+            AllowOption.describeManaging(env(), device);
+        } else {
+            env().say(AllowOption.describe(device));
+        }
+        return ExitCode.OK;
+    }
+
+    private void giveName(AionApi api) {
+        if (!api.get(ApiService.BROKER, "/api/services").items().isEmpty()) {
+            throw new Failure(
+                    ExitCode.REFUSED,
+                    "this device runs microservices, so --name leaves its services.yml alone. Write deviceName into it,"
+                            + " and join without --name");
+        }
+        String file = "deviceName: " + JsonWriter.line(Json.of(name)) + "\nmicroservices: {}\n";
+        FileAnswer answer = new FileChange(env(), new OutputOption(), "--name", file, Optional.empty())
+                .answer(api, "PUT", "/api/file");
+        if (answer.wrong()) {
+            answer.sayFaults(env());
+            throw new Failure(ExitCode.USAGE, "that can't be the name of a device; nothing was changed");
+        }
+    }
+}

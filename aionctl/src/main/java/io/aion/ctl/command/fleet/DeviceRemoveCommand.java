@@ -1,0 +1,34 @@
+package io.aion.ctl.command.fleet;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Ends the trust in a device. */
+@Command(
+        name = "remove",
+        description = "Ends the trust in a device and its connections. Kanban for it wait until it joins again.")
+public final class DeviceRemoveCommand extends AionCommand {
+
+    @Parameters(paramLabel = "NAME", description = "Name of the device.")
+    @SuppressWarnings("NullAway.Init") // required
+    private String name;
+
+    public DeviceRemoveCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        api.send(ApiService.BROKER, "DELETE", "/api/trust/" + AionApi.escaped(name), "", "");
+        env().out().println("removed " + name);
+        env().say("If " + name + " still runs, remove this device there too.");
+        env().say("Kanban that wait for it stay here. Once services.yml no longer sends to it, 'aionctl drain SERVICE'"
+                + " with the name of their next service moves them to dead.");
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,216 @@
+package io.aion.ctl.command.fleet;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.api.HttpAnswer;
+import io.aion.ctl.command.NamedEntries;
+import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.Ages;
+import io.aion.ctl.output.HealthText;
+import io.aion.ctl.output.Table;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** The other devices: those of the file, and those that have joined. */
+@Command(
+        name = "devices",
+        description =
+                "Lists the other devices in services.yml and those that have joined, with what they may send to"
+                        + " here, and when they were last connected. For a worker it shows its health and whether it has its part of services.yml, the worst first.")
+public final class GetDevicesCommand extends ShowCommand {
+
+    private static final int OK = 200;
+    private static final int NOT_FOUND = 404;
+    /** From whoever would pass the call on to a service that is away. */
+    private static final Set<Integer> AWAY = Set.of(502, 503, 504);
+
+    /** Why it is not known who has joined, and whether kanban cross; empty if it is. */
+    private String unknown = "";
+
+    @Mixin
+    private final NamedEntries named = new NamedEntries();
+
+    public GetDevicesCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected Json ask(AionApi api) {
+        // Where the services are processes of their own, each knows one half.
+        unknown = "";
+        HttpAnswer listed = api.exchange(ApiService.BROKER, "GET", "/api/devices", "", "");
+        Optional<Json> trusted = ofSendAnything(api, "/api/trust");
+        Json all = trusted.isEmpty()
+                ? api.json(listed)
+                : merged(listed.status() == NOT_FOUND ? Json.NULL : api.json(listed), trusted.get());
+        Json known = ofSendAnything(api, "/api/transfers")
+                .map(transfers -> withSending(all, transfers))
+                .orElse(all);
+        HttpAnswer workers = api.exchange(ApiService.BROKER, "GET", "/api/workers", "", "");
+        // An older AION has none, and a broker that stands by does not know.
+        return named.of(workers.status() == OK ? withWorkers(known, api.json(workers)) : known, "name", "get devices");
+    }
+
+    /** The devices of the file are worth seeing without it, too. */
+    private Optional<Json> ofSendAnything(AionApi api, String path) {
+        HttpAnswer answer = api.exchange(ApiService.BROKER, "GET", path, "", "");
+        if (AWAY.contains(answer.status())) {
+            unknown = answer.problem();
+        }
+        return answer.status() == NOT_FOUND || AWAY.contains(answer.status())
+                ? Optional.empty()
+                : Optional.of(api.json(answer));
+    }
+
+    @Override
+    public String note(Json answer) {
+        return unknown.isEmpty() ? "" : "who has joined and whether kanban cross is not known: " + unknown;
+    }
+
+    private static Json withSending(Json devices, Json transfers) {
+        return new Json.Arr(devices.items().stream()
+                .<Json>map(device -> {
+                    Map<String, Json> fields = new LinkedHashMap<>(device.fields());
+                    transfers.items().stream()
+                            .filter(sending -> sending.at("device")
+                                    .text()
+                                    .equals(device.at("name").text()))
+                            .forEach(sending -> {
+                                fields.put("sending", sending.at("state"));
+                                fields.put("why", sending.at("why"));
+                            });
+                    return new Json.Obj(fields);
+                })
+                .toList());
+    }
+
+    private static Json withWorkers(Json devices, Json workers) {
+        Map<String, Map<String, Json>> all = new LinkedHashMap<>();
+        devices.items().forEach(device -> all.put(device.at("name").text(), new LinkedHashMap<>(device.fields())));
+        workers.items()
+                .forEach(worker -> all.computeIfAbsent(
+                                worker.at("name").text(), _ -> new LinkedHashMap<>(Map.of("name", worker.at("name"))))
+                        .put("worker", worker));
+        return new Json.Arr(all.values().stream()
+                .<Json>map(Json.Obj::new)
+                .sorted(Comparator.comparingInt(device -> HealthText.rank(device.at("worker"))))
+                .toList());
+    }
+
+    private static Json merged(Json listed, Json trusted) {
+        Map<String, Map<String, Json>> devices = new LinkedHashMap<>();
+        for (Json device : listed.items()) {
+            Map<String, Json> fields = new LinkedHashMap<>(device.fields());
+            fields.put("joined", new Json.Bool(false));
+            devices.put(device.at("name").text(), fields);
+        }
+        for (Json device : trusted.items()) {
+            Map<String, Json> fields = devices.computeIfAbsent(device.at("name").text(), _ -> new LinkedHashMap<>());
+            fields.putAll(device.fields());
+            fields.put("joined", new Json.Bool(true));
+        }
+        return new Json.Arr(devices.values().stream().<Json>map(Json.Obj::new).toList());
+    }
+
+    @Override
+    protected List<String> lines(Json answer, int width) {
+        if (answer.items().isEmpty()) {
+            return List.of("none");
+        }
+        List<String> heads = new ArrayList<>(
+                List.of("DEVICE", "ADDRESS", "JOINED", "MAY SEND TO", "CONNECTED", "SSH>", "USER", "AION HOME"));
+        boolean sending =
+                answer.items().stream().anyMatch(device -> !device.at("sending").isNull());
+        if (sending) {
+            heads.addAll(List.of("SENDING", "WHY"));
+        }
+        boolean workers =
+                answer.items().stream().anyMatch(device -> !device.at("worker").isNull());
+        if (workers) {
+            // The columns for SSH make room.
+            heads.subList(5, 8).clear();
+            heads.addAll(1, List.of("HEALTH!", "AGE>", "WAITING>", "PARKED>", "PART"));
+        }
+        Table table = new Table(heads.toArray(String[]::new));
+        for (Json device : answer.items()) {
+            List<String> cells = new ArrayList<>(List.of(
+                    device.at("name").text(),
+                    address(device),
+                    device.at("joined").isNull() ? "" : device.at("joined").isTrue() ? "yes" : "no",
+                    device.at("allowed").items().stream().map(Json::text).collect(Collectors.joining(",")),
+                    connected(device),
+                    device.at("sshPort").text(),
+                    device.at("username").text(),
+                    device.at("aionHome").text()));
+            if (sending) {
+                cells.addAll(
+                        List.of(device.at("sending").text(), device.at("why").text()));
+            }
+            if (workers) {
+                Json worker = device.at("worker");
+                cells.subList(5, 8).clear();
+                cells.addAll(
+                        1,
+                        List.of(
+                                HealthText.headline(worker),
+                                HealthText.age(worker),
+                                worker.at("health", "waiting").text(),
+                                worker.at("health", "dead").text(),
+                                worker.at("state").text()));
+            }
+            table.row(cells.toArray(String[]::new));
+        }
+        // Below the table, where no reason is cut.
+        return Stream.concat(
+                        table.lines(width).stream(),
+                        answer.items().stream()
+                                .flatMap(GetDevicesCommand::reasons)
+                                .map(Table::printable))
+                .toList();
+    }
+
+    private static Stream<String> reasons(Json device) {
+        String name = device.at("name").text();
+        String fault = device.at("masterFault").text();
+        String trouble = HealthText.trouble(device.at("worker"));
+        return Stream.of(
+                        trouble.isEmpty() ? "" : name + ": " + trouble,
+                        device.at("worker", "why").text().isEmpty()
+                                ? ""
+                                : name + ": " + PartDelivery.outcome(device.at("worker")),
+                        device.at("manages").isTrue()
+                                ? name + " manages this device"
+                                        + (fault.isEmpty() ? "" : ", but is not connected: " + fault)
+                                : "")
+                .filter(line -> !line.isEmpty());
+    }
+
+    private static String address(Json device) {
+        if (device.at("addr").isNull() && device.at("worker").isNull()) {
+            return "not in services.yml";
+        }
+        String address = device.at("addr").text();
+        return address.isEmpty() ? "connects by itself" : address;
+    }
+
+    private String connected(Json device) {
+        if (!device.at("joined").isTrue()) {
+            return "";
+        }
+        String seen = device.at("seen").text();
+        return device.at("connected").isTrue()
+                ? "now"
+                : seen.isEmpty() ? "never" : Ages.since(seen, env().clock().instant()) + " ago";
+    }
+}

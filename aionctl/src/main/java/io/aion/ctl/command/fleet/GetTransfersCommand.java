@@ -1,0 +1,138 @@
+package io.aion.ctl.command.fleet;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.NamedEntries;
+import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.Ages;
+import io.aion.ctl.output.Sizes;
+import io.aion.ctl.output.Table;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** What crosses to other devices. */
+@Command(
+        name = "transfers",
+        description =
+                "Lists for each other device how many kanban wait, and the kanban with files on their way: progress,"
+                        + " rate, time left, and why they wait.")
+public final class GetTransfersCommand extends ShowCommand {
+
+    @Mixin
+    private final NamedEntries named = new NamedEntries();
+
+    public GetTransfersCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected Json ask(AionApi api) {
+        return named.of(api.get(ApiService.BROKER, "/api/transfers"), "device", "get transfers");
+    }
+
+    @Override
+    protected List<String> lines(Json answer, int width) {
+        if (answer.items().isEmpty()) {
+            return List.of("none");
+        }
+        Table table = new Table(
+                "DEVICE",
+                "STATE",
+                "WAITING>",
+                "KANBAN!",
+                "SERVICE",
+                "FILES>",
+                "SIZE>",
+                "DONE>",
+                "RATE>",
+                "LEFT>",
+                "WHY");
+        for (Json device : answer.items()) {
+            table.row(
+                    device.at("device").text(),
+                    device.at("state").text(),
+                    device.at("queued").isNull() ? "-" : device.at("queued").text(),
+                    "",
+                    "",
+                    "",
+                    "",
+                    "",
+                    rate(device),
+                    "",
+                    device.at("why").text());
+            for (Json transfer : device.at("transfers").items()) {
+                table.row(
+                        "",
+                        "",
+                        "",
+                        transfer.at("kanban").text(),
+                        service(transfer),
+                        transfer.at("files").text(),
+                        Sizes.of(transfer.at("bytes").number(0)),
+                        done(transfer),
+                        rate(transfer),
+                        left(transfer),
+                        // The device's own reason stands above.
+                        transfer.at("why").text().equals(device.at("why").text())
+                                ? ""
+                                : transfer.at("why").text());
+            }
+        }
+        return table.lines(width);
+    }
+
+    @Override
+    public List<String> news(Json answer) {
+        List<String> lines = new ArrayList<>();
+        for (Json device : answer.items()) {
+            String name = device.at("device").text();
+            lines.add(printable(name + " " + device.at("state").text()
+                    + (device.at("queued").isNull()
+                            ? ""
+                            : ", waiting " + device.at("queued").text())
+                    + why(device)));
+            for (Json transfer : device.at("transfers").items()) {
+                lines.add(printable(name + " kanban " + transfer.at("kanban").text() + " " + service(transfer) + ", "
+                        + done(transfer) + " of "
+                        + Sizes.of(transfer.at("bytes").number(0)) + ", " + rate(transfer)
+                        + (left(transfer).isEmpty() ? "" : ", " + left(transfer) + " left") + why(transfer)));
+            }
+        }
+        return lines;
+    }
+
+    private static String printable(String line) {
+        return Table.printable(line);
+    }
+
+    private static String why(Json of) {
+        String why = of.at("why").text();
+        return why.isEmpty() ? "" : ": " + why;
+    }
+
+    private static String service(Json transfer) {
+        return (transfer.at("direction").text().equals("in") ? "in for " : "out for ")
+                + transfer.at("service").text() + "-" + transfer.at("number").text();
+    }
+
+    /** Not 100 % before all is there. */
+    private static String done(Json transfer) {
+        double bytes = transfer.at("bytes").number(0);
+        return bytes == 0 ? "-" : (long) (100 * transfer.at("done").number(0) / bytes) + " %";
+    }
+
+    private static String rate(Json of) {
+        return Sizes.of(of.at("rate").number(0)) + "/s";
+    }
+
+    private static String left(Json transfer) {
+        return transfer.at("left").isNull()
+                ? ""
+                : Ages.of(Duration.ofSeconds((long) transfer.at("left").number(0)));
+    }
+}

@@ -1,0 +1,72 @@
+package io.aion.ctl.command.fleet;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.Pause;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.Table;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Says whether the workers have got their new parts. */
+public final class PartDelivery {
+
+    /** A connected worker takes about a second. */
+    private static final Duration WAIT = Duration.ofSeconds(10);
+
+    private static final Duration EVERY = Duration.ofMillis(200);
+
+    private PartDelivery() {}
+
+    /**
+     * Waits for those that are connected.
+     *
+     * @param changed names of the workers whose part has changed
+     * @throws Failure if one refuses its part
+     */
+    public static void await(Env env, AionApi api, List<String> changed) {
+        long end = System.nanoTime() + WAIT.toNanos();
+        List<Json> workers;
+        do {
+            workers = api.get(ApiService.BROKER, "/api/workers").items().stream()
+                    .filter(worker -> changed.contains(worker.at("name").text()))
+                    .toList();
+        } while (any(workers, "pending") && Pause.until(end, EVERY));
+        Map<String, String> namesByOutcome = new LinkedHashMap<>();
+        workers.forEach(worker ->
+                namesByOutcome.merge(outcome(worker), worker.at("name").text(), (names, name) -> names + ", " + name));
+        namesByOutcome.forEach((outcome, names) -> env.say(Table.printable(names + ": " + outcome)));
+        Json rollout = RolloutStatusCommand.ask(api);
+        if (RolloutStatusCommand.isActive(rollout)) {
+            env.say(Table.printable(rollout.at("summary").text()));
+            env.say("If the change does harm, AION takes it back. To follow it: aionctl rollout status");
+        }
+        if (any(workers, "refused")) {
+            throw new Failure(
+                    ExitCode.REFUSED,
+                    "the file is in effect, but not on every worker. AION keeps trying; 'aionctl get devices' shows how it stands");
+        }
+    }
+
+    /** How a worker of {@code GET /api/workers} stands, for a person. */
+    static String outcome(Json worker) {
+        String state = worker.at("state").text();
+        String why = worker.at("why").text();
+        String words = switch (state) {
+            case "current" -> "has its part";
+            case "pending" -> "its part is on the way";
+            case "waiting" -> "gets its part in a later step of the roll-out";
+            default -> state;
+        };
+        return why.isEmpty() ? words : words + " (" + why + ")";
+    }
+
+    private static boolean any(List<Json> workers, String state) {
+        return workers.stream().anyMatch(worker -> worker.at("state").text().equals(state));
+    }
+}

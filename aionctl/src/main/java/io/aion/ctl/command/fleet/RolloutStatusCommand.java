@@ -1,0 +1,101 @@
+package io.aion.ctl.command.fleet;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.command.OutputOption;
+import io.aion.ctl.command.Pause;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.RolloutText;
+import io.aion.ctl.output.Table;
+import java.time.Duration;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Follows a roll-out to its end, as kubectl's command of this name does. */
+@Command(
+        name = "status",
+        description = "Follows the roll-out until it ends, then shows its steps and figures. Ends with code 7 if it was"
+                + " taken back.")
+public final class RolloutStatusCommand extends AionCommand {
+
+    private static final Duration EVERY = Duration.ofMillis(500);
+
+    @Option(
+            names = {"-w", "--watch"},
+            arity = "0..1",
+            fallbackValue = "true",
+            paramLabel = "true|false",
+            description = "With --watch=false, shows how it stands now and does not wait.")
+    private boolean watch = true;
+
+    @Mixin
+    private final OutputOption output = new OutputOption();
+
+    public RolloutStatusCommand(Env env) {
+        super(env);
+    }
+
+    /** The master's answer; {@link Json#NULL} from an AION without roll-outs. */
+    public static Json ask(AionApi api) {
+        try {
+            return api.get(ApiService.BROKER, "/api/rollout");
+        } catch (Failure e) {
+            if (e.exit() != ExitCode.REFUSED || e.isDenied()) {
+                throw e;
+            }
+            return Json.NULL;
+        }
+    }
+
+    public static boolean isActive(Json rollout) {
+        return Set.of("running", "paused").contains(rollout.at("state").text());
+    }
+
+    public static boolean isTakenBack(Json rollout) {
+        return Set.of("stopped", "undone").contains(rollout.at("state").text());
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        Json rollout = watch ? follow(api) : ask(api);
+        output.show(env(), rollout, width -> RolloutText.lines(rollout, width));
+        if (!isTakenBack(rollout)) {
+            return ExitCode.OK;
+        }
+        RolloutText.advice(rollout).forEach(env()::say);
+        return ExitCode.TAKEN_BACK;
+    }
+
+    /** A roll-out outlasts a restart of the master, so this waits for one. */
+    private Json follow(AionApi api) {
+        Json rollout = ask(api);
+        String said = "";
+        String news = rollout.at("summary").text();
+        while (isActive(rollout)) {
+            if (!news.equals(said)) {
+                said = news;
+                env().say(Table.printable(news));
+                env().err().flush();
+            }
+            if (!Pause.until(Long.MAX_VALUE, EVERY)) {
+                throw new Failure(ExitCode.INTERRUPTED, "");
+            }
+            try {
+                rollout = ask(api);
+                news = rollout.at("summary").text();
+            } catch (Failure e) {
+                if (e.exit() != ExitCode.UNREACHABLE) {
+                    throw e;
+                }
+                news = "aionctl: " + e.getMessage();
+            }
+        }
+        return rollout;
+    }
+}

@@ -1,0 +1,65 @@
+package io.aion.ctl.command.fleet;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.api.HttpAnswer;
+import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.json.Json;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Gives a transfer up. */
+@Command(
+        name = "cancel",
+        description =
+                "Gives up a kanban with files on its way. It is parked, and 'aionctl dead resend' sends it again.")
+public final class TransferCancelCommand extends AionCommand {
+
+    private static final int NOT_FOUND = 404;
+
+    @Parameters(paramLabel = "KANBAN", description = "Id of the kanban, as 'aionctl get transfers' shows it.")
+    @SuppressWarnings("NullAway.Init") // required
+    private String kanban;
+
+    public TransferCancelCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        for (String device : devices(api.get(ApiService.BROKER, "/api/transfers"))) {
+            String path = "/api/transfers/" + AionApi.escaped(device) + "/" + AionApi.escaped(kanban);
+            HttpAnswer answer = api.exchange(ApiService.BROKER, "DELETE", path, "", "");
+            if (answer.status() != NOT_FOUND) {
+                api.json(answer);
+                env().out().println("cancelled " + kanban + " for " + device);
+                env().say("It is parked: 'aionctl dead resend' sends it again.");
+                return ExitCode.OK;
+            }
+        }
+        throw new Failure(
+                ExitCode.REFUSED,
+                "kanban " + kanban + " is not on its way; 'aionctl get transfers' lists those that are");
+    }
+
+    /** Where it is on its way. While a device is away its kanban are not listed, unless they had begun: it may be for each of those. */
+    private List<String> devices(Json all) {
+        List<String> sending = all.items().stream()
+                .filter(device -> device.at("transfers").items().stream()
+                        .anyMatch(transfer -> transfer.at("kanban").text().equals(kanban)
+                                && transfer.at("direction").text().equals("out")))
+                .map(device -> device.at("device").text())
+                .toList();
+        return !sending.isEmpty()
+                ? sending
+                : all.items().stream()
+                        .filter(device -> List.of("waiting", "paused")
+                                .contains(device.at("state").text()))
+                        .map(device -> device.at("device").text())
+                        .toList();
+    }
+}

@@ -1,0 +1,42 @@
+package io.aion.ctl.command.fleet;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Stops the sending to a device. */
+@Command(
+        name = "pause",
+        description = "Stops sending to a device, also after a restart. Kanban for it wait, and files go on later where"
+                + " they stopped.")
+public final class TransferPauseCommand extends AionCommand {
+
+    @Parameters(paramLabel = "DEVICE", description = "Name of the device.")
+    @SuppressWarnings("NullAway.Init") // required
+    private String device;
+
+    public TransferPauseCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        steer(api, device, true);
+        env().out().println("paused " + device);
+        env().say("'aionctl transfer resume " + device + "' lets it go on.");
+        return ExitCode.OK;
+    }
+
+    static void steer(AionApi api, String device, boolean paused) {
+        api.send(
+                ApiService.BROKER,
+                "PUT",
+                "/api/transfers/" + AionApi.escaped(device),
+                "application/json",
+                "{\"paused\":" + paused + "}");
+    }
+}

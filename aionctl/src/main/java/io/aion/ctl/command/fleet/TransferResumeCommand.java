@@ -1,0 +1,28 @@
+package io.aion.ctl.command.fleet;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.command.AionCommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Lets the sending to a device go on. */
+@Command(name = "resume", description = "Sends to a device again, after 'aionctl transfer pause'.")
+public final class TransferResumeCommand extends AionCommand {
+
+    @Parameters(paramLabel = "DEVICE", description = "Name of the device.")
+    @SuppressWarnings("NullAway.Init") // required
+    private String device;
+
+    public TransferResumeCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        TransferPauseCommand.steer(api, device, false);
+        env().out().println("resumed " + device);
+        return ExitCode.OK;
+    }
+}

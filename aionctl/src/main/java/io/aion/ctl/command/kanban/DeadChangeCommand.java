@@ -1,0 +1,108 @@
+package io.aion.ctl.command.kanban;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.command.DeviceAnswers;
+import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.json.Json;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * Does something with one or with all. Each that was done is a line of its own, so that a failure in the middle shows where. The
+ * first id that is refused ends it; of all, the others go on.
+ */
+@Command
+abstract class DeadChangeCommand extends AionCommand {
+
+    @Parameters(arity = "0..*", paramLabel = "ID", description = "Ids of the kanban.")
+    private List<String> ids = new ArrayList<>();
+
+    @Option(names = "--all", description = "All parked kanban of one device. Goes on after one that is refused.")
+    private boolean all;
+
+    @Option(names = "--queue", paramLabel = "QUEUE", description = "With --all: only those in 'dead' or 'unrouted'.")
+    private @Nullable DeadQueue queue;
+
+    @Mixin
+    private final DeviceOption device = new DeviceOption();
+
+    DeadChangeCommand(Env env) {
+        super(env);
+    }
+
+    /** The call for one of them; answers what has been done to it. */
+    abstract String changed(AionApi api, String path);
+
+    @Override
+    protected final ExitCode run(AionApi api) {
+        if (all != ids.isEmpty()) {
+            throw new Failure(ExitCode.USAGE, "give either ids or --all");
+        }
+        if (all) {
+            if (device.name().isEmpty() && DeviceAnswers.hasWorkers(api)) {
+                env().say(
+                                "aionctl: --all is only for the master's own kanban; for those of a worker, add --device NAME");
+            }
+            return changeAll(device.of(api));
+        }
+        for (String id : ids) {
+            env().out()
+                    .println(id + " "
+                            + DeviceAnswers.whereParked(api, device, path(id), there -> changed(there, path(id))));
+        }
+        return ExitCode.OK;
+    }
+
+    /** AION lists the oldest ones only, and the next when these are gone. Each id has one turn: what is resent may be parked again. */
+    private ExitCode changeAll(AionApi api) {
+        Set<String> seen = new HashSet<>();
+        int refused = 0;
+        for (List<String> next = unseen(api, seen); !next.isEmpty(); next = unseen(api, seen)) {
+            for (String id : next) {
+                try {
+                    env().out().println(id + " " + changed(api, path(id)));
+                } catch (Failure failure) {
+                    if (failure.exit() != ExitCode.REFUSED || failure.isDenied()) {
+                        throw failure;
+                    }
+                    env().say(id + " refused: " + failure.getMessage());
+                    refused++;
+                }
+            }
+        }
+        if (seen.isEmpty()) {
+            env().say("there are no parked kanban");
+        }
+        if (refused > 0) {
+            throw new Failure(ExitCode.REFUSED, refused + " of " + seen.size() + " kanban were refused");
+        }
+        return ExitCode.OK;
+    }
+
+    private List<String> unseen(AionApi api, Set<String> seen) {
+        return DeadQueue.letters(api, queue).stream()
+                .map(letter -> letter.at("id").text())
+                .filter(seen::add)
+                .toList();
+    }
+
+    private static String path(String id) {
+        return "/api/dead/" + AionApi.escaped(id);
+    }
+
+    final Json call(AionApi api, String method, String path) {
+        return api.send(ApiService.BROKER, method, path, "", "");
+    }
+}

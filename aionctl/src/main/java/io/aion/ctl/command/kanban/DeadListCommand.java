@@ -1,0 +1,101 @@
+package io.aion.ctl.command.kanban;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.command.DeviceAnswers;
+import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.Table;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Lists them. */
+@Command(
+        name = "list",
+        description = "Lists parked kanban, without changing them. On a master also those of its workers.")
+public final class DeadListCommand extends ShowCommand {
+
+    /** Columns for both ids, the time, and something of the rest. */
+    private static final int WIDE = 150;
+
+    @Option(names = "--queue", paramLabel = "QUEUE", description = "Only those in 'dead' or 'unrouted'.")
+    private @Nullable DeadQueue queue;
+
+    @Mixin
+    private final DeviceOption device = new DeviceOption();
+
+    private DeviceAnswers devices = DeviceAnswers.NONE;
+
+    public DeadListCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected Json ask(AionApi api) {
+        devices = device.askAll(api, "/api/dead?queue=" + (queue == null ? "dead,unrouted" : queue));
+        return new Json.Arr(
+                devices.isEmpty()
+                        ? DeadQueue.letters(device.of(api), queue)
+                        : devices.found()
+                                .flatMap(answer -> answer.at("body").items().stream()
+                                        .map(letter -> letter.with("device", answer.at("device"))))
+                                .toList());
+    }
+
+    @Override
+    public String warning(AionApi api) {
+        return devices.warning();
+    }
+
+    @Override
+    public List<String> lines(Json answer, int width) {
+        if (answer.items().isEmpty()) {
+            return new ArrayList<>(List.of("none"));
+        }
+        return width < WIDE ? narrow(answer).lines(width) : wide(answer).lines(width);
+    }
+
+    private Table wide(Json answer) {
+        Table table = new Table("ID!", "HOST", "QUEUE", "SERVICE", "NO>", "AT", "FLOW!", "REASON");
+        for (Json letter : answer.items()) {
+            table.row(
+                    letter.at("id").text(),
+                    letter.at("virtualHost").text(),
+                    letter.at("queue").text(),
+                    letter.at("service").text(),
+                    letter.at("number").text(),
+                    letter.at("at").text(),
+                    letter.at("trail", "flow").text(),
+                    letter.at("reason").text());
+        }
+        return withDevices(table, answer);
+    }
+
+    /** The id leads to all else: `dead show`. */
+    private Table narrow(Json answer) {
+        Table table = new Table("ID!", "QUEUE", "SERVICE", "REASON");
+        for (Json letter : answer.items()) {
+            table.row(
+                    letter.at("id").text(),
+                    letter.at("queue").text(),
+                    letter.at("service").text(),
+                    letter.at("reason").text());
+        }
+        return withDevices(table, answer);
+    }
+
+    private Table withDevices(Table table, Json answer) {
+        return devices.isEmpty()
+                ? table
+                : table.withFirst(
+                        "DEVICE",
+                        answer.items().stream()
+                                .map(letter -> letter.at("device").text())
+                                .toList());
+    }
+}

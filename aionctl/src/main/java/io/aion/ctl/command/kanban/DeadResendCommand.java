@@ -1,0 +1,20 @@
+package io.aion.ctl.command.kanban;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.api.AionApi;
+import picocli.CommandLine.Command;
+
+/** Sends them again. */
+@Command(name = "resend", description = "Sends parked kanban to their original target again, with the same id.")
+public final class DeadResendCommand extends DeadChangeCommand {
+
+    public DeadResendCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    String changed(AionApi api, String path) {
+        String to = call(api, "POST", path + "/resend").at("to").text();
+        return to.isEmpty() ? "resent" : "resent to " + to;
+    }
+}

@@ -1,0 +1,41 @@
+package io.aion.ctl.command.kanban;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.DeviceAnswers;
+import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.json.YamlWriter;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Shows one. */
+@Command(name = "show", description = "Shows everything about one parked kanban.")
+public final class DeadShowCommand extends ShowCommand {
+
+    @Parameters(paramLabel = "ID", description = "Id of the kanban.")
+    @SuppressWarnings("NullAway.Init") // required
+    private String id;
+
+    @Mixin
+    private final DeviceOption device = new DeviceOption();
+
+    public DeadShowCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected Json ask(AionApi api) {
+        String path = "/api/dead/" + AionApi.escaped(id);
+        return DeviceAnswers.whereParked(api, device, path, there -> there.get(ApiService.BROKER, path));
+    }
+
+    @Override
+    protected List<String> lines(Json answer, int width) {
+        return YamlWriter.write(answer).lines().toList();
+    }
+}

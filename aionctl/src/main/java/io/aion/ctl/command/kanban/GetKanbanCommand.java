@@ -1,0 +1,137 @@
+package io.aion.ctl.command.kanban;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.command.CommandAliases;
+import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.Ages;
+import io.aion.ctl.output.Keys;
+import io.aion.ctl.output.Table;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Finished kanban out of the log. */
+@Command(name = "kanban", description = "Lists finished kanban from the log, newest first.")
+public final class GetKanbanCommand extends ShowCommand {
+
+    /** Columns for both ids, the time, and something of the rest. */
+    private static final int WIDE = 150;
+
+    @Option(names = "--flow", paramLabel = "FLOW", description = "Only those of this flow.")
+    private @Nullable String flow;
+
+    @Option(names = "--service", paramLabel = "SERVICE", description = "Only those that this microservice finished.")
+    private @Nullable String service;
+
+    @Option(
+            names = "--from",
+            paramLabel = "TIME",
+            description = "Only those since this time (2026-01-31T10:20:30Z) or age (90s, 15m, 2h, 7d).")
+    private @Nullable String from;
+
+    @Option(names = "--to", paramLabel = "TIME", description = "Only those before this time or age.")
+    private @Nullable String to;
+
+    @Option(
+            names = "--meta",
+            paramLabel = "PATH=VALUE",
+            description = "Only those with this value in the metadata, such as result.class=bolt. May be repeated.")
+    private Map<String, String> meta = new LinkedHashMap<>();
+
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            defaultValue = "50",
+            description = "Largest number of kanban. Default: ${DEFAULT-VALUE}.")
+    private int limit = 50;
+
+    @Mixin
+    private final DeviceOption device = new DeviceOption();
+
+    public GetKanbanCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected Json ask(AionApi api) {
+        Map<String, String> query = new LinkedHashMap<>();
+        put(query, "flow", flow);
+        put(query, "service", service == null ? null : CommandAliases.service(service));
+        put(query, "from", from);
+        put(query, "to", to);
+        meta.forEach((path, value) -> query.put("meta." + path, value));
+        query.put("limit", Integer.toString(limit));
+        return LogLagNote.get(
+                device.of(api),
+                query.entrySet().stream()
+                        .map(entry -> AionApi.escaped(entry.getKey()) + "=" + AionApi.escaped(entry.getValue()))
+                        .collect(Collectors.joining("&", "/api/kanban?", "")));
+    }
+
+    @Override
+    public String warning(AionApi api) {
+        return LogLagNote.ask(device.of(api));
+    }
+
+    @Override
+    public String note(Json answer) {
+        return answer.at("complete") instanceof Json.Bool(boolean complete) && !complete
+                ? "there are older matches; to see them use --limit, --from or --to"
+                : "";
+    }
+
+    @Override
+    public List<String> lines(Json answer, int width) {
+        return width < WIDE ? narrow(answer).lines(width) : wide(answer).lines(width);
+    }
+
+    private static Table wide(Json answer) {
+        Table table = new Table("SENT", "SERVICE", "NO>", "KEY", "WORK MS>", "FLOW!", "ID!", "METADATA");
+        for (Json kanban : answer.at("kanban").items()) {
+            table.row(
+                    kanban.at("sent").text(),
+                    kanban.at("service").text(),
+                    kanban.at("number").text(),
+                    Keys.way(kanban),
+                    Ages.millis(Ages.between(
+                            kanban.at("entered").text(), kanban.at("left").text())),
+                    kanban.at("flow").text(),
+                    kanban.at("id").text(),
+                    content(kanban));
+        }
+        return table;
+    }
+
+    /** What `trace` needs before all else. */
+    private Table narrow(Json answer) {
+        Table table = new Table("AGE>", "SERVICE", "KEY", "FLOW!", "METADATA");
+        for (Json kanban : answer.at("kanban").items()) {
+            table.row(
+                    Ages.since(kanban.at("sent").text(), env().clock().instant()),
+                    kanban.at("service").text(),
+                    Keys.way(kanban),
+                    kanban.at("flow").text(),
+                    content(kanban));
+        }
+        return table;
+    }
+
+    private static String content(Json kanban) {
+        String bad = kanban.at("bad").text();
+        return bad.isEmpty() ? kanban.at("metadata").text() : bad;
+    }
+
+    private static void put(Map<String, String> query, String key, @Nullable String value) {
+        if (value != null) {
+            query.put(key, value);
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package io.aion.ctl.command.kanban;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.command.CommandAliases;
+import io.aion.ctl.command.InputFile;
+import io.aion.ctl.command.OutputOption;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.json.JsonReader;
+import io.aion.ctl.json.JsonWriter;
+import io.aion.ctl.output.Table;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Sends a kanban to a microservice. */
+@Command(name = "send", description = "Sends a kanban to a microservice, which starts a new flow.")
+public final class SendCommand extends AionCommand {
+
+    @Parameters(paramLabel = "SERVICE", description = "Name of the microservice.")
+    @SuppressWarnings("NullAway.Init") // required
+    private String service;
+
+    @Option(
+            names = {"-n", "--number"},
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "Instance number. Default: ${DEFAULT-VALUE}.")
+    private int number = 1;
+
+    @Option(
+            names = {"-m", "--metadata"},
+            paramLabel = "JSON",
+            defaultValue = "{}",
+            description = "Metadata as a JSON object; '@FILE' reads a file, '-' standard input.")
+    private String metadata = "{}";
+
+    @Option(names = "--file", paramLabel = "PATH", description = "Entry of the kanban's fileList. May be repeated.")
+    private List<String> files = new ArrayList<>();
+
+    @Option(names = "--data-path", paramLabel = "PATH", description = "The kanban's dataPath.")
+    private @Nullable String dataPath;
+
+    @Mixin
+    private final OutputOption output = new OutputOption();
+
+    public SendCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        Map<String, Json> kanban = new LinkedHashMap<>();
+        if (!files.isEmpty()) {
+            kanban.put("fileList", new Json.Arr(files.stream().map(Json::of).toList()));
+        }
+        if (dataPath != null) {
+            kanban.put("dataPath", Json.of(dataPath));
+        }
+        kanban.put("metadata", metadata());
+        String path = "/api/services/" + AionApi.escaped(CommandAliases.service(service)) + "/" + number + "/kanban";
+        Json answer =
+                api.send(ApiService.STATUS, "POST", path, "application/json", JsonWriter.line(new Json.Obj(kanban)));
+        output.show(env(), answer, width -> {
+            Table table = new Table("ID", "FLOW");
+            table.row(answer.at("id").text(), answer.at("flow").text());
+            return table.lines(width);
+        });
+        return ExitCode.OK;
+    }
+
+    private Json metadata() {
+        try {
+            Json json = JsonReader.read(text());
+            if (!(json instanceof Json.Obj)) {
+                throw new Failure(ExitCode.USAGE, "--metadata must be a JSON object, such as '{\"load\": 1}'");
+            }
+            return json;
+        } catch (IllegalArgumentException e) {
+            throw new Failure(ExitCode.USAGE, "--metadata is not JSON: " + e.getMessage());
+        }
+    }
+
+    private String text() {
+        if (!metadata.equals("-") && !metadata.startsWith("@")) {
+            return metadata;
+        }
+        String text = InputFile.text(env(), metadata.equals("-") ? "-" : metadata.substring(1), ExitCode.USAGE);
+        // Some editors begin a file with this mark.
+        return text.startsWith("\uFEFF") ? text.substring(1) : text;
+    }
+}

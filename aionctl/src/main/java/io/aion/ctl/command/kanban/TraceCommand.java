@@ -1,0 +1,159 @@
+package io.aion.ctl.command.kanban;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.Failure;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.api.HttpAnswer;
+import io.aion.ctl.command.DeviceAnswers;
+import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.Ages;
+import io.aion.ctl.output.Keys;
+import io.aion.ctl.output.Table;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** The way of one flow. */
+@Command(
+        name = "trace",
+        description =
+                "Shows every hop of a flow with its times, and which of its kanban were given up. On a master across all workers.")
+public final class TraceCommand extends ShowCommand {
+
+    /** Columns for the time, the id and something of the rest. */
+    private static final int WIDE = 130;
+
+    private static final int OK = 200;
+
+    @Parameters(paramLabel = "FLOW", description = "Id of the flow, from 'get kanban' or 'describe'.")
+    @SuppressWarnings("NullAway.Init") // required
+    private String flow;
+
+    @Mixin
+    private final DeviceOption device = new DeviceOption();
+
+    private DeviceAnswers devices = DeviceAnswers.NONE;
+
+    public TraceCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected Json ask(AionApi master) {
+        devices = DeviceAnswers.NONE;
+        if (device.name().isEmpty() && DeviceAnswers.hasWorkers(master)) {
+            HttpAnswer answer =
+                    master.exchange(ApiService.BROKER, "GET", "/api/workers/trace/" + AionApi.escaped(flow), "", "");
+            if (answer.status() == OK) {
+                Json way = master.json(answer);
+                devices = new DeviceAnswers(way.at("missing").items(), "");
+                if (way.at("hops").items().isEmpty()) {
+                    throw devices.notFound();
+                }
+                return way;
+            }
+            devices = new DeviceAnswers(List.of(), answer.problem());
+        }
+        AionApi api = device.of(master);
+        Json trace = LogLagNote.get(api, "/api/trace/" + AionApi.escaped(flow));
+        Map<String, Json> all = new LinkedHashMap<>(trace.fields());
+        all.put("parked", parked(api, trace));
+        return new Json.Obj(all);
+    }
+
+    /** The kanban of the trace that wait for a person. The log does not know that. */
+    private Json parked(AionApi api, Json trace) {
+        Set<String> ids = trace.at("hops").items().stream()
+                .map(hop -> hop.at("id").text())
+                .collect(Collectors.toSet());
+        try {
+            return new Json.Arr(Stream.of("dead", "unrouted")
+                    .flatMap(queue -> api.get(ApiService.BROKER, "/api/dead?queue=" + queue).items().stream())
+                    .filter(one -> one.at("trail", "flow").text().equals(flow)
+                            || ids.contains(one.at("trail", "id").text()))
+                    .toList());
+        } catch (Failure e) {
+            env().say("aionctl: whether a kanban of this flow was given up is not known: " + e.getMessage());
+            return Json.NULL;
+        }
+    }
+
+    @Override
+    public String warning(AionApi api) {
+        return devices.warning(LogLagNote.ask(device.of(api)));
+    }
+
+    @Override
+    public String note(Json answer) {
+        return answer.at("complete") instanceof Json.Bool(boolean complete) && !complete
+                ? "the flow has more kanban than a trace can show"
+                : "";
+    }
+
+    @Override
+    public List<String> lines(Json answer, int width) {
+        boolean wide = width >= WIDE;
+        Table table = wide
+                ? new Table("SERVICE", "NO>", "KEY", "SENT", "HOP MS>", "WORK MS>", "ID!", "METADATA")
+                : new Table("SERVICE", "NO>", "KEY", "SENT", "HOP MS>", "WORK MS>", "METADATA");
+        Map<String, Integer> depths = new HashMap<>();
+        for (Json hop : answer.at("hops").items()) {
+            int depth = hop.at("parents").items().stream()
+                    .mapToInt(parent -> depths.getOrDefault(parent.text(), -1) + 1)
+                    .max()
+                    .orElse(0);
+            depths.put(hop.at("id").text(), depth);
+            String service =
+                    "  ".repeat(Math.min(depth, 20)) + hop.at("service").text();
+            String number = hop.at("number").text();
+            String sent = hop.at("sent").text();
+            String hopMs = Ages.millis(hop.at("hopMs").number(Double.NaN));
+            String workMs = Ages.millis(hop.at("workMs").number(Double.NaN));
+            String metadata = hop.at("metadata").text();
+            if (wide) {
+                table.row(
+                        service,
+                        number,
+                        Keys.way(hop),
+                        sent,
+                        hopMs,
+                        workMs,
+                        hop.at("id").text(),
+                        metadata);
+            } else {
+                table.row(service, number, Keys.way(hop), Ages.timeOfDay(sent), hopMs, workMs, metadata);
+            }
+        }
+        List<String> where = answer.at("hops").items().stream()
+                .map(hop -> hop.at("device").text())
+                .toList();
+        boolean across = where.stream().anyMatch(name -> !name.isEmpty());
+        List<String> lines = new ArrayList<>((across ? table.withFirst("DEVICE", where) : table).lines(width));
+        for (Json parked : answer.at("parked").items()) {
+            boolean dead = parked.at("queue").text().equals("dead");
+            String by = parked.at(parked.at("service").text().isEmpty() ? "from" : "service")
+                    .text();
+            String at = parked.at("at").text();
+            String on = device.name().orElse(parked.at("device").text());
+            lines.add("");
+            lines.add(Table.printable((dead ? "Given up by " : "No next service after ") + by
+                    + (on.isEmpty() ? "" : " on " + on)
+                    + (at.isEmpty() ? "" : " at " + Ages.timeOfDay(at)) + ": "
+                    + parked.at("reason").text()));
+            lines.add(Table.printable("  To send it again: aionctl dead resend "
+                    + parked.at("id").text() + (on.isEmpty() ? "" : " --device " + on)));
+        }
+        return lines;
+    }
+}

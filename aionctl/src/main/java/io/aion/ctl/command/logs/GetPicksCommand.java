@@ -1,0 +1,61 @@
+package io.aion.ctl.command.logs;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.CycleText;
+import io.aion.ctl.output.Table;
+import java.util.List;
+import picocli.CommandLine.Command;
+
+/** Log lines that matter. */
+@Command(name = "picks", description = "Lists the log lines of the last day that matter, with the reason.")
+public final class GetPicksCommand extends ShowCommand {
+
+    public GetPicksCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected Json ask(AionApi api) {
+        return api.get(ApiService.BROKER, "/api/picks");
+    }
+
+    @Override
+    protected List<String> lines(Json answer, int width) {
+        List<Json> picks = answer.at("picks").items();
+        if (picks.isEmpty()) {
+            return List.of("none");
+        }
+        Table table = new Table("LAST", "TIMES>", "SEVERITY", "SERVICE", "REASON", "TEXT");
+        for (Json pick : picks) {
+            table.row(
+                    pick.at("last").text(),
+                    pick.at("count").text(),
+                    pick.at("severity").text(),
+                    pick.at("service").text(),
+                    reason(pick.at("reason")),
+                    text(pick));
+        }
+        return table.lines(width);
+    }
+
+    private static String text(Json pick) {
+        Json values = pick.at("reason", "values");
+        if (pick.at("reason", "code").text().equals("rollout")) {
+            return values.at("text").text();
+        }
+        return pick.at("reason", "code").text().equals("cycle")
+                ? CycleText.share(values) + " on time, goal "
+                        + CycleText.plain(values.at("goal").number(0)) + "% ("
+                        + CycleText.cause(values.at("cause").text()) + ")"
+                : pick.at("text").text();
+    }
+
+    private static String reason(Json reason) {
+        String code = reason.at("code").text();
+        return code.equals("rule") ? reason.at("values").at("text").text() : code;
+    }
+}

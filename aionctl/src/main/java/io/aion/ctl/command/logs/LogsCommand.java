@@ -1,0 +1,300 @@
+package io.aion.ctl.command.logs;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.command.CommandAliases;
+import io.aion.ctl.command.DeviceAnswers;
+import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.command.Pause;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.InterleavedOutput;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** What a microservice has printed. */
+@Command(
+        name = "logs",
+        description =
+                "Prints the output of a microservice, from all instances or one. On a master also from its workers.")
+public final class LogsCommand extends AionCommand {
+
+    /** AION's own limit. */
+    private static final int MOST_LINES = 10_000;
+    /** Until AION is asked again that has ended the output, or is being restarted. */
+    private static final Duration AGAIN = Duration.ofSeconds(1);
+
+    private static final int USUAL_LINES = 100;
+
+    /** As AION names an instance, and as this command does before each line. */
+    private static final Pattern INSTANCE = Pattern.compile("(.+)-0{0,2}([1-9][0-9]{0,2})");
+
+    @Parameters(paramLabel = "SERVICE", description = "Name of the microservice, or of one instance: reader-001.")
+    @SuppressWarnings("NullAway.Init") // required
+    private String service;
+
+    @Option(
+            names = {"-n", "--number"},
+            paramLabel = "N",
+            description = "Only this instance.")
+    private @Nullable Integer number;
+
+    @Option(
+            names = {"--lines", "--tail"},
+            paramLabel = "N",
+            description = "Number of last lines; -1 for as many as AION hands out. Default: 100; with --since, -1.")
+    private @Nullable Integer lines;
+
+    @Option(
+            names = {"--since", "--since-time"},
+            paramLabel = "TIME",
+            description = "Only lines from then on: 90s, 15m, 2h or 7d ago, or a time such as 2026-01-31T10:20:30Z."
+                    + " Reads the stored logs, so it also works for a microservice that was removed.")
+    private @Nullable String since;
+
+    @Option(
+            names = {"-f", "--follow"},
+            description =
+                    "Continues with new lines, until Ctrl-C. Connects again when AION restarts or has ended the output, without the lines from between.")
+    private boolean follow;
+
+    @Option(
+            names = {"-p", "--previous"},
+            description = "Only the newest run that has ended, such as the one that crashed.")
+    private boolean previous;
+
+    @Mixin
+    private final DeviceOption device = new DeviceOption();
+
+    private String name = "";
+    /** Why AION does not answer; empty while it does. */
+    private String said = "";
+
+    public LogsCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi master) {
+        AionApi api = device.of(master);
+        if (previous && (follow || since != null)) {
+            throw new Failure(
+                    ExitCode.USAGE, "--previous shows a run that has ended, so it takes neither --follow nor --since");
+        }
+        name = CommandAliases.service(service);
+        boolean withNumber = number != null;
+        InterleavedOutput printed = new InterleavedOutput(env().out());
+        try {
+            if (printedOfWorkers(master, printed)) {
+                return ExitCode.OK;
+            }
+            if (since == null) {
+                print(api, numbers(api), printed);
+            } else {
+                printSince(api, since, printed);
+            }
+        } catch (Failure e) {
+            // For docker, journalctl and tail, -n is the number of lines.
+            throw e.exit() == ExitCode.REFUSED && !e.isDenied() && withNumber
+                    ? new Failure(e.exit(), e.getMessage() + " (-n chooses an instance; --tail is the number of lines)")
+                    : e;
+        } finally {
+            printed.end();
+        }
+        return ExitCode.OK;
+    }
+
+    /** @return false if one device's own output is wanted */
+    private boolean printedOfWorkers(AionApi master, InterleavedOutput printed) {
+        DeviceAnswers devices = device.askAll(master, "/api/services");
+        Set<String> here = WorkerLogs.services(devices.all().stream().limit(1));
+        Set<String> there = WorkerLogs.services(devices.all().stream().skip(1));
+        Matcher instance = INSTANCE.matcher(name);
+        if (device.name().isPresent() && follow) {
+            // Fails if the device does not have it, and reads a number in the name.
+            numbers(device.of(master));
+        } else if (number == null
+                && !here.contains(name)
+                && !there.contains(name)
+                && instance.matches()
+                && there.contains(instance.group(1))) {
+            name = instance.group(1);
+            number = Integer.valueOf(instance.group(2));
+        } else if (!there.contains(name)) {
+            if (!devices.warning().isEmpty()) {
+                env().say(devices.warning());
+            }
+            return false;
+        }
+        if (previous) {
+            throw new Failure(
+                    ExitCode.USAGE, "'" + name + "' runs on workers; with --previous, choose one: --device NAME");
+        }
+        WorkerLogs logs =
+                new WorkerLogs(env(), master, device, StoredLogs.query(name, number == null ? 0 : number), printed);
+        int usual = since == null ? USUAL_LINES : MOST_LINES;
+        logs.printLast(
+                since == null ? "" : StoredLogs.checked(since), lines == null ? usual : lines < 0 ? MOST_LINES : lines);
+        if (follow) {
+            logs.follow();
+        }
+        return true;
+    }
+
+    private void printSince(AionApi api, String from, InterleavedOutput printed) {
+        List<Integer> numbers = List.of();
+        Optional<Failure> unknown = Optional.empty();
+        try {
+            numbers = numbers(api);
+        } catch (Failure e) {
+            if (e.exit() != ExitCode.REFUSED || follow) {
+                throw e;
+            }
+            unknown = Optional.of(e);
+        }
+        int most = lines == null || lines < 0 ? MOST_LINES : lines;
+        List<Json> stored = StoredLogs.since(api, name, number == null ? 0 : number, from, most);
+        if (stored.isEmpty() && unknown.isPresent()) {
+            throw unknown.get();
+        }
+        if (stored.size() == MOST_LINES) {
+            env().say("aionctl: these are the last " + MOST_LINES + " lines; the page Logs (aionctl web) has all");
+        }
+        for (Json line : stored) {
+            String prefix = numbers.size() > 1 ? name + "-" + line.at("number").text() + " | " : "";
+            printed.source(prefix).add(line.at("text").text() + "\n");
+        }
+        if (follow) {
+            env().out().flush();
+            lines = 0;
+            print(api, numbers, printed);
+        }
+    }
+
+    private void print(AionApi api, List<Integer> numbers, InterleavedOutput printed) {
+        if (numbers.size() == 1) {
+            print(api, numbers.getFirst(), printed.source(""));
+            return;
+        }
+        List<Thread> readers = new ArrayList<>();
+        List<Failure> failures = new ArrayList<>();
+        for (int each : numbers) {
+            InterleavedOutput.Source source = printed.source(name + "-" + each + " | ");
+            Runnable read = () -> {
+                try {
+                    print(api, each, source);
+                } catch (Failure e) {
+                    synchronized (failures) {
+                        failures.add(e);
+                    }
+                }
+            };
+            if (follow) {
+                readers.add(Thread.ofVirtual().start(read));
+            } else {
+                read.run();
+            }
+        }
+        join(readers);
+        if (!failures.isEmpty()) {
+            throw failures.getFirst();
+        }
+    }
+
+    /** A microservice may itself be called {@code press-2}, so the whole name is tried first. */
+    private List<Integer> numbers(AionApi api) {
+        if (number != null) {
+            return List.of(number);
+        }
+        try {
+            return numbersOf(api, name);
+        } catch (Failure e) {
+            Matcher instance = INSTANCE.matcher(name);
+            if (e.exit() != ExitCode.REFUSED || !instance.matches()) {
+                throw e;
+            }
+            try {
+                numbersOf(api, instance.group(1));
+            } catch (Failure neither) {
+                throw e;
+            }
+            name = instance.group(1);
+            number = Integer.valueOf(instance.group(2));
+            return List.of(number);
+        }
+    }
+
+    private static List<Integer> numbersOf(AionApi api, String name) {
+        List<Integer> numbers =
+                api.get(ApiService.BROKER, "/api/services/" + AionApi.escaped(name)).at("instances").items().stream()
+                        .map(instance -> (int) instance.at("number").number(0))
+                        .filter(each -> each > 0)
+                        .distinct()
+                        .sorted()
+                        .toList();
+        if (numbers.isEmpty()) {
+            throw new Failure(ExitCode.REFUSED, "'" + name + "' has no instance");
+        }
+        return numbers;
+    }
+
+    private void print(AionApi api, int each, InterleavedOutput.Source source) {
+        print(api, each, lines == null ? USUAL_LINES : lines < 0 ? MOST_LINES : lines, source);
+        // AION ends what has been silent for long, or when others want to follow, and when it ends itself.
+        while (follow && !env().out().checkError() && Pause.until(Long.MAX_VALUE, AGAIN)) {
+            try {
+                source.again();
+                print(api, each, 0, source);
+                trouble("");
+            } catch (Failure e) {
+                if (e.exit() != ExitCode.UNREACHABLE) {
+                    throw e;
+                }
+                trouble("aionctl: " + e.getMessage());
+            }
+        }
+    }
+
+    /** Says it once for all instances. */
+    private synchronized void trouble(String why) {
+        if (!why.isEmpty() && !why.equals(said)) {
+            env().say(why);
+            env().err().flush();
+        }
+        said = why;
+    }
+
+    private void print(AionApi api, int each, int last, InterleavedOutput.Source source) {
+        String path = "/api/services/" + AionApi.escaped(name) + "/" + each
+                + (previous ? "/log/previous?lines=" + last : "/log?lines=" + last + "&follow=" + follow);
+        api.stream(ApiService.BROKER, path, follow, piece -> {
+            source.add(piece);
+            if (follow && env().out().checkError()) {
+                throw new Failure(ExitCode.OK, "");
+            }
+        });
+    }
+
+    private static void join(List<Thread> readers) {
+        try {
+            for (Thread reader : readers) {
+                reader.join();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package io.aion.ctl.command.logs;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.DeviceAnswers;
+import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.command.Pause;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.InterleavedOutput;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Prints a microservice's stored lines from several devices, by time. Output can't be streamed from a worker, so it polls. */
+final class WorkerLogs {
+
+    private static final Duration EVERY = Duration.ofSeconds(1);
+
+    /** Longer than a round can take with a worker that does not answer. */
+    private static final String OVERLAP = "30s";
+
+    /** Lines of a device in one round; so many fit into its share of the master's memory also with a hundred workers. */
+    private static final int ROUND = 200;
+
+    private final Env env;
+    private final AionApi api;
+    private final DeviceOption device;
+    private final String query;
+    private final InterleavedOutput printed;
+    private final Map<String, String> newestIds = new HashMap<>();
+    private final Set<String> silent = new HashSet<>();
+
+    /** @param query of {@link StoredLogs#query} */
+    WorkerLogs(Env env, AionApi api, DeviceOption device, String query, InterleavedOutput printed) {
+        this.env = env;
+        this.api = api;
+        this.device = device;
+        this.query = query;
+        this.printed = printed;
+    }
+
+    /** The names in the devices' answers to {@code GET /api/services}, or else in their last health. */
+    static Set<String> services(Stream<Json> answers) {
+        return answers.flatMap(answer -> Stream.of(answer.at("body"), answer.at("health", "services")))
+                .flatMap(services -> services.items().stream())
+                .map(service -> service.at("name").text())
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Prints the last lines of each device.
+     *
+     * @param from empty for any time
+     */
+    void printLast(String from, int most) {
+        // Also for none: following goes on behind the newest.
+        int limit = Math.clamp(most, 1, StoredLogs.PAGE);
+        List<Json> lines = newLines(from, limit, most > limit);
+        if (most > 0) {
+            print(lines);
+        }
+    }
+
+    /** Prints new lines until nobody reads them. */
+    void follow() {
+        while (!env.out().checkError() && Pause.until(Long.MAX_VALUE, EVERY)) {
+            try {
+                print(newLines(OVERLAP, device.name().isPresent() ? StoredLogs.PAGE : ROUND, true));
+                silent.remove("");
+            } catch (Failure e) {
+                if (e.exit() != ExitCode.UNREACHABLE) {
+                    throw e;
+                }
+                sayOnce("", "aionctl: " + e.getMessage());
+            }
+        }
+    }
+
+    private List<Json> newLines(String from, int limit, boolean wantsAll) {
+        List<Json> lines = new ArrayList<>();
+        for (Json answer : ask(query + (from.isEmpty() ? "" : "&from=" + AionApi.escaped(from)) + "&limit=" + limit)) {
+            String name = answer.at("device").text();
+            if (DeviceAnswers.isMissing(answer)) {
+                sayOnce(name, DeviceAnswers.missingLine(answer));
+                continue;
+            }
+            silent.remove(name);
+            List<Json> fresh = answer.at("body", "lines").items().stream()
+                    .takeWhile(line -> !line.at("id").text().equals(newestIds.get(name)))
+                    .toList();
+            if (!fresh.isEmpty()) {
+                newestIds.put(name, fresh.getFirst().at("id").text());
+            }
+            if (wantsAll && fresh.size() == limit) {
+                env.say("aionctl: " + name + " has more than these " + limit + " lines; 'aionctl logs --device " + name
+                        + " --since TIME' shows more");
+            }
+            fresh.reversed().forEach(line -> lines.add(line.with("device", Json.of(name))));
+        }
+        lines.sort(Comparator.comparing(line -> line.at("at").text()));
+        return lines;
+    }
+
+    private List<Json> ask(String path) {
+        if (device.name().isPresent()) {
+            Json body = device.of(api).get(ApiService.BROKER, path);
+            return List.of(
+                    new Json.Obj(Map.of("device", Json.of(device.name().get()), "status", Json.of(200), "body", body)));
+        }
+        return api.get(ApiService.BROKER, "/api/workers/*" + path).items();
+    }
+
+    private void print(List<Json> lines) {
+        for (Json line : lines) {
+            String instance =
+                    line.at("service").text() + "-" + line.at("number").text();
+            printed.source(line.at("device").text() + " " + instance + " | ")
+                    .add(line.at("text").text() + "\n");
+        }
+        env.out().flush();
+    }
+
+    /** @param about the device; empty for the master as a whole */
+    private void sayOnce(String about, String what) {
+        if (silent.add(about)) {
+            env.say(what);
+            env.err().flush();
+        }
+    }
+}

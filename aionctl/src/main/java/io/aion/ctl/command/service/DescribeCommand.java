@@ -1,0 +1,237 @@
+package io.aion.ctl.command.service;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.CommandAliases;
+import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.Ages;
+import io.aion.ctl.output.CycleText;
+import io.aion.ctl.output.Edges;
+import io.aion.ctl.output.Keys;
+import io.aion.ctl.output.Table;
+import io.aion.ctl.top.BoardView;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Everything about one microservice. */
+@Command(
+        name = "describe",
+        description = "Shows everything about one microservice: instances, next services, queues and kanban.")
+public final class DescribeCommand extends ShowCommand {
+
+    /** Columns that all about a flow needs. */
+    private static final int WIDE = 125;
+
+    @Parameters(
+            arity = "1..2",
+            paramLabel = "[service] NAME",
+            hideParamSyntax = true,
+            description = "Name of the microservice.")
+    private List<String> words = new ArrayList<>();
+
+    public DescribeCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected Json ask(AionApi api) {
+        String name = name();
+        Json service = api.get(ApiService.BROKER, "/api/services/" + AionApi.escaped(name));
+        Map<String, Json> all =
+                new LinkedHashMap<>(InstanceCycles.ask(api).addTo(service).fields());
+        all.put("queues", queues(api, name));
+        all.put("board", board(api, name));
+        all.put("removedServices", removed(api, name));
+        return new Json.Obj(all);
+    }
+
+    private String name() {
+        String name = words.getLast();
+        if (words.size() == 1 && name.matches("services?|svc|po|pods?")) {
+            throw new Failure(ExitCode.USAGE, "the name is missing; use: aionctl describe service NAME");
+        }
+        if (words.size() == 2 && !CommandAliases.isService(words.getFirst())) {
+            throw new Failure(
+                    ExitCode.USAGE,
+                    "'" + words.getFirst() + "' can't be described; use: aionctl describe service " + name);
+        }
+        return CommandAliases.service(name);
+    }
+
+    private Json queues(AionApi api, String name) {
+        try {
+            return new Json.Arr(Edges.of(api.get(ApiService.BROKER, "/api/queues"), name));
+        } catch (Failure e) {
+            env().say("aionctl: the queues named in env are missing: " + e.getMessage());
+            return Json.NULL;
+        }
+    }
+
+    /** Other microservices that the file no longer has, while their kanban wait. They may have come from this one. */
+    private static Json removed(AionApi api, String name) {
+        try {
+            return new Json.Arr(api.get(ApiService.BROKER, "/api/services").items().stream()
+                    .filter(other ->
+                            isRemoved(other) && !other.at("name").text().equals(name))
+                    .toList());
+        } catch (Failure e) {
+            return Json.NULL;
+        }
+    }
+
+    private static boolean isRemoved(Json service) {
+        return service.at("removed") instanceof Json.Bool(boolean removed) && removed;
+    }
+
+    /** What flows is worth a look, but not worth a failure. */
+    private Json board(AionApi api, String name) {
+        try {
+            return new Json.Arr(api.get(ApiService.STATUS, "/api/board").at("services").items().stream()
+                    .filter(line -> line.at("service").text().equals(name))
+                    .toList());
+        } catch (Failure e) {
+            env().say("aionctl: the board is missing: " + e.getMessage());
+            return Json.NULL;
+        }
+    }
+
+    @Override
+    public List<String> lines(Json answer, int width) {
+        List<String> lines = new ArrayList<>();
+        lines.add("Service  " + Table.printable(answer.at("name").text()));
+        answer.fields().forEach((key, value) -> {
+            boolean single = !(value instanceof Json.Obj) && !(value instanceof Json.Arr) && !value.isNull();
+            if (single && !key.equals("name") && !key.equals("removed")) {
+                lines.add("  " + key + ": " + Table.printable(value.text()));
+            }
+        });
+        lines.add("");
+        lines.add("Next services");
+        if (isRemoved(answer)) {
+            lines.add("  not known: services.yml no longer has this microservice");
+        } else if (answer.at("nextService").fields().isEmpty()) {
+            lines.add(answer.at("queues").items().isEmpty() ? "  none: its kanban end here" : "  none");
+        }
+        answer.at("nextService")
+                .fields()
+                .forEach((key, targets) ->
+                        lines.add("  " + Table.printable(key) + " -> " + Table.printable(targets(targets))));
+        for (Json other : answer.at("removedServices").items()) {
+            long waiting = other.at("instances").items().stream()
+                    .mapToLong(one -> (long) one.at("waiting").number(0))
+                    .sum();
+            if (waiting > 0) {
+                lines.add("  " + waiting + " earlier kanban, of this or another microservice, still wait for "
+                        + Table.printable(other.at("name").text()) + ", which services.yml no longer has");
+            }
+        }
+        if (!answer.at("queues").items().isEmpty()) {
+            lines.add("");
+            lines.add("Queues named in env");
+            answer.at("queues").items().forEach(queue -> lines.add("  " + Table.printable(Edges.line(queue))));
+        }
+        lines.add("");
+        lines.add("Instances");
+        for (Json instance : answer.at("instances").items()) {
+            instance(instance, lines);
+        }
+        if (!answer.at("board").items().isEmpty()) {
+            lines.add("");
+            lines.add("What flows");
+            flows(answer.at("board").items(), width, lines);
+        }
+        return lines;
+    }
+
+    private static String targets(Json targets) {
+        return targets.items().isEmpty()
+                ? "nothing: its kanban end here"
+                : String.join(
+                        ", ",
+                        targets.items().stream().map(DescribeCommand::target).toList());
+    }
+
+    private static String target(Json target) {
+        return target instanceof Json.Obj
+                ? target.at("name").text()
+                        + (target.at("device").text().isEmpty()
+                                ? ""
+                                : " on " + target.at("device").text())
+                : target.text();
+    }
+
+    private void instance(Json instance, List<String> lines) {
+        String since = Ages.since(instance.at("since").text(), env().clock().instant());
+        String pid = instance.at("pid").text();
+        lines.add("  " + instance.at("number").text() + "  "
+                + instance.at("state").text()
+                + (since.isEmpty() ? "" : " since " + since)
+                + (pid.isEmpty() ? "" : ", pid " + pid)
+                + ", " + instance.at("mode").text()
+                + ", restarts " + instance.at("restarts").text()
+                + (instance.at("waiting").isNull()
+                        ? ""
+                        : ", waiting " + instance.at("waiting").text()));
+        detail("", instance.at("reason").text(), lines);
+        String ended =
+                Ages.since(instance.at("lastExit", "at").text(), env().clock().instant());
+        detail(
+                "last run: ",
+                instance.at("lastExit", "how").text() + (ended.isEmpty() ? "" : ", " + ended + " ago"),
+                lines);
+        detail("its flow: ", instance.at("stuck", "flow").text(), lines);
+        detail("next try: ", instance.at("nextTry").text(), lines);
+        CycleText.details(instance.at("cycle")).forEach(line -> detail("", line, lines));
+    }
+
+    private static void detail(String what, String text, List<String> lines) {
+        if (!text.isEmpty()) {
+            lines.add("     " + what + Table.printable(text));
+        }
+    }
+
+    /** The last flow is for `trace`, so it must be whole: where a line has no room for it, it gets one of its own. */
+    private static void flows(List<Json> board, int width, List<String> lines) {
+        List<String> heads = new ArrayList<>(
+                List.of("NO>", "IN>", "OUT>", "IN/S>", "OUT/S>", "HOP P50 MS>", "P99>", "WAITING>", "LAST KEY"));
+        boolean wide = width >= WIDE;
+        if (wide) {
+            heads.add("LAST FLOW");
+        }
+        Table table = new Table(heads.toArray(String[]::new));
+        for (Json line : board) {
+            List<String> cells = new ArrayList<>(List.of(
+                    line.at("number").text(),
+                    line.at("in").text(),
+                    line.at("out").text(),
+                    line.at("inRate").text(),
+                    line.at("outRate").text(),
+                    Ages.millis(line.at("hopP50Ms").number(Double.NaN)),
+                    Ages.millis(line.at("hopP99Ms").number(Double.NaN)),
+                    line.at("waiting").text(),
+                    Keys.way(line.at("lastOut"))));
+            if (wide) {
+                cells.add(line.at("lastOut", "flow").text());
+            }
+            table.row(cells.toArray(String[]::new));
+        }
+        table.lines(width - 2).forEach(line -> lines.add("  " + line));
+        for (Json line : board) {
+            if (!line.at("growingSince").isNull()) {
+                lines.add("  " + line.at("number").text() + " " + BoardView.fallsBehind(line));
+            }
+            String flow = line.at("lastOut", "flow").text();
+            if (!wide && !flow.isEmpty()) {
+                lines.add("  last flow of " + line.at("number").text() + ": " + Table.printable(flow));
+            }
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.aion.ctl.command.service;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.command.CommandAliases;
+import io.aion.ctl.command.Pause;
+import io.aion.ctl.json.Json;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Empties the queues of a removed service. Goes on as long as something moves. */
+@Command(
+        name = "drain",
+        description =
+                "Empties the queues of a service, or of instances, that services.yml no longer has. The kanban go to "
+                        + "'dead', where 'aionctl dead' shows, resends or drops them, or to another service. Instances that still run are ended first.")
+public final class DrainCommand extends AionCommand {
+
+    /** AION kills an instance 10 s after it has asked it to end; Kubernetes may take longer. */
+    private static final Duration STOP_LIMIT = Duration.ofSeconds(60);
+
+    private static final Duration EVERY = Duration.ofMillis(500);
+
+    @Parameters(paramLabel = "SERVICE", description = "A removed service, or device.NAME for a removed device.")
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private String service;
+
+    @Option(names = "--to", paramLabel = "SERVICE", description = "Service that receives the kanban instead.")
+    private @Nullable String to;
+
+    public DrainCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        String path = "/api/services/" + AionApi.escaped(CommandAliases.service(service)) + "/drain"
+                + (to == null ? "" : "?to=" + AionApi.escaped(CommandAliases.service(to)));
+        Map<String, Integer> moved = new LinkedHashMap<>();
+        Set<String> troubles = new LinkedHashSet<>();
+        Set<String> ended = new HashSet<>();
+        long end = System.nanoTime() + STOP_LIMIT.toNanos();
+        boolean more = true;
+        while (more) {
+            troubles.clear();
+            int now = 0;
+            Json answer = api.send(ApiService.BROKER, "POST", path, "", "");
+            for (Json queue : answer.at("queues").items()) {
+                int count = (int) queue.at("moved").number(0);
+                now += count;
+                moved.merge(queue.at("queue").text() + " to " + queue.at("to").text(), count, Integer::sum);
+                String trouble = queue.at("trouble").text();
+                if (!trouble.isEmpty()) {
+                    troubles.add(trouble);
+                }
+            }
+            List<Json> stopping = answer.at("stopping").items();
+            stopping.stream().map(Json::text).filter(ended::add).forEach(one -> env().say("ending " + one));
+            env().err().flush();
+            // Not only while they are stopping: RabbitMQ notices a moment later that they are gone.
+            more = !troubles.isEmpty() && (now > 0 || (!ended.isEmpty() && Pause.until(end, EVERY)));
+        }
+        moved.forEach((way, count) -> env().out().println(count + " moved from " + way));
+        troubles.forEach(env()::say);
+        return troubles.isEmpty() ? ExitCode.OK : ExitCode.REFUSED;
+    }
+}

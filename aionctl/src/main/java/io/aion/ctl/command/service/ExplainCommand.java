@@ -1,0 +1,106 @@
+package io.aion.ctl.command.service;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.CommandAliases;
+import io.aion.ctl.command.DeviceAnswers;
+import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.CycleText;
+import io.aion.ctl.output.Table;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Why a microservice does not run. */
+@Command(
+        name = "explain",
+        description =
+                "Shows for each instance why it does not run or work, and what to do. On a master also on its workers.")
+public final class ExplainCommand extends ShowCommand {
+
+    @Parameters(index = "0", paramLabel = "SERVICE", description = "Name of the microservice.")
+    @SuppressWarnings("NullAway.Init") // required
+    private String name;
+
+    @Mixin
+    private final DeviceOption device = new DeviceOption();
+
+    private DeviceAnswers devices = DeviceAnswers.NONE;
+
+    public ExplainCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected Json ask(AionApi api) {
+        String path = "/api/services/" + AionApi.escaped(CommandAliases.service(name)) + "/explain";
+        devices = device.askAll(api, path);
+        if (devices.isEmpty()) {
+            Json answer = device.of(api).get(ApiService.BROKER, path);
+            return InstanceCycles.ask(device.of(api)).addTo(answer);
+        }
+        Json first = devices.found().findFirst().orElseThrow(devices::notFound);
+        DeviceAnswers cycles = DeviceAnswers.ask(api, "/api/board/cycles");
+        List<Json> instances = devices.found()
+                .flatMap(answer ->
+                        InstanceCycles.of(cycles, answer.at("device"))
+                                .addTo(answer.at("body"))
+                                .at("instances")
+                                .items()
+                                .stream()
+                                .map(instance -> instance.with("device", answer.at("device"))))
+                .sorted(Comparator.comparing(
+                        instance -> instance.at("causes").items().isEmpty()))
+                .toList();
+        return first.at("body").with("instances", new Json.Arr(instances));
+    }
+
+    @Override
+    public String warning(AionApi api) {
+        return devices.warning();
+    }
+
+    @Override
+    protected List<String> lines(Json answer, int width) {
+        List<String> lines = new ArrayList<>();
+        if (answer.at("instances").items().isEmpty()) {
+            lines.add(Table.printable(answer.at("name").text()) + ": AION has no answer yet; try again in a moment");
+        }
+        for (Json instance : answer.at("instances").items()) {
+            List<Json> causes = instance.at("causes").items();
+            String where =
+                    devices.isEmpty() ? "" : " on " + instance.at("device").text();
+            lines.add(Table.printable(id(answer.at("name").text(), instance) + where) + "  "
+                    + instance.at("state").text()
+                    + (causes.isEmpty()
+                            ? ""
+                            : "  "
+                                    + Table.printable(
+                                            causes.getFirst().at("code").text())));
+            if (causes.isEmpty()) {
+                lines.add("  It runs.");
+            }
+            for (Json cause : causes) {
+                lines.add("  " + Table.printable(cause.at("what").text()));
+                lines.add("  To do" + Table.printable(where) + ": "
+                        + Table.printable(cause.at("todo").text()));
+            }
+            CycleText.details(instance.at("cycle")).forEach(line -> lines.add("  " + line));
+        }
+        return lines;
+    }
+
+    static String id(String name, Json instance) {
+        int copy = (int) instance.at("copy").number(1);
+        return String.format(Locale.ROOT, "%s-%03d", name, (int)
+                        instance.at("number").number(1))
+                + (copy > 1 ? "." + copy : "");
+    }
+}

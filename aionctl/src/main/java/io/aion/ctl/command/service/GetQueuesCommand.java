@@ -1,0 +1,68 @@
+package io.aion.ctl.command.service;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.NamedEntries;
+import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Queues that the file names in {@code env}. */
+@Command(
+        name = "queues",
+        description = "Lists the queues that services.yml names in env: writers, readers, waiting messages and state.")
+public final class GetQueuesCommand extends ShowCommand {
+
+    @Mixin
+    private final NamedEntries named = new NamedEntries();
+
+    public GetQueuesCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected Json ask(AionApi api) {
+        return named.of(api.get(ApiService.BROKER, "/api/queues"), "queue", "get queues");
+    }
+
+    @Override
+    protected List<String> lines(Json answer, int width) {
+        if (answer.items().isEmpty()) {
+            return new ArrayList<>(List.of("none: no microservice names a queue in its env"));
+        }
+        Table table = new Table("HOST", "QUEUE", "WRITERS", "READERS", "WAITING>", "CONS>", "IN/S>", "OUT/S>", "STATE");
+        for (Json queue : answer.items()) {
+            table.row(
+                    queue.at("virtualHost").text(),
+                    queue.at("queue").text(),
+                    names(queue.at("writers")),
+                    names(queue.at("readers")),
+                    queue.at("messages").text(),
+                    queue.at("consumers").text(),
+                    rate(queue.at("publishRate").text()),
+                    rate(queue.at("deliverRate").text()),
+                    state(queue));
+        }
+        return table.lines(width);
+    }
+
+    private static String state(Json queue) {
+        String reason = queue.at("reason").text();
+        return queue.at("state").text() + (reason.isEmpty() ? "" : ": " + reason);
+    }
+
+    private static String names(Json names) {
+        return names.items().stream().map(Json::text).collect(Collectors.joining(","));
+    }
+
+    private static String rate(String rate) {
+        return rate.isEmpty() ? "" : String.format(Locale.ROOT, "%.1f", Double.parseDouble(rate));
+    }
+}

@@ -1,0 +1,125 @@
+package io.aion.ctl.command.service;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.DeviceAnswers;
+import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.command.NamedEntries;
+import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.command.file.FileFaultsNote;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.Ages;
+import io.aion.ctl.output.CycleText;
+import io.aion.ctl.output.HealthText;
+import io.aion.ctl.output.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** The microservices with their instances. */
+@Command(
+        name = "services",
+        description =
+                "Lists the instances of all microservices with state and reason. On a master also those of its workers.")
+public final class GetServicesCommand extends ShowCommand {
+
+    @Mixin
+    private final NamedEntries named = new NamedEntries();
+
+    @Mixin
+    private final DeviceOption device = new DeviceOption();
+
+    private DeviceAnswers devices = DeviceAnswers.NONE;
+
+    public GetServicesCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected Json ask(AionApi api) {
+        devices = device.askAll(api, "/api/services");
+        if (!devices.isEmpty()) {
+            DeviceAnswers cycles = DeviceAnswers.ask(api, "/api/board/cycles");
+            return named.of(
+                    new Json.Arr(devices.all().stream()
+                            .flatMap(answer -> services(answer, InstanceCycles.of(cycles, answer.at("device"))))
+                            .toList()),
+                    "name",
+                    "get services");
+        }
+        Json services = device.of(api).get(ApiService.BROKER, "/api/services");
+        InstanceCycles cycles = InstanceCycles.ask(device.of(api));
+        return named.of(
+                new Json.Arr(services.items().stream().map(cycles::addTo).toList()), "name", "get services");
+    }
+
+    /** Those of one device; from its last health if it has not answered. */
+    private static Stream<Json> services(Json answer, InstanceCycles cycles) {
+        return Stream.concat(
+                        answer.at("body").items().stream().map(cycles::addTo),
+                        answer.at("health", "services").items().stream().map(GetServicesCommand::lastKnown))
+                .map(service -> service.with("device", answer.at("device")).with("ageMs", answer.at("ageMs")));
+    }
+
+    private static Json lastKnown(Json service) {
+        String reason = service.at("reason").text();
+        Json instance = Json.NULL
+                .with("state", Json.of("unknown"))
+                .with("reason", Json.of("was " + service.at("state").text() + (reason.isEmpty() ? "" : ": " + reason)))
+                .with("waiting", service.at("waiting"));
+        return Json.NULL.with("name", service.at("name")).with("instances", new Json.Arr(List.of(instance)));
+    }
+
+    @Override
+    public String warning(AionApi api) {
+        return devices.warning(FileFaultsNote.ask(device.of(api)));
+    }
+
+    @Override
+    protected List<String> lines(Json answer, int width) {
+        boolean cycles = answer.items().stream()
+                .flatMap(service -> service.at("instances").items().stream())
+                .anyMatch(instance -> !instance.at("cycle").isNull());
+        List<String> heads = new ArrayList<>(
+                List.of("SERVICE", "NO>", "MODE", "STATE", "SINCE>", "RESTARTS>", "WAITING>", "REASON"));
+        if (cycles) {
+            heads.add(heads.size() - 1, "ON TIME>");
+        }
+        if (!devices.isEmpty()) {
+            heads.addAll(0, List.of("DEVICE", "AGE>"));
+        }
+        Table table = new Table(heads.toArray(String[]::new));
+        for (Json service : answer.items()) {
+            for (Json instance : service.at("instances").items()) {
+                Json cycle = instance.at("cycle");
+                String reason = instance.at("reason").text();
+                List<String> cells = new ArrayList<>(List.of(
+                        service.at("name").text(),
+                        numbered(instance),
+                        instance.at("mode").text(),
+                        instance.at("state").text(),
+                        Ages.since(instance.at("since").text(), env().clock().instant()),
+                        instance.at("restarts").text(),
+                        instance.at("waiting").text(),
+                        reason.isEmpty() && !cycle.isNull() ? CycleText.verdict(cycle) : reason));
+                if (cycles) {
+                    cells.add(cells.size() - 1, CycleText.share(cycle));
+                }
+                if (!devices.isEmpty()) {
+                    cells.addAll(0, List.of(service.at("device").text(), HealthText.age(service)));
+                }
+                table.row(cells.toArray(String[]::new));
+            }
+        }
+        return table.lines(width);
+    }
+
+    /** {@code 1}, and {@code 1.2} for a second copy that runs at the same time. */
+    private static String numbered(Json instance) {
+        String copy = instance.at("copy").text();
+        return instance.at("number").text() + (copy.isEmpty() || copy.equals("1") ? "" : "." + copy);
+    }
+}

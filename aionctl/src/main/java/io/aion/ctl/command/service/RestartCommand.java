@@ -1,0 +1,88 @@
+package io.aion.ctl.command.service;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.command.CommandAliases;
+import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.command.Pause;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.Table;
+import java.time.Duration;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Ends the instances of a microservice, starts them again, and waits for that. */
+@Command(
+        name = "restart",
+        description =
+                "Ends the instances of a microservice and starts them again at once, also during the pause after failures."
+                        + " Unfinished kanban are delivered again. One that runs on demand starts with its next kanban.")
+public final class RestartCommand extends AionCommand {
+
+    /** AION kills an instance 10 s after it has asked it to end. A pod then needs time to start. */
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+
+    private static final Duration EVERY = Duration.ofMillis(250);
+    private static final Set<String> FAILED = Set.of("backing-off", "failed", "no-command");
+
+    @Parameters(paramLabel = "SERVICE", description = "Name of the microservice.")
+    @SuppressWarnings("NullAway.Init") // required
+    private String name;
+
+    @Option(
+            names = {"-n", "--number"},
+            paramLabel = "N",
+            description = "Only this instance. Default: all.")
+    private @Nullable Integer number;
+
+    @Mixin
+    private final DeviceOption device = new DeviceOption();
+
+    public RestartCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi master) {
+        AionApi api = device.of(master);
+        String path = "/api/services/" + AionApi.escaped(CommandAliases.service(name));
+        Json service = api.send(
+                ApiService.BROKER, "POST", path + "/restart" + (number == null ? "" : "?number=" + number), "", "");
+        long end = System.nanoTime() + LIMIT.toNanos();
+        while (instances(service).anyMatch(RestartCommand::changes) && Pause.until(end, EVERY)) {
+            service = api.get(ApiService.BROKER, path);
+        }
+        for (Json instance : instances(service).toList()) {
+            String reason = instance.at("reason").text();
+            env().out()
+                    .println(
+                            Table.printable(ExplainCommand.id(service.at("name").text(), instance) + "  "
+                                    + instance.at("state").text() + (reason.isEmpty() ? "" : "  " + reason)));
+        }
+        return instances(service)
+                        .anyMatch(one ->
+                                changes(one) || FAILED.contains(one.at("state").text()))
+                ? ExitCode.REFUSED
+                : ExitCode.OK;
+    }
+
+    private Stream<Json> instances(Json service) {
+        return service.at("instances").items().stream()
+                .filter(one -> number == null || one.at("number").number(0) == number);
+    }
+
+    /** Whether the old run is still ending, or the new one still starting. */
+    private static boolean changes(Json instance) {
+        String state = instance.at("state").text();
+        return state.equals("starting")
+                || (state.equals("stopped") && instance.at("reason").text().startsWith("is stopping"));
+    }
+}

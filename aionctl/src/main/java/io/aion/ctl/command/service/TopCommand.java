@@ -1,0 +1,253 @@
+package io.aion.ctl.command.service;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.command.Pause;
+import io.aion.ctl.command.kanban.LogLagNote;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.json.JsonWriter;
+import io.aion.ctl.output.Table;
+import io.aion.ctl.output.Terminal;
+import io.aion.ctl.top.BoardView;
+import io.aion.ctl.top.StartingInstances;
+import io.aion.ctl.top.Summary;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * What flows, live. The view is talk, so it is drawn on standard error; standard output gets the summary alone, as its last
+ * line, also after Ctrl-C.
+ */
+@Command(
+        name = "top",
+        description =
+                "Shows live how kanban flow. At the end prints one line of JSON with the totals to standard output.")
+public final class TopCommand extends AionCommand {
+
+    private static final Duration EVERY = Duration.ofMillis(500);
+    /** States change seldom, and asking the terminal its size starts a process. */
+    private static final int SLOW = 4;
+    /** Without a terminal: a line every 5 s. */
+    private static final int PLAIN = 10;
+
+    private static final int NOTES = 8;
+
+    @Option(names = "--for", paramLabel = "TIME", description = "Ends after this time.")
+    private @Nullable Duration forTime;
+
+    @Option(names = "--no-colour", description = "No colours; NO_COLOR has the same effect.")
+    private boolean noColour;
+
+    @Option(
+            names = "--note",
+            paramLabel = "FILE",
+            description = "Shows the last lines of this file below the table, if the file exists.")
+    private @Nullable Path note;
+
+    private final AtomicBoolean ended = new AtomicBoolean();
+    private volatile Json board = Json.NULL;
+    private Json services = Json.NULL;
+    private Json queues = Json.NULL;
+    private List<String> starting = List.of();
+    /** Why RabbitMQ takes nothing, or that the log is behind; else empty. */
+    private String alarm = "";
+    /** Null before the first look at it. */
+    private Terminal.@Nullable Size size;
+
+    /** Instances whose trouble was said, without a terminal. */
+    private List<String> inTrouble = List.of();
+
+    private int drawn;
+    private String said = "";
+
+    public TopCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        long end = forTime == null ? Long.MAX_VALUE : System.nanoTime() + forTime.toNanos();
+        Thread atEnd = new Thread(this::end, "top-end");
+        Runtime.getRuntime().addShutdownHook(atEnd);
+        int round = 0;
+        do {
+            look(api, round++);
+        } while (!ended.get() && Pause.until(end, EVERY));
+        look(api, 0);
+        end();
+        remove(atEnd);
+        if (board.isNull()) {
+            throw new Failure(ExitCode.UNREACHABLE, said.isEmpty() ? "status-kanban sent no board" : said);
+        }
+        return ExitCode.OK;
+    }
+
+    private void look(AionApi api, int round) {
+        try {
+            board = api.get(ApiService.STATUS, "/api/board");
+            said = "";
+        } catch (Failure e) {
+            trouble(e);
+            return;
+        }
+        if (!env().errIsTerminal()) {
+            if (round % PLAIN == 0) {
+                String full = broker(api, "/api/topology").at("alarm").text();
+                env().say(BoardView.line(board) + (full.isEmpty() ? "" : "  " + full));
+                services = broker(api, "/api/services");
+                // Once, not every five seconds: only its figures change.
+                List<String> troubles = BoardView.troubles(board, services);
+                troubles.stream()
+                        .filter(line -> !inTrouble.contains(instanceOf(line)))
+                        .forEach(line -> env().say("  " + line));
+                inTrouble = troubles.stream().map(TopCommand::instanceOf).toList();
+                List<String> before = starting;
+                starting = starting(api, services);
+                starting.stream().filter(line -> !before.contains(line)).forEach(line -> env().say("  " + line));
+                env().err().flush();
+            }
+            return;
+        }
+        Terminal.Size known = size;
+        if (known == null || round % SLOW == 0) {
+            known = measured(known);
+            services = broker(api, "/api/services");
+            starting = starting(api, services);
+            queues = broker(api, "/api/queues");
+            alarm = broker(api, "/api/topology").at("alarm").text();
+            alarm = alarm.isEmpty() ? LogLagNote.ask(api) : alarm;
+        }
+        int width = known.width();
+        List<String> notes = Stream.concat(
+                        starting.stream().limit(known.height() / 6).map(line -> Table.cut(line, width)),
+                        notes(known).stream())
+                .toList();
+        // The cursor stands below the last line.
+        Terminal.Size room = new Terminal.Size(known.width(), known.height() - 1 - notes.size());
+        List<String> lines = new ArrayList<>(BoardView.lines(
+                board,
+                services,
+                queues,
+                alarm,
+                room,
+                !noColour && env().variable("NO_COLOR").isEmpty()));
+        lines.addAll(notes);
+        draw(lines);
+    }
+
+    private static String instanceOf(String trouble) {
+        return trouble.substring(0, trouble.indexOf(' '));
+    }
+
+    private List<String> starting(AionApi api, Json all) {
+        return StartingInstances.lines(board, all, (service, number) -> {
+            StringBuilder line = new StringBuilder();
+            try {
+                String path = "/api/services/" + AionApi.escaped(service) + "/" + number + "/log?lines=1";
+                api.stream(ApiService.BROKER, path, false, line::append);
+                return line.toString();
+            } catch (Failure e) {
+                return ""; // it may have been removed meanwhile
+            }
+        });
+    }
+
+    /** After another size nothing is where it was drawn: terminals move what no longer fits. */
+    private Terminal.Size measured(Terminal.@Nullable Size before) {
+        Terminal.Size now = Terminal.size(env().variables());
+        if (before != null && !before.equals(now) && drawn > 0) {
+            env().err().print("\u001B[H\u001B[J");
+            drawn = 0;
+        }
+        size = now;
+        return now;
+    }
+
+    /** As far as they fit; a file that is not there has none. */
+    private List<String> notes(Terminal.Size room) {
+        if (note == null) {
+            return List.of();
+        }
+        try {
+            List<String> lines = Files.readAllLines(note);
+            int most = Math.clamp(room.height() / 3, 0, NOTES);
+            return lines.subList(Math.max(0, lines.size() - most), lines.size()).stream()
+                    .map(line -> Table.cut(Table.printable(line), room.width()))
+                    .toList();
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
+    /** AION may come up, or come back. */
+    private void trouble(Failure e) {
+        if (e.exit() != ExitCode.UNREACHABLE) {
+            throw e;
+        }
+        String message = String.valueOf(e.getMessage());
+        if (!message.equals(said)) {
+            drawn = 0;
+            env().say("aionctl: " + message);
+            env().err().flush();
+        }
+        said = message;
+    }
+
+    private static Json broker(AionApi api, String path) {
+        try {
+            return api.get(ApiService.BROKER, path);
+        } catch (Failure e) {
+            // Flow and states come from two services; the view goes on with the one that answers.
+            return Json.NULL;
+        }
+    }
+
+    /**
+     * Over the last one, in place: what was in the terminal before stays. A line that is longer than the terminal believes must
+     * not go on in the next one, so it is cut there. Line by line, because some terminals keep a whole screen that is cleared.
+     */
+    private synchronized void draw(List<String> lines) {
+        if (!ended.get()) {
+            String home = drawn == 0 ? "" : "\u001B[" + drawn + "F";
+            String text = lines.stream().map(line -> "\u001B[2K" + line + "\n").collect(Collectors.joining());
+            env().err().print("\u001B[?25l\u001B[?7l" + home + text + "\u001B[J\u001B[?7h");
+            env().err().flush();
+            drawn = lines.size();
+        }
+    }
+
+    private synchronized void end() {
+        if (ended.compareAndSet(false, true)) {
+            if (drawn > 0) {
+                env().err().print("\u001B[?25h");
+                env().err().flush();
+            }
+            if (!board.isNull()) {
+                env().out().println(JsonWriter.line(Summary.of(board)));
+                env().out().flush();
+            }
+        }
+    }
+
+    private static void remove(Thread hook) {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException e) {
+            // The process is ending already, and the hook has done nothing that is not done.
+        }
+    }
+}

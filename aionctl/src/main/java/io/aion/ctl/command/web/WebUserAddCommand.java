@@ -1,0 +1,51 @@
+package io.aion.ctl.command.web;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.json.JsonWriter;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Lets somebody sign in. */
+@Command(
+        name = "add",
+        description =
+                "Lets somebody sign in, or changes their role and password. Asks for the password, or reads it from"
+                        + " standard input.")
+public final class WebUserAddCommand extends AionCommand {
+
+    @Parameters(paramLabel = "NAME", description = "Name of the user.")
+    @SuppressWarnings("NullAway.Init") // required
+    private String name;
+
+    @Option(
+            names = "--role",
+            paramLabel = "ROLE",
+            required = true,
+            description = "viewer, who reads, or operator, who also changes.")
+    @SuppressWarnings("NullAway.Init") // required
+    private String role;
+
+    public WebUserAddCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        Json body = new Json.Obj(Map.of("role", Json.of(role), "password", Json.of(NewPassword.read(env()))));
+        api.send(
+                ApiService.BROKER,
+                "PUT",
+                "/api/users/" + AionApi.escaped(name),
+                "application/json",
+                JsonWriter.line(body));
+        env().out().println(name + " may sign in as " + role);
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,36 @@
+package io.aion.ctl.command.web;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.Table;
+import java.util.List;
+import picocli.CommandLine.Command;
+
+/** Those who may sign in. */
+@Command(name = "list", description = "Lists who may sign in with a password.")
+public final class WebUserListCommand extends ShowCommand {
+
+    public WebUserListCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected Json ask(AionApi api) {
+        return api.get(ApiService.BROKER, "/api/users");
+    }
+
+    @Override
+    protected List<String> lines(Json answer, int width) {
+        if (answer.items().isEmpty()) {
+            return List.of("none");
+        }
+        Table table = new Table("NAME", "ROLE");
+        answer.items()
+                .forEach(user ->
+                        table.row(user.at("name").text(), user.at("role").text()));
+        return table.lines(width);
+    }
+}

@@ -1,0 +1,29 @@
+package io.aion.ctl.command.web;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Takes the right to sign in. */
+@Command(name = "remove", description = "Removes a user. Whoever has signed in as this user is signed out at once.")
+public final class WebUserRemoveCommand extends AionCommand {
+
+    @Parameters(paramLabel = "NAME", description = "Name of the user.")
+    @SuppressWarnings("NullAway.Init") // required
+    private String name;
+
+    public WebUserRemoveCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        api.send(ApiService.BROKER, "DELETE", "/api/users/" + AionApi.escaped(name), "", "");
+        env().out().println("removed " + name);
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,74 @@
+package io.aion.services.change;
+
+import io.aion.services.Faults;
+import io.aion.services.shape.ShapeReader;
+import io.aion.services.yaml.WrongYaml;
+import io.aion.services.yaml.YamlNodes;
+import io.aion.services.yaml.YamlReader;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+
+/** Helps a caller that changes a {@code services.yml} without seeing its text. */
+public final class ServicesEdits {
+
+    private static final String SERVICES = "microservices";
+
+    private ServicesEdits() {}
+
+    /**
+     * A file without some microservices. It loses its comments, and aliases are written out.
+     *
+     * @param content in UTF-8, as the result is
+     * @return empty if it has none of them
+     */
+    public static Optional<byte[]> without(byte[] content, Set<String> names) {
+        return root(content)
+                .flatMap(root -> YamlNodes.find(root, SERVICES)
+                        .filter(all ->
+                                !Collections.disjoint(YamlNodes.entries(all).keySet(), names))
+                        .map(all -> YamlNodes.mapEntries(
+                                all, (name, service) -> names.contains(name) ? Optional.empty() : Optional.of(service)))
+                        .map(rest -> YamlNodes.write(YamlNodes.with(root, SERVICES, rest))
+                                .getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /**
+     * For each line, the keys that lead to it: {@code microservices.camera.scale}. Empty where the text is no YAML.
+     *
+     * @param content in UTF-8, with one key a line
+     * @param lines from 1
+     */
+    public static List<String> keysAt(byte[] content, List<Integer> lines) {
+        Optional<Node> root = root(content);
+        return lines.stream()
+                .map(line -> root.map(node -> keysAt(node, line)).orElse(""))
+                .toList();
+    }
+
+    private static String keysAt(Node node, int line) {
+        List<NodeTuple> entries = node instanceof MappingNode mapping ? mapping.getValue() : List.of();
+        for (NodeTuple entry : entries.reversed()) {
+            if (entry.getKeyNode() instanceof ScalarNode key
+                    && ShapeReader.at(key).line() <= line) {
+                String below = keysAt(entry.getValueNode(), line);
+                return key.getValue() + (below.isEmpty() ? "" : "." + below);
+            }
+        }
+        return "";
+    }
+
+    private static Optional<Node> root(byte[] content) {
+        try {
+            return YamlReader.read(content).map(document -> YamlNodes.merged(document.root(), new Faults("")));
+        } catch (WrongYaml e) {
+            return Optional.empty(); // the parser reports it
+        }
+    }
+}

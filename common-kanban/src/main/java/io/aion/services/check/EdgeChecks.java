@@ -1,0 +1,170 @@
+package io.aion.services.check;
+
+import io.aion.kanban.Kanban;
+import io.aion.services.At;
+import io.aion.services.Faults;
+import io.aion.services.Microservice;
+import io.aion.services.Microservice.Next;
+import io.aion.services.Microservice.Pattern;
+import io.aion.services.Spelling;
+import io.aion.services.shape.ScalarReader;
+import io.aion.services.split.Placement;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Where the entries of {@code nextService} lead. */
+public final class EdgeChecks implements ServicesCheck {
+
+    @Override
+    public void check(ServicesDraft draft, Faults faults) {
+        for (Microservice service : draft.file().microservices().values()) {
+            service.nextService().forEach((key, targets) -> {
+                Set<Next> seen = new HashSet<>();
+                for (int i = 0; i < targets.size(); i++) {
+                    Edge edge = new Edge(draft, service, key, i, targets.get(i));
+                    if (!seen.add(new Next(edge.next.name(), Pattern.SAME, edge.next.device()))) {
+                        faults.error(
+                                edge.at("name"),
+                                "'" + edge.next.name() + "' is given twice for '" + key + "'",
+                                "remove one");
+                    }
+                    if (edge.next.device().isEmpty()) {
+                        if (edge.next.urgent()) {
+                            faults.warning(
+                                    edge.at("priority"),
+                                    "'priority' has an effect only on the way to another device",
+                                    "remove it, or add 'device'");
+                        }
+                        local(edge, faults);
+                    } else {
+                        remote(edge, faults);
+                    }
+                }
+            });
+            if (!service.nextService().containsKey(Kanban.DEFAULT_KEY)) {
+                service.nextService().keySet().forEach(key -> misspeltDefault(draft, service, key, faults));
+            }
+            if (service.withoutKanban() && !service.nextService().isEmpty()) {
+                faults.warning(
+                        draft.keyOf(service, "nextService"),
+                        "'" + service.name() + "' has 'withoutKanban: yes', so 'nextService' has no effect",
+                        "remove one of the two");
+            }
+        }
+    }
+
+    /** Any word can be a connection key, so this is no error. But without {@code default} other kanban end here. */
+    private static void misspeltDefault(ServicesDraft draft, Microservice service, String key, Faults faults) {
+        if (Spelling.slip(key, Kanban.DEFAULT_KEY)) {
+            faults.warning(
+                    draft.keyOf(service, "nextService", key),
+                    "only kanban with the connection key '" + key + "' take this entry; '" + service.name()
+                            + "' has none for the others",
+                    ScalarReader.didYouMean(Kanban.DEFAULT_KEY));
+        }
+    }
+
+    private static void remote(Edge edge, Faults faults) {
+        String device = edge.next.device();
+        Set<String> devices = edge.draft.names("devices");
+        if (!devices.contains(device)) {
+            faults.error(
+                    edge.at("device"),
+                    "'" + edge.next.name() + "' is on the device '" + device + "', which is not in 'devices'",
+                    suggestion(device, devices, "devices"));
+        }
+    }
+
+    private static void local(Edge edge, Faults faults) {
+        ServicesDraft draft = edge.draft;
+        String name = edge.next.name();
+        Optional<Microservice> found = draft.file().microservice(name);
+        if (found.isEmpty()) {
+            Set<String> names = draft.names("microservices");
+            if (!names.contains(name)) {
+                faults.error(
+                        edge.at("name"),
+                        "'" + name + "' is the next service of '" + edge.from.name() + "' but not in the file",
+                        suggestion(name, names, "microservices"));
+            }
+            return;
+        }
+        Microservice target = found.get();
+        if (target.withoutKanban()) {
+            faults.error(
+                    edge.at("name"),
+                    "'" + name + "' has 'withoutKanban: yes', so it has no queue for kanban",
+                    "remove this entry, or 'withoutKanban' there");
+        }
+        nodes(edge, target, faults);
+        boolean scalesKnown = draft.sound(edge.from, "scale") && draft.sound(target, "scale");
+        if (edge.next.pattern() == Pattern.SAME && scalesKnown && edge.from.scale() != target.scale()) {
+            faults.warning(
+                    edge.at("name"),
+                    scales(edge.from, target),
+                    edge.from.scale() > target.scale() ? "pattern \"0\" sends all kanban to number 1" : shared(target));
+        }
+    }
+
+    /** Files of the original name this very node in some microservices and leave it out in others. */
+    private static void nodes(Edge edge, Microservice target, Faults faults) {
+        String from = edge.from.targetNode();
+        String to = target.targetNode();
+        String here = edge.draft.file().deviceName();
+        if (from.equals(to) || (from.isEmpty() && to.equals(here)) || (to.isEmpty() && from.equals(here))) {
+            return;
+        }
+        if (Placement.isGroup(from) || Placement.isGroup(to)) {
+            return;
+        }
+        String what = "'" + edge.from.name() + "' runs on " + node(edge.from) + " and '" + target.name() + "' on "
+                + node(target) + ": AION can't pass kanban between nodes";
+        String cure = "give both the same targetNode";
+        if (from.isEmpty() || to.isEmpty()) {
+            faults.warning(edge.at("name"), what, cure + ", unless that is this node");
+        } else {
+            faults.error(edge.at("name"), what, cure + ", or join them as workers: aionctl device join CODE --manage");
+        }
+    }
+
+    private static String scales(Microservice from, Microservice to) {
+        String what = "pattern n between '" + from.name() + "' (scale " + from.scale() + ") and '" + to.name()
+                + "' (scale " + to.scale() + "): ";
+        return from.scale() > to.scale()
+                ? what + "number " + (to.scale() + 1) + " sends to number 1, and so on"
+                : what
+                        + (from.scale() + 1 == to.scale()
+                                ? "number " + to.scale() + " receives"
+                                : "numbers " + (from.scale() + 1) + " to " + to.scale() + " receive")
+                        + " nothing from it";
+    }
+
+    /** Who raises the scale of a receiver alone mostly wants its instances to share the work. */
+    private static String shared(Microservice to) {
+        return "to share the work, replace the scale of '" + to.name()
+                + "' with 'multiple: yes', 'always: yes' and 'minInstances: " + to.scale() + "'";
+    }
+
+    private static String node(Microservice service) {
+        return service.targetNode().isEmpty() ? "this node" : "node '" + service.targetNode() + "'";
+    }
+
+    private static String suggestion(String name, Set<String> names, String section) {
+        return Spelling.nearest(name, names)
+                .map(ScalarReader::didYouMean)
+                .orElse(names.isEmpty() ? "the file has no " + section : "there are: " + listed(List.copyOf(names)));
+    }
+
+    private static String listed(List<String> names) {
+        return names.size() <= 8 ? String.join(", ", names) : String.join(", ", names.subList(0, 8)) + ", ...";
+    }
+
+    private record Edge(ServicesDraft draft, Microservice from, String key, int index, Next next) {
+
+        At at(String part) {
+            return draft.of(from, "nextService", key, index, part);
+        }
+    }
+}

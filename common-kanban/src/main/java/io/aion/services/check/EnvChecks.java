@@ -1,0 +1,55 @@
+package io.aion.services.check;
+
+import io.aion.services.At;
+import io.aion.services.Device;
+import io.aion.services.Faults;
+import io.aion.services.Microservice;
+import io.aion.services.Secrets;
+import java.util.regex.Pattern;
+
+/** Values of {@code env} that cannot do what they say. No value is ever shown. */
+public final class EnvChecks implements ServicesCheck {
+
+    private static final Pattern SECRET =
+            Pattern.compile("\\$\\{secret:[A-Za-z0-9]([A-Za-z0-9._-]{0,250}[A-Za-z0-9])?}");
+
+    @Override
+    public void check(ServicesDraft draft, Faults faults) {
+        for (Device device : draft.file().devices().values()) {
+            if (device.password().equals(Secrets.HIDDEN)) {
+                hidden(draft.at("devices", device.name(), "password"), faults);
+            }
+        }
+        for (Microservice service : draft.file().microservices().values()) {
+            service.env().forEach((key, value) -> {
+                secrets(key, value, draft.of(service, "env", key), faults);
+                if (key.equals("AION_INSTANCE")) {
+                    faults.warning(
+                            draft.keyOf(service, "env", key),
+                            "'AION_INSTANCE' is reserved: AION recognises its processes by it",
+                            "remove it");
+                }
+            });
+        }
+    }
+
+    /** Checks a value that may be a secret or name one. */
+    static void secrets(String key, String value, At at, Faults faults) {
+        boolean wholly = value.equals(Secrets.HIDDEN) && Secrets.isSecret(key);
+        if (wholly || value.contains("://" + Secrets.HIDDEN + "@")) {
+            hidden(at, faults);
+        }
+        if (SECRET.matcher(value).replaceAll("").contains("${secret")) {
+            faults.error(
+                    at, "'" + key + "' has a '${secret...' without a valid name", "as in: ${secret:mysql-password}");
+        }
+    }
+
+    /** A file as {@code get} shows it must not come back as the truth. */
+    private static void hidden(At at, Faults faults) {
+        faults.error(
+                at,
+                "'" + Secrets.HIDDEN + "' is what AION shows in place of a secret, not the secret itself",
+                "write the secret again, or its name: ${secret:name}");
+    }
+}

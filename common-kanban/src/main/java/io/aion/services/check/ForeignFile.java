@@ -1,0 +1,144 @@
+package io.aion.services.check;
+
+import io.aion.services.At;
+import io.aion.services.Faults;
+import io.aion.services.keys.ServicesKeys;
+import io.aion.services.shape.Item;
+import io.aion.services.shape.ShapeMatch;
+import io.aion.services.shape.ShapeReader;
+import io.aion.services.yaml.IndentationCheck;
+import io.aion.services.yaml.WrongYaml;
+import io.aion.services.yaml.YamlDocument;
+import io.aion.services.yaml.YamlReader;
+import io.aion.services.yaml.YamlText;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+
+/**
+ * Says what a file without microservices seems to be. Taken as a {@code services.yml}, it would end all that runs. The kinds are
+ * recognised by their text, because some are no YAML or have several documents.
+ */
+public final class ForeignFile {
+
+    private static final String KEY = "microservices";
+    private static final String NOTHING = "to run nothing, write 'microservices: {}'";
+    private static final String CHOOSE = "choose the file that has the key 'microservices'";
+
+    /** In the top level, which may be indented as a whole, or anywhere in JSON. A ConfigMap has it further in. */
+    private static final Pattern HAS_KEY = Pattern.compile("(?m)^ {0,2}'?microservices\\b|\"microservices\"\\s*:");
+
+    private static final Pattern INDENTED_KEY = Pattern.compile("(?m)^( ++)microservices:");
+
+    /** Misspelt, which has an error of its own. */
+    private static final Pattern SIMILAR_KEY =
+            Pattern.compile("(?mi)^[^#\\r\\n]{0,200}micro.?serv|^services:|^mi\\w{9,13}:");
+
+    private static final Pattern KEY_OF_MICROSERVICE = key("command|nextService|always|startup|scale|env");
+
+    /** A kind of file, which has all of these signs. */
+    private record Kind(String name, String hint, List<Pattern> signs) {}
+
+    /** The first that fits counts. */
+    private static final List<Kind> KINDS = List.of(
+            new Kind("a Kubernetes manifest", "apply it with kubectl", List.of(key("apiVersion"), key("kind"))),
+            new Kind(
+                    "a Compose file",
+                    "AION lists its programs below 'microservices', with keys of its own",
+                    List.of(Pattern.compile("(?m)^services:"), key("image|build"))),
+            new Kind(
+                    "a data-sweeper.yml",
+                    "put it into AION_HOME/config",
+                    List.of(key("sweepTargets|ignoreMicroservices|sweepSettings|olderThan|unusedFor|maxFiles|maxSize"
+                            + "|whenFull"))),
+            new Kind(
+                    "an avis-rules.yml",
+                    "put it into AION_HOME/config",
+                    List.of(Pattern.compile("(?m)^rules:"), key("pattern|field|level|from"))),
+            new Kind("a script", CHOOSE, List.of(Pattern.compile("\\A#!"))),
+            new Kind(
+                    "JSON data",
+                    "to send it as a kanban: aionctl send SERVICE -m @FILE",
+                    List.of(Pattern.compile("\\A[\\s\\[]*+\\{\\s*+[\"}]"))));
+
+    private ForeignFile() {}
+
+    /**
+     * Reads a file that has to be a mapping.
+     *
+     * @throws WrongYaml where it is none, or plainly something else than a services.yml
+     */
+    public static YamlDocument document(byte[] content) {
+        String text = YamlText.decode(content);
+        Optional<YamlDocument> document;
+        try {
+            document = YamlReader.read(content, ServicesKeys.FILE);
+        } catch (WrongYaml e) {
+            throw HAS_KEY.matcher(text).find() ? e : recognise(text).orElse(e);
+        }
+        Node root = document.map(YamlDocument::root)
+                .filter(node -> !ShapeReader.nothing(node))
+                .orElseThrow(() -> new WrongYaml(
+                        At.START, text.contains("#") ? "the file has only comments" : "the file is empty", NOTHING));
+        boolean hasKey = ShapeMatch.entries(root).stream().map(ShapeMatch::key).anyMatch(KEY::equals);
+        Optional<WrongYaml> other = hasKey ? Optional.empty() : recognise(text);
+        if (root instanceof MappingNode && other.isEmpty()) {
+            return document.orElseThrow();
+        }
+        throw other.orElseGet(() -> notServices(
+                "it is " + (root instanceof SequenceNode ? "a list" : "plain text"),
+                "a services.yml has the key 'microservices', and below it each one by its name"));
+    }
+
+    private static Optional<WrongYaml> recognise(String text) {
+        for (Kind kind : KINDS) {
+            if (kind.signs().stream().allMatch(sign -> sign.matcher(text).find())) {
+                return Optional.of(notServices("it seems to be " + kind.name(), kind.hint()));
+            }
+        }
+        Matcher indented = INDENTED_KEY.matcher(text);
+        if (indented.find()) {
+            At at = new At(
+                    YamlText.lines(text.substring(0, indented.start())).length,
+                    indented.group(1).length() + 1);
+            return Optional.of(new WrongYaml(
+                    at, IndentationCheck.WRONG + "'microservices' belongs in the top level", "indent it less"));
+        }
+        boolean forgotten = KEY_OF_MICROSERVICE.matcher(text).find()
+                && !SIMILAR_KEY.matcher(text).find();
+        return forgotten
+                ? Optional.of(new WrongYaml(
+                        At.START,
+                        "the line 'microservices:' seems to be missing",
+                        "write it before the first microservice, and indent all of them below it"))
+                : Optional.empty();
+    }
+
+    /** For a mapping without other errors: only {@code microservices: {}} says that nothing is to run. */
+    public static void requireMicroservices(Item.Fields fields, Faults faults) {
+        At empty = fields.empty().get(KEY);
+        if (empty != null) {
+            faults.error(empty, "nothing follows 'microservices:', so the file seems to be unfinished", NOTHING);
+        } else if (!fields.fields().containsKey(KEY)) {
+            boolean begun = !fields.fields().isEmpty() || !fields.empty().isEmpty();
+            faults.error(
+                    At.START,
+                    "the file has no key 'microservices', so it seems to be "
+                            + (begun ? "unfinished" : "for another program"),
+                    NOTHING);
+        }
+    }
+
+    private static WrongYaml notServices(String what, String hint) {
+        return new WrongYaml(At.START, "this is no services.yml: " + what, hint);
+    }
+
+    /** One of these keys outside of a comment, at any depth, in YAML or JSON. */
+    private static Pattern key(String names) {
+        return Pattern.compile("(?m)^(?:[^#\\r\\n]{0,200}[\\s{,\"])?(?:" + names + ")\"?:");
+    }
+}

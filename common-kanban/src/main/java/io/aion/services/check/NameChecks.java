@@ -1,0 +1,122 @@
+package io.aion.services.check;
+
+import io.aion.services.At;
+import io.aion.services.Faults;
+import io.aion.services.Microservice;
+import io.aion.services.Microservice.Next;
+import io.aion.services.ServicesFile;
+import io.aion.services.keys.ServicesKeys;
+import io.aion.services.shape.TextRules;
+import io.aion.topology.Names;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+
+/** Names that become parts of longer ones, and names that say the same twice. */
+public final class NameChecks implements ServicesCheck {
+
+    /** AMQP 0-9-1 counts the length of a name and of a routing key in one byte. */
+    private static final int AMQP_MAX_BYTES = 255;
+
+    private static final String HOST_NAME = "[a-z0-9]([a-z0-9-]*[a-z0-9])?";
+
+    @Override
+    public void check(ServicesDraft draft, Faults faults) {
+        ServicesFile file = draft.file();
+        for (Microservice service : file.microservices().values()) {
+            if (TextRules.SERVICE_NAME.wrong(service.name()).isEmpty()
+                    && !service.name().matches(HOST_NAME)) {
+                faults.warning(
+                        draft.keyOf(service),
+                        "the name '" + service.name() + "' does not work on Kubernetes",
+                        "names there have only lower-case letters, digits and '-'");
+            }
+            service.nextService().keySet().forEach(key -> connectionKey(draft, faults, service, key));
+            service.nextService().forEach((key, targets) -> {
+                for (int i = 0; i < targets.size(); i++) {
+                    deviceQueue(draft, faults, service, key, i, targets.get(i));
+                }
+            });
+        }
+        file.devices().keySet().forEach(device -> namedQueue(draft, faults, device));
+        if (!file.deviceName().isEmpty() && file.devices().containsKey(file.deviceName())) {
+            faults.warning(
+                    draft.keyAt("devices", file.deviceName()),
+                    "'" + file.deviceName() + "' is the name of this device (deviceName), so the entry has no effect",
+                    "");
+        }
+        renames(draft, faults);
+    }
+
+    private static void connectionKey(ServicesDraft draft, Faults faults, Microservice service, String key) {
+        int bytes = bytes(Names.afterKey(key, ServicesKeys.MAX_SCALE));
+        if (bytes > AMQP_MAX_BYTES && TextRules.CONNECTION_KEY.wrong(key).isEmpty()) {
+            faults.error(
+                    draft.keyOf(service, "nextService", key),
+                    "the connection key is too long: with the instance number it has " + bytes
+                            + " bytes, RabbitMQ allows " + AMQP_MAX_BYTES,
+                    "each '.', '*', '#' and '%' counts as three");
+        }
+        if (key.equals("service-broker")) {
+            faults.warning(
+                    draft.keyOf(service, "nextService", key),
+                    "the connection key 'service-broker' is reserved: microservices use it to tell AION that they end",
+                    "use another");
+        }
+    }
+
+    private static void deviceQueue(
+            ServicesDraft draft, Faults faults, Microservice service, String key, int i, Next next) {
+        if (!next.device().isEmpty()) {
+            int bytes = bytes(Names.deviceQueue(next.device(), next.name(), ServicesKeys.MAX_SCALE, next.urgent()));
+            if (bytes > AMQP_MAX_BYTES) {
+                faults.error(
+                        draft.of(service, "nextService", key, i, "device"),
+                        "the names of device and service are too long: the name of their queue has " + bytes
+                                + " bytes, RabbitMQ allows " + AMQP_MAX_BYTES,
+                        "each '.' counts as three");
+            }
+        }
+    }
+
+    /** A kanban may name the device itself; the binding for those is the longest name made of it alone. */
+    private static void namedQueue(ServicesDraft draft, Faults faults, String device) {
+        int bytes = bytes(Names.anyAfterKey(device));
+        if (bytes > AMQP_MAX_BYTES) {
+            faults.error(
+                    draft.keyAt("devices", device),
+                    "the device's name is too long: the binding to its queue has " + bytes + " bytes, RabbitMQ allows "
+                            + AMQP_MAX_BYTES,
+                    "each '.' counts as three");
+        }
+    }
+
+    private static void renames(ServicesDraft draft, Faults faults) {
+        Map<String, String> taken = new HashMap<>();
+        for (Microservice service : draft.file().microservices().values()) {
+            String from = service.renamedFrom();
+            if (from.isEmpty()) {
+                continue;
+            }
+            At at = draft.of(service, "renamedFrom");
+            if (draft.names("microservices").contains(from)) {
+                faults.error(
+                        at,
+                        "'renamedFrom: " + from + "' names a microservice that is still in the file",
+                        "remove one of the two");
+            }
+            String other = taken.putIfAbsent(from.toLowerCase(Locale.ROOT), service.name());
+            if (other != null) {
+                faults.error(
+                        at,
+                        "'renamedFrom: " + from + "' is also set for '" + other + "'",
+                        "only one of them can take over the kanban");
+            }
+        }
+    }
+
+    private static int bytes(String name) {
+        return name.getBytes(StandardCharsets.UTF_8).length;
+    }
+}

@@ -1,0 +1,173 @@
+package io.aion.services.check;
+
+import io.aion.services.At;
+import io.aion.services.Device;
+import io.aion.services.Faults;
+import io.aion.services.Microservice;
+import io.aion.services.Microservice.Order;
+import io.aion.services.NamedQueues;
+import java.util.regex.Pattern;
+
+/** Keys of one microservice that contradict one another or have no effect together. */
+public final class OptionChecks implements ServicesCheck {
+
+    /** Shorter than a process takes to start. */
+    private static final long SHORT_INTERVAL_MS = 100;
+
+    private static final long SLOWEST = 1_000;
+    /** A name without a folder, or an option behind the blank: a path may have blanks, but not these. */
+    private static final Pattern SEVERAL_WORDS = Pattern.compile("[^/\\s]+\\s+\\S.*|.*\\s-.*", Pattern.DOTALL);
+    /** Each instance is a process and a quorum queue of its own. */
+    private static final int MANY_INSTANCES = 1_000;
+
+    @Override
+    public void check(ServicesDraft draft, Faults faults) {
+        int instances = 0;
+        for (Microservice service : draft.file().microservices().values()) {
+            instances += service.scale();
+            interval(draft, service, faults);
+            runs(draft, service, faults);
+            cycle(draft, service, faults);
+            command(draft, service, faults);
+            personalData(draft, service, faults);
+        }
+        if (instances > MANY_INSTANCES) {
+            faults.warning(
+                    draft.keyAt("microservices"),
+                    "the file asks for " + instances + " instances, and RabbitMQ needs a queue for each",
+                    "is a 'scale' too large?");
+        }
+        if (faults.errors() == 0) {
+            draft.file().devices().values().forEach(device -> port(draft, device, faults));
+            draft.file().devices().values().forEach(device -> rate(draft, device, faults));
+        }
+    }
+
+    private static void port(ServicesDraft draft, Device device, Faults faults) {
+        if (device.addr().isEmpty() && device.aionPort() != Device.AION_PORT) {
+            faults.warning(
+                    draft.keyAt("devices", device.name(), "aionPort"),
+                    "'aionPort' has no effect without 'addr'",
+                    "add 'addr', or remove it if '" + device.name() + "' connects by itself");
+        }
+    }
+
+    /** Below it, not even signs of life arrive in time. */
+    private static void rate(ServicesDraft draft, Device device, Faults faults) {
+        if (device.maxRate() > 0 && device.maxRate() < SLOWEST) {
+            faults.error(
+                    draft.at("devices", device.name(), "maxRate"),
+                    "'maxRate' is less than 1K a second",
+                    "to stop the sending, use 'aionctl transfer pause " + device.name() + "'");
+        }
+    }
+
+    private static void interval(ServicesDraft draft, Microservice service, Faults faults) {
+        At at = draft.of(service, "interval");
+        if (draft.given(service, "interval") && service.interval().isEmpty()) {
+            faults.warning(at, "'interval: 0' means no interval", "remove it");
+        }
+        service.interval().ifPresent(interval -> {
+            if (interval.toMillis() < SHORT_INTERVAL_MS) {
+                faults.warning(
+                        at,
+                        "'interval: " + interval.toMillis()
+                                + "' is shorter than a start takes; the unit is milliseconds",
+                        "AION skips a start while the microservice still runs");
+            }
+            if (service.always()) {
+                faults.warning(
+                        at, "'interval' has no effect with 'always: yes', because the microservice always runs", "");
+            }
+        });
+    }
+
+    private static void cycle(ServicesDraft draft, Microservice service, Faults faults) {
+        if (service.cycle().isEmpty() && draft.given(service, "onTime") && draft.sound(service, "cycle")) {
+            faults.warning(
+                    draft.keyOf(service, "onTime"),
+                    "'onTime' has no effect without 'cycle'",
+                    "add it, as in: cycle: 10ms");
+        }
+        if (service.cycle().isPresent()
+                && service.withoutKanban()
+                && service.nextService().isEmpty()) {
+            faults.warning(
+                    draft.keyOf(service, "cycle"),
+                    "'cycle' has no effect, because '" + service.name() + "' neither gets nor sends kanban",
+                    "AION measures cycles by their kanban");
+        }
+    }
+
+    private static void command(ServicesDraft draft, Microservice service, Faults faults) {
+        if (service.command().size() == 1
+                && SEVERAL_WORDS.matcher(service.command().getFirst()).matches()) {
+            faults.warning(
+                    draft.of(service, "command", 0),
+                    "'command' has all its words in one entry, so AION looks for a program with such a name",
+                    "write one entry for each word, as in: [\"python3\", \"main.py\"]");
+        }
+    }
+
+    /** No errors: AION has taken such files, and must go on to run with them. So nothing goes that nobody has named. */
+    private static void personalData(ServicesDraft draft, Microservice service, Faults faults) {
+        if (service.personalData().isEmpty() || !draft.sound(service, "personalData")) {
+            return;
+        }
+        if (service.personalData().get().folders().isEmpty()) {
+            faults.warning(
+                    draft.keyOf(service, "personalData", "folders"),
+                    "'folders' has no entry, so all files of '" + service.name() + "' stay",
+                    "add a folder, or remove 'folders' if all its files are about people");
+        }
+        draft.empty(service, "personalData", "keep")
+                .ifPresent(at -> faults.warning(
+                        at,
+                        "'keep' has no value, so nothing of '" + service.name() + "' goes by itself",
+                        "add a time, as in: keep: 24h"));
+    }
+
+    private static void runs(ServicesDraft draft, Microservice service, Faults faults) {
+        if (service.order() == Order.STRICT && service.multiple()) {
+            faults.error(
+                    draft.of(service, "order"),
+                    "'order: strict' keeps the order, but 'multiple: yes' does not",
+                    "remove one of the two");
+        }
+        if (draft.given(service, "maxInstances") && !service.multiple() && draft.sound(service, "multiple")) {
+            faults.warning(
+                    draft.keyOf(service, "maxInstances"), "'maxInstances' has an effect only with 'multiple: yes'", "");
+        }
+        if (draft.given(service, "minInstances") && draft.sound(service, "minInstances")) {
+            minInstances(draft, service, faults);
+        }
+        if (service.fast() && service.withoutKanban()) {
+            faults.warning(
+                    draft.keyOf(service, "fast"),
+                    "'fast' has no effect with 'withoutKanban: yes', because there is no queue",
+                    "");
+        }
+        if (service.traced()
+                && draft.sound(service, "env")
+                && NamedQueues.of(service).map(queues -> queues.to().isEmpty()).orElse(true)) {
+            faults.warning(draft.keyOf(service, "traced"), "'traced' has no effect without a QUEUE_TO in 'env'", "");
+        }
+    }
+
+    private static void minInstances(ServicesDraft draft, Microservice service, Faults faults) {
+        if (service.minInstances() > service.maxInstances()) {
+            faults.error(
+                    draft.of(service, "minInstances"),
+                    "'minInstances: " + service.minInstances() + "' is more than 'maxInstances: "
+                            + service.maxInstances() + "'",
+                    "for a fixed number of copies, give both the same value");
+        } else if (!(service.multiple() && service.always())
+                && draft.sound(service, "multiple")
+                && draft.sound(service, "always")) {
+            faults.warning(
+                    draft.keyOf(service, "minInstances"),
+                    "'minInstances' has an effect only with 'multiple: yes' and 'always: yes'",
+                    "");
+        }
+    }
+}

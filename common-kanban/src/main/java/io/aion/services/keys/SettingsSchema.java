@@ -1,0 +1,142 @@
+package io.aion.services.keys;
+
+import io.aion.services.shape.Key;
+import io.aion.services.shape.Shape;
+import io.aion.services.shape.Shape.Bool;
+import io.aion.services.shape.Shape.Choice;
+import io.aion.services.shape.Shape.Group;
+import io.aion.services.shape.Shape.ListOf;
+import io.aion.services.shape.Shape.MapOf;
+import io.aion.services.shape.Shape.Text;
+import io.aion.services.shape.Shape.Whole;
+import io.aion.services.shape.TextRule;
+import io.aion.services.shape.TextRules;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One node of a ready-made's {@code settings.json}. It reads the part of JSON Schema that {@code microservices/README.md} lists.
+ *
+ * @param keywords the node's JSON object
+ */
+public record SettingsSchema(Map<?, ?> keywords) {
+
+    /** A secret or a variable is filled in at the start, so the program checks such a text. */
+    private static final String FILLED_LATER = "[^\\u0000]*\\$(?:\\{secret:|\\()[^\\u0000]*";
+
+    private static final int MAX_ENTRIES = 500;
+    private static final SettingsSchema EMPTY = new SettingsSchema(Map.of());
+
+    /** The node as a key of the file; {@code title} is what messages call its group. */
+    Key key(String name, String title, boolean required) {
+        String meaning = text("description", "");
+        Shape shape = shape(title);
+        if (required) {
+            return Key.required(name, shape, meaning);
+        }
+        Object fallback = keywords.get("default");
+        return Key.of(name, shape, fallback == null ? "none" : yaml(fallback, shape instanceof Text), meaning);
+    }
+
+    /** The node under a keyword; an empty one if there is none. */
+    public SettingsSchema at(String keyword) {
+        return keywords.get(keyword) instanceof Map<?, ?> inner ? new SettingsSchema(inner) : EMPTY;
+    }
+
+    /** The nodes of an object by their names, in its order. */
+    Map<String, SettingsSchema> children() {
+        Map<String, SettingsSchema> children = new LinkedHashMap<>();
+        keywords.keySet().forEach(name -> children.put(name.toString(), at(name.toString())));
+        return children;
+    }
+
+    /** The texts of a list under a keyword. */
+    public List<String> texts(String keyword) {
+        return list(keyword).stream().map(Object::toString).toList();
+    }
+
+    /** The keys of which one at least must be given. */
+    public List<String> anyOf() {
+        return list("anyOf").stream()
+                .flatMap(one -> new SettingsSchema((Map<?, ?>) one).texts("required").stream())
+                .toList();
+    }
+
+    /** Its first example as YAML in one line; empty if it has none. */
+    public String example() {
+        return list("examples").stream()
+                .findFirst()
+                .map(one -> yaml(one, false))
+                .orElse("");
+    }
+
+    public int number(String keyword, int otherwise) {
+        return keywords.get(keyword) instanceof Number number ? number.intValue() : otherwise;
+    }
+
+    private Shape shape(String title) {
+        if (keywords.containsKey("enum")) {
+            return new Choice(texts("enum"));
+        }
+        return switch (text("type", "")) {
+            case "string" -> new Text(rule("|" + FILLED_LATER));
+            case "boolean" -> new Bool();
+            case "integer" -> new Whole(number("minimum", 0), number("maximum", Integer.MAX_VALUE), "");
+            case "array" -> new ListOf(at("items").shape(title), number("maxItems", MAX_ENTRIES), example());
+            case "object" ->
+                keywords.containsKey("properties")
+                        ? group(title)
+                        : new MapOf(
+                                at("propertyNames").rule(""),
+                                at("additionalProperties").shape(title),
+                                MAX_ENTRIES,
+                                example());
+            default -> throw new IllegalStateException("the schema of " + title + " has a type that AION can't read");
+        };
+    }
+
+    private Group group(String title) {
+        List<Key> keys = new ArrayList<>();
+        at("properties")
+                .children()
+                .forEach((name, node) -> keys.add(node.key(
+                        name, "'" + name + "' of " + title, texts("required").contains(name))));
+        // Strict: a misspelt 'password' or 'columns' that is passed over would show only at the counterpart.
+        return new Group(title, keys, true);
+    }
+
+    private TextRule rule(String alternative) {
+        String pattern = text("pattern", "");
+        return TextRule.of(
+                pattern.isEmpty() ? "[^\\u0000]*" : pattern + alternative,
+                number("maxLength", TextRules.ANY.maxLength()),
+                text("title", "a text"),
+                example());
+    }
+
+    private String text(String keyword, String otherwise) {
+        return keywords.get(keyword) instanceof String text ? text : otherwise;
+    }
+
+    private List<?> list(String keyword) {
+        return keywords.get(keyword) instanceof List<?> list ? list : List.of();
+    }
+
+    private static String yaml(@Nullable Object value, boolean asCode) {
+        return switch (value) {
+            case Boolean bool -> bool ? "yes" : "no";
+            case String text when asCode -> "`" + text + "`";
+            case String text -> text.matches("[\\w/][\\w/.:@+#-]*") ? text : "\"" + text + "\"";
+            case List<?> list -> list.stream().map(one -> yaml(one, false)).collect(Collectors.joining(", ", "[", "]"));
+            case Map<?, ?> map ->
+                map.entrySet().stream()
+                        .map(one -> one.getKey() + ": " + yaml(one.getValue(), false))
+                        .collect(Collectors.joining(", ", "{", "}"));
+            case null, default -> String.valueOf(value);
+        };
+    }
+}

@@ -1,0 +1,117 @@
+package io.aion.services.keys;
+
+import io.aion.services.Amounts;
+import io.aion.services.UserPage;
+import io.aion.services.shape.Item.Field;
+import io.aion.services.shape.Item.Fields;
+import io.aion.services.shape.Key;
+import io.aion.services.shape.Shape.Choice;
+import io.aion.services.shape.Shape.Group;
+import io.aion.services.shape.Shape.ListOf;
+import io.aion.services.shape.Shape.MapOf;
+import io.aion.services.shape.Shape.Text;
+import io.aion.services.shape.Shape.Whole;
+import io.aion.services.shape.TextRule;
+import io.aion.services.shape.TextRules;
+import io.aion.services.shape.Values;
+import java.util.List;
+import java.util.Locale;
+
+/** The keys of an entry of {@code pages}, and the {@link UserPage} that they make. */
+public final class UserPageKeys {
+
+    /** Each has a web server of its own. */
+    private static final int MAX_PAGES = 20;
+
+    private static final int MAX_NAMES = 50;
+
+    /** Not the folder of services.yml itself, which may hold passwords. */
+    private static final TextRule FOLDER = TextRule.of(
+            "[^./\\u0000][^/\\u0000]*(/[^./\\u0000][^/\\u0000]*)*/?",
+            512,
+            "a folder below that of services.yml, without '.' at the start of a name",
+            "pages/desk");
+
+    private static final TextRule LISTEN =
+            TextRule.of("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9A-Fa-f]*:[0-9A-Fa-f:.]*", 45, "an IP address", "0.0.0.0");
+    private static final TextRule SECRET =
+            TextRule.of("[A-Za-z0-9_-][A-Za-z0-9._-]*", 100, "the name of a file in AION_HOME/secrets", "shop.pem");
+    private static final ListOf SERVICES = new ListOf(new Text(TextRules.SERVICE_NAME), MAX_NAMES, "- reception");
+    private static final ListOf TOPICS = new ListOf(new Text(TextRules.OTHER_NAME), MAX_NAMES, "- visitors");
+
+    public static final Group PAGE = new Group(
+            "a page",
+            List.of(
+                    Key.of(
+                            "folder",
+                            new Text(FOLDER),
+                            "the page's name",
+                            "its files, below `AION_SERVICES_DIR`",
+                            "directory",
+                            "path",
+                            "root"),
+                    Key.required("port", new Whole(1, 65_535, "ports are 16 bits"), "the port that AION serves it on"),
+                    Key.of(
+                            "listen",
+                            new Text(LISTEN),
+                            "127.0.0.1",
+                            "the address that AION serves it on; `0.0.0.0` lets other machines in",
+                            "address",
+                            "host",
+                            "bind"),
+                    Key.of(
+                            "certificate",
+                            new Text(SECRET),
+                            "none",
+                            "a secret with the private key and the certificates in PEM; the page then speaks HTTPS",
+                            "tls",
+                            "ssl",
+                            "https"),
+                    Key.of(
+                            "access",
+                            new Choice(List.of("open", "viewer", "operator")),
+                            "operator",
+                            "who may use it: everybody, every user who signs in, or only operators",
+                            "signIn",
+                            "kiosk",
+                            "auth"),
+                    Key.of("sends", SERVICES, "none", "microservices that it may send kanban to", "sendsTo"),
+                    Key.of("follows", SERVICES, "none", "microservices whose finished kanban it sees", "sees"),
+                    Key.of("reads", TOPICS, "none", "topics of static kanban that it may read"),
+                    Key.of("writes", TOPICS, "none", "topics of static kanban that it may read and write"),
+                    Key.of(
+                            "maxRate",
+                            new Whole(1, 1_000, "it counts calls a second"),
+                            "20",
+                            "most sends and writes a second, of all its browsers together",
+                            "rate"),
+                    Key.of(
+                            "maxSize",
+                            new Text(Amounts.SIZE),
+                            "10M",
+                            "most bytes of one kanban with its files",
+                            "size")),
+            true);
+
+    static final MapOf PAGES = new MapOf(TextRules.OTHER_NAME, PAGE, MAX_PAGES, "desk: {port: 8100}");
+
+    private UserPageKeys() {}
+
+    static UserPage page(Field field, String name) {
+        Fields fields = (Fields) field.value();
+        return new UserPage(
+                name,
+                Values.text(fields, "folder").orElse(name),
+                (int) Values.whole(fields, "port", 0),
+                Values.text(fields, "listen").orElse("127.0.0.1"),
+                Values.text(fields, "certificate").orElse(""),
+                UserPage.Access.valueOf(
+                        Values.text(fields, "access").orElse("operator").toUpperCase(Locale.ROOT)),
+                Values.list(fields, "sends"),
+                Values.list(fields, "follows"),
+                Values.list(fields, "reads"),
+                Values.list(fields, "writes"),
+                (int) Values.whole(fields, "maxRate", 20),
+                Amounts.bytes(Values.text(fields, "maxSize").orElse("10M")));
+    }
+}

@@ -1,0 +1,117 @@
+package io.aion.services.shape;
+
+import io.aion.services.At;
+import io.aion.services.Faults;
+import io.aion.services.Secrets;
+import io.aion.services.Spelling;
+import io.aion.services.shape.Item.Leaf;
+import io.aion.services.shape.Shape.Choice;
+import io.aion.services.shape.Shape.Text;
+import io.aion.services.shape.Shape.Whole;
+import io.aion.services.yaml.Scalars;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.Tag;
+
+/** Reads single values. A value that may be a secret is never shown. */
+public final class ScalarReader {
+
+    private final Faults faults;
+
+    ScalarReader(Faults faults) {
+        this.faults = faults;
+    }
+
+    Optional<Item> bool(ScalarNode node, String label) {
+        Optional<Boolean> value = Scalars.bool(node.getValue());
+        if (value.isEmpty()) {
+            String near = Spelling.nearest(node.getValue(), List.of("yes", "no", "true", "false"))
+                    .map(ScalarReader::didYouMean)
+                    .orElse("");
+            faults.error(
+                    ShapeReader.at(node),
+                    wrong(label, node, "is not yes or no"),
+                    ShapeReader.hint(node.getValue(), near));
+            return Optional.empty();
+        }
+        quoted(node, label);
+        return Optional.of(new Leaf(value.get(), ShapeReader.at(node)));
+    }
+
+    Optional<Item> whole(ScalarNode node, Whole whole, String label) {
+        At at = ShapeReader.at(node);
+        OptionalLong value = Scalars.whole(node.getValue());
+        if (value.isEmpty() && !Scalars.number(node.getValue())) {
+            String range = "from " + whole.min() + " to " + whole.max();
+            String hint = whole.milliseconds() ? milliseconds(node.getValue()).orElse(whole.why()) : range;
+            faults.error(at, wrong(label, node, "is not a whole number"), ShapeReader.hint(node.getValue(), hint));
+            return Optional.empty();
+        }
+        if (value.isEmpty() || value.getAsLong() < whole.min() || value.getAsLong() > whole.max()) {
+            faults.error(at, wrong(label, node, "is not " + whole.called()), whole.why());
+            return Optional.empty();
+        }
+        if (Scalars.octal(node.getValue())) {
+            faults.warning(
+                    at,
+                    wrong(label, node, "is octal and means " + value.getAsLong()),
+                    "write it without the leading 0");
+        }
+        quoted(node, label);
+        return Optional.of(new Leaf(value.getAsLong(), at));
+    }
+
+    private static Optional<String> milliseconds(String duration) {
+        OptionalLong value = Scalars.milliseconds(duration);
+        return value.isPresent() ? Optional.of("it is in milliseconds: write " + value.getAsLong()) : Optional.empty();
+    }
+
+    Optional<Item> text(ScalarNode node, Text text, String label) {
+        if (node.getTag().equals(Tag.NULL)) {
+            return Optional.of(new Leaf("", ShapeReader.at(node)));
+        }
+        String wrong = text.rule().wrong(node.getValue());
+        if (!wrong.isEmpty()) {
+            String example = text.rule().example();
+            faults.error(
+                    ShapeReader.at(node),
+                    wrong(label, node, wrong),
+                    ShapeReader.hint(node.getValue(), example.isEmpty() ? "" : "as in: " + example));
+            return Optional.empty();
+        }
+        return Optional.of(new Leaf(node.getValue(), ShapeReader.at(node)));
+    }
+
+    Optional<Item> choice(ScalarNode node, Choice choice, String label) {
+        if (!choice.words().contains(node.getValue())) {
+            String hint = Spelling.nearest(node.getValue(), choice.words())
+                    .map(ScalarReader::didYouMean)
+                    .orElse("");
+            faults.error(
+                    ShapeReader.at(node),
+                    wrong(label, node, "is not " + choice.called()),
+                    ShapeReader.hint(node.getValue(), hint));
+            return Optional.empty();
+        }
+        return Optional.of(new Leaf(node.getValue(), ShapeReader.at(node)));
+    }
+
+    public static String didYouMean(String word) {
+        return "did you mean " + word + "?";
+    }
+
+    /** What is meant is plain, but the original refuses it. */
+    private void quoted(ScalarNode node, String label) {
+        if (node.getScalarStyle() != ScalarStyle.PLAIN) {
+            faults.warning(ShapeReader.at(node), wrong(label, node, "is in quotes"), "remove the quotes");
+        }
+    }
+
+    private static String wrong(String label, ScalarNode node, String reason) {
+        String shown = ShapeReader.shortened(Secrets.mask(label, node.getValue()));
+        return "'" + label + ": " + shown.replaceAll("\\s+", " ") + "' " + reason;
+    }
+}

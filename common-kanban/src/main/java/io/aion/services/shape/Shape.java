@@ -1,0 +1,86 @@
+package io.aion.services.shape;
+
+import java.util.List;
+
+/** What a value of the file may be. The parser, its suggestions, the JSON Schema and the manual are derived from it. */
+public sealed interface Shape {
+
+    /** What a person calls it. */
+    String called();
+
+    /** {@code yes} or {@code no}, in YAML 1.1's spellings. */
+    record Bool() implements Shape {
+        @Override
+        public String called() {
+            return "yes or no";
+        }
+    }
+
+    /** A whole number. */
+    record Whole(long min, long max, String why, boolean milliseconds) implements Shape {
+        public Whole(long min, long max, String why) {
+            this(min, max, why, false);
+        }
+
+        @Override
+        public String called() {
+            return "a whole number from " + min + " to " + max;
+        }
+    }
+
+    /** A text, taken as it is written. */
+    record Text(TextRule rule) implements Shape {
+        @Override
+        public String called() {
+            return rule.what();
+        }
+    }
+
+    /** One of a few words. */
+    record Choice(List<String> words) implements Shape {
+        public Choice {
+            words = List.copyOf(words);
+        }
+
+        @Override
+        public String called() {
+            return "one of " + String.join(", ", words);
+        }
+    }
+
+    /** A list. */
+    record ListOf(Shape item, int max, String example) implements Shape {
+        @Override
+        public String called() {
+            return "a list";
+        }
+    }
+
+    /** Names of the user's choice with a value each. */
+    record MapOf(TextRule names, Shape value, int max, String example) implements Shape {
+        @Override
+        public String called() {
+            return "a mapping of names to values";
+        }
+    }
+
+    /**
+     * Known keys.
+     *
+     * @param strict whether any other key is an error: where passing over one does harm
+     */
+    record Group(String title, List<Key> keys, boolean strict) implements Shape {
+        public Group {
+            keys = List.copyOf(keys);
+        }
+
+        public Group(String title, List<Key> keys) {
+            this(title, keys, false);
+        }
+
+        @Override
+        public String called() {
+            return "a mapping with the keys of " + title;
+        }
+    }
+}

@@ -1,0 +1,241 @@
+package io.aion.services.shape;
+
+import io.aion.services.At;
+import io.aion.services.Faults;
+import io.aion.services.shape.Item.Field;
+import io.aion.services.shape.Item.Fields;
+import io.aion.services.shape.Item.Items;
+import io.aion.services.shape.Shape.Bool;
+import io.aion.services.shape.Shape.Choice;
+import io.aion.services.shape.Shape.Group;
+import io.aion.services.shape.Shape.ListOf;
+import io.aion.services.shape.Shape.MapOf;
+import io.aion.services.shape.Shape.Text;
+import io.aion.services.shape.Shape.Whole;
+import io.aion.services.yaml.ForeignSyntax;
+import io.aion.services.yaml.LimitedParser;
+import io.aion.services.yaml.Lookalikes;
+import io.aion.services.yaml.MappingEntries;
+import io.aion.services.yaml.MappingEntries.Entry;
+import io.aion.services.yaml.YamlDocument;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+
+/** Holds a node of the file against the shape it should have; what is wrong is reported and left out. */
+public final class ShapeReader {
+
+    private final Faults faults;
+    private final MappingEntries entries;
+    private final ScalarReader scalars;
+    private final ValueTraps traps;
+
+    public ShapeReader(YamlDocument document, Faults faults) {
+        this.faults = faults;
+        this.entries = new MappingEntries(faults);
+        this.scalars = new ScalarReader(faults);
+        this.traps = new ValueTraps(document, faults);
+    }
+
+    /**
+     * What a node holds.
+     *
+     * @param label the key it belongs to, for messages
+     * @return empty where it is wrong, which has then been reported
+     */
+    public Optional<Item> read(Node node, Shape shape, String label) {
+        return switch (shape) {
+            case Bool bool -> scalar(node, bool, label).flatMap(scalar -> scalars.bool(scalar, label));
+            case Whole whole -> scalar(node, whole, label).flatMap(scalar -> scalars.whole(scalar, whole, label));
+            case Text text -> scalar(node, text, label).flatMap(scalar -> scalars.text(scalar, text, label));
+            case Choice choice -> scalar(node, choice, label).flatMap(scalar -> scalars.choice(scalar, choice, label));
+            case ListOf list -> list(node, list, label);
+            case MapOf map -> map(node, map, label);
+            case Group group -> group(node, group, label);
+        };
+    }
+
+    /** What a node is, in a person's words. */
+    public static String kind(Node node) {
+        return switch (node) {
+            case MappingNode mapping -> "a mapping";
+            case SequenceNode sequence -> "a list";
+            case ScalarNode scalar when scalar.getTag().equals(Tag.NULL) -> "nothing";
+            default -> "a single value";
+        };
+    }
+
+    public static At at(Node node) {
+        return LimitedParser.at(node.getStartMark());
+    }
+
+    private Optional<ScalarNode> scalar(Node node, Shape shape, String label) {
+        if (node instanceof ScalarNode scalar) {
+            return Optional.of(scalar);
+        }
+        String quotes = shape instanceof Text ? "put quotes around a text with brackets or braces" : "";
+        faults.error(at(node), "'" + label + "' is " + kind(node) + ", but must be " + shape.called(), quotes);
+        return Optional.empty();
+    }
+
+    private Optional<Item> list(Node node, ListOf list, String label) {
+        if (nothing(node)) {
+            return Optional.of(new Items(List.of(), at(node)));
+        }
+        if (!(node instanceof SequenceNode sequence)) {
+            faults.error(
+                    at(node),
+                    "'" + label + "' is " + kind(node) + ", but must be a list",
+                    hint(node, "as in: " + list.example()));
+            return Optional.empty();
+        }
+        if (sequence.getValue().size() > list.max()) {
+            faults.error(
+                    at(node),
+                    "'" + label + "' has " + sequence.getValue().size() + " entries; at most " + list.max()
+                            + " are allowed");
+            return Optional.empty();
+        }
+        traps.checkCommas(sequence, label);
+        List<Item> items = new ArrayList<>();
+        boolean whole = true;
+        for (Node each : sequence.getValue()) {
+            if (nothing(each)) {
+                faults.error(at(each), "an entry of '" + label + "' is empty", "as in: " + list.example());
+                whole = false;
+            } else {
+                traps.check(new Entry(label, at(each), each), list.item());
+                Optional<Item> item = read(each, list.item(), label);
+                whole &= item.isPresent();
+                item.ifPresent(items::add);
+            }
+        }
+        return whole || list.item() instanceof Group ? Optional.of(new Items(items, at(node))) : Optional.empty();
+    }
+
+    private Optional<Item> map(Node node, MapOf map, String label) {
+        if (nothing(node)) {
+            return Optional.of(new Fields(Map.of(), Set.of(), at(node)));
+        }
+        if (!(node instanceof MappingNode mapping)) {
+            faults.error(
+                    at(node),
+                    "'" + label + "' is " + kind(node) + ", but must be " + map.called(),
+                    hint(node, "as in: " + map.example()));
+            return Optional.empty();
+        }
+        Map<String, Field> fields = new LinkedHashMap<>();
+        Set<String> bad = new HashSet<>();
+        List<Entry> all = entries.of(mapping);
+        if (all.size() > map.max()) {
+            faults.error(
+                    at(node), "'" + label + "' has " + all.size() + " entries; at most " + map.max() + " are allowed");
+            return Optional.empty();
+        }
+        for (Entry entry : all) {
+            String wrong = wrongName(map, entry.key());
+            if (!wrong.isEmpty()) {
+                String example = map.names().example().isEmpty()
+                        ? ""
+                        : "as in: " + map.names().example();
+                faults.error(
+                        entry.at(),
+                        "the name '" + shortened(entry.key()) + "' in '" + label + "' " + wrong,
+                        hint(entry.key(), example));
+                bad.add(entry.key());
+            }
+            traps.check(entry, map.value());
+            value(entry, map.value(), fields, bad);
+        }
+        return Optional.of(new Fields(fields, bad, at(node)));
+    }
+
+    /** A connection key may be any word, but nobody means one with a blank around it. */
+    private static String wrongName(MapOf map, String name) {
+        String wrong = map.names().wrong(name);
+        return wrong.isEmpty() && Lookalikes.around(name).isPresent() ? "begins or ends with a blank" : wrong;
+    }
+
+    private Optional<Item> group(Node node, Group group, String label) {
+        if (!(node instanceof MappingNode) && !nothing(node)) {
+            String first = group.keys().getFirst().name();
+            faults.error(
+                    at(node),
+                    "'" + label + "' is " + kind(node) + ", but must be " + group.called(),
+                    hint(node, "as in: " + first + ": ..."));
+            return Optional.empty();
+        }
+        Map<String, Field> fields = new LinkedHashMap<>();
+        Set<String> bad = new HashSet<>();
+        Map<String, At> empty = new LinkedHashMap<>();
+        List<Entry> all = node instanceof MappingNode mapping ? entries.of(mapping) : List.of();
+        for (Entry entry : all) {
+            Optional<Key> key = group.keys().stream()
+                    .filter(k -> k.name().equals(entry.key()))
+                    .findFirst();
+            if (key.isEmpty()) {
+                if (group.strict()) {
+                    UnknownKey.refuse(entry, group, faults);
+                } else {
+                    UnknownKey.report(entry, group, all, faults);
+                }
+            } else {
+                traps.check(entry, key.get().shape());
+                // Where a missing list stands for everything, one without entries does not.
+                if (!nothing(entry.value()) || (group.strict() && key.get().shape() instanceof ListOf)) {
+                    value(entry, key.get().shape(), fields, bad);
+                } else if (group.strict() && key.get().shape() instanceof Bool) {
+                    // Its default may be the opposite of what somebody was about to write.
+                    faults.error(entry.at(), "'" + entry.key() + "' has no value", "write yes or no, or remove it");
+                } else {
+                    empty.put(entry.key(), entry.at());
+                }
+            }
+        }
+        boolean whole = true;
+        for (Key key : group.keys()) {
+            if (key.required() && !fields.containsKey(key.name())) {
+                whole = false;
+                if (!bad.contains(key.name())) {
+                    faults.error(at(node), group.title() + " has no '" + key.name() + "'", key.meaning());
+                }
+            }
+        }
+        return whole ? Optional.of(new Fields(fields, bad, empty, at(node))) : Optional.empty();
+    }
+
+    private void value(Entry entry, Shape shape, Map<String, Field> fields, Set<String> bad) {
+        int before = faults.errors();
+        Optional<Item> item = read(entry.value(), shape, entry.key());
+        if (faults.errors() > before) {
+            bad.add(entry.key());
+        }
+        item.ifPresent(value -> fields.put(entry.key(), new Field(entry.at(), value)));
+    }
+
+    public static boolean nothing(Node node) {
+        return node instanceof ScalarNode scalar && scalar.getTag().equals(Tag.NULL);
+    }
+
+    private static String hint(Node node, String otherwise) {
+        return node instanceof ScalarNode scalar ? hint(scalar.getValue(), otherwise) : otherwise;
+    }
+
+    /** What to do about a wrong key or value: about a sign that is none of YAML first. */
+    static String hint(String written, String otherwise) {
+        return ForeignSyntax.in(written).map(ForeignSyntax::hint).orElse(otherwise);
+    }
+
+    public static String shortened(String text) {
+        return text.length() <= 80 ? text : text.substring(0, text.offsetByCodePoints(0, 40)) + "...";
+    }
+}

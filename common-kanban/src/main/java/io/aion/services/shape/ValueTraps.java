@@ -1,0 +1,93 @@
+package io.aion.services.shape;
+
+import io.aion.services.At;
+import io.aion.services.Faults;
+import io.aion.services.Secrets;
+import io.aion.services.shape.Shape.Text;
+import io.aion.services.yaml.ForeignSyntax;
+import io.aion.services.yaml.Lookalikes;
+import io.aion.services.yaml.MappingEntries.Entry;
+import io.aion.services.yaml.YamlDocument;
+import java.util.regex.Pattern;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+
+/** Values that are right and yet, most likely, not what was meant: YAML takes a part of them for its own signs, or none. */
+final class ValueTraps {
+
+    private static final String QUOTES = "put quotes around the value if it belongs to it";
+    /** One word right behind the sign, as in a colour; a comment has a space there or several words. */
+    private static final Pattern NO_COMMENT = Pattern.compile("\\s+#\\S+\\s*");
+
+    private final YamlDocument document;
+    private final Faults faults;
+
+    ValueTraps(YamlDocument document, Faults faults) {
+        this.document = document;
+        this.faults = faults;
+    }
+
+    void check(Entry entry, Shape shape) {
+        if (!(entry.value() instanceof ScalarNode value)) {
+            return;
+        }
+        At at = ShapeReader.at(value);
+        boolean empty = value.getTag().equals(Tag.NULL) && value.getValue().isEmpty();
+        if (document.lonely().contains(value)) {
+            String anchor = ShapeReader.shortened(Secrets.mask(entry.key(), value.getAnchor()));
+            faults.warning(
+                    at,
+                    "'&" + anchor + "' is an anchor that no alias uses, and not part of the value"
+                            + (empty ? ", which is empty" : ""),
+                    "a text that begins with '&' needs quotes");
+        }
+        if (!(shape instanceof Text)) {
+            return;
+        }
+        if (empty) {
+            if (NO_COMMENT.matcher(document.after(value.getStartMark())).matches()) {
+                faults.warning(
+                        at,
+                        "'" + entry.key() + "' is empty, because '#' begins a comment",
+                        "a text that begins with '#' needs quotes");
+            }
+        } else if (value.getScalarStyle() == ScalarStyle.PLAIN) {
+            plain(entry.key(), value.getValue(), at);
+        }
+    }
+
+    /** In a list with brackets, only YAML's comma separates. */
+    void checkCommas(SequenceNode list, String label) {
+        if (list.getFlowStyle() == DumperOptions.FlowStyle.FLOW) {
+            list.getValue().stream()
+                    .filter(item -> item instanceof ScalarNode scalar && scalar.getScalarStyle() == ScalarStyle.PLAIN)
+                    .forEach(item -> Lookalikes.comma(((ScalarNode) item).getValue())
+                            .ifPresent(comma -> faults.warning(
+                                    ShapeReader.at(item),
+                                    "an entry of '" + label + "' includes the character " + TextRules.shown(comma)
+                                            + ", which separates no entries",
+                                    "write ',' instead, or " + QUOTES)));
+        }
+    }
+
+    private void plain(String key, String value, At at) {
+        ForeignSyntax.in(value)
+                .filter(ForeignSyntax::isComment)
+                .ifPresent(slip -> faults.warning(
+                        at, "the value of '" + key + "' includes " + slip.what() + ": " + slip.remedy(), QUOTES));
+        Lookalikes.around(value)
+                .ifPresent(blank -> faults.warning(
+                        at,
+                        "the value of '" + key + "' begins or ends with the character " + TextRules.shown(blank),
+                        QUOTES));
+        Lookalikes.quote(value)
+                .ifPresent(quote -> faults.warning(
+                        at,
+                        "the value of '" + key + "' includes the character " + TextRules.shown(quote)
+                                + ", which is no quote of YAML",
+                        "write \" or ' instead"));
+    }
+}

@@ -1,0 +1,203 @@
+package io.aion.services.split;
+
+import static io.aion.services.split.Placement.MASTER;
+
+import io.aion.services.At;
+import io.aion.services.Faults;
+import io.aion.services.shape.ShapeReader;
+import io.aion.services.yaml.YamlNodes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+
+/** The edges between devices: gives each its {@code device}, and then writes the {@code devices} that each part needs for them. */
+final class DeviceLinks {
+
+    private static final String DEVICE = "device";
+    private static final String DEVICES = "devices";
+
+    /** What a worker learns of another device. The SSH password is none of it. */
+    private static final Set<String> SHARED = Set.of("addr", "aionPort", "maxRate");
+
+    private final Node root;
+    private final Placement placement;
+    /** For each device, the devices that it exchanges kanban with, and the microservices that each may send to. */
+    private final Map<String, Map<String, Set<String>>> links = new HashMap<>();
+
+    DeviceLinks(Node root, Placement placement) {
+        this.root = root;
+        this.placement = placement;
+    }
+
+    /** The entry of a microservice as it stands in the part of this device. */
+    Node route(Node service, String device, Faults faults) {
+        return YamlNodes.find(service, "nextService")
+                .map(keys -> YamlNodes.mapEntries(keys, (_, entry) -> Optional.of(entry(entry, device, faults))))
+                .map(keys -> YamlNodes.with(service, "nextService", keys))
+                .orElse(service);
+    }
+
+    private Node entry(Node entry, String from, Faults faults) {
+        if (!(entry instanceof SequenceNode)) {
+            return entry;
+        }
+        List<Node> routed = new ArrayList<>();
+        for (Node next : YamlNodes.items(entry)) {
+            for (String to : receivers(next, from, faults)) {
+                if (to.equals(from)) {
+                    routed.add(YamlNodes.without(next, DEVICE));
+                } else {
+                    link(from, to, next, faults);
+                    routed.add(YamlNodes.with(next, DEVICE, YamlNodes.text(nameOn(from, to), next)));
+                }
+            }
+        }
+        return YamlNodes.list(entry, routed);
+    }
+
+    private List<String> receivers(Node next, String from, Faults faults) {
+        String name = YamlNodes.textAt(next, "name");
+        String written = YamlNodes.textAt(next, DEVICE);
+        List<String> devices = placement.devicesOf(name);
+        if (written.isEmpty()) {
+            if (placement.has(name) && devices.isEmpty()) {
+                faults.error(
+                        ShapeReader.at(next),
+                        "no worker runs '" + name + "' yet, so kanban for it would be lost",
+                        "first join a worker that its targetNode matches");
+            }
+            return !placement.has(name) || devices.contains(from) ? List.of(from) : devices;
+        }
+        String to = written.equals(placement.masterName()) ? MASTER : written;
+        if (isManaged(to) && !devices.contains(to)) {
+            faults.error(
+                    ShapeReader.at(next),
+                    "'" + name + "' does not run on '" + written + "'",
+                    "remove 'device', or correct its targetNode");
+            return List.of();
+        }
+        return List.of(to);
+    }
+
+    private void link(String from, String to, Node next, Faults faults) {
+        linksOf(from).computeIfAbsent(to, _ -> new TreeSet<>());
+        if (!isManaged(to)) {
+            return;
+        }
+        linksOf(to).computeIfAbsent(from, _ -> new TreeSet<>()).add(YamlNodes.textAt(next, "name"));
+        if (runsOriginal(from) || runsOriginal(to)) {
+            requireAddress(from, to, ShapeReader.at(next), faults);
+        } else if (!from.equals(MASTER) && !to.equals(MASTER) && !hasAddress(from) && !hasAddress(to)) {
+            faults.error(
+                    ShapeReader.at(next),
+                    "kanban go from '" + from + "' to '" + to + "', but neither can reach the other",
+                    "give one of them an 'addr' in 'devices', or send through a microservice on the master");
+        }
+    }
+
+    /** With the original at either end, only the sender connects. The original drops a kanban that it can't send. */
+    private void requireAddress(String from, String to, At at, Faults faults) {
+        String receiver = to.equals(MASTER) ? placement.masterName() : to;
+        if (hasAddress(receiver)) {
+            return;
+        }
+        String hint = to.equals(MASTER)
+                ? "give the master an 'addr' in 'devices', under its deviceName"
+                : "give '" + to + "' an 'addr' in 'devices'";
+        if (runsOriginal(from)) {
+            faults.error(at, "'" + from + "' runs the original AION, which needs the receiver's address", hint);
+        } else {
+            faults.warning(at, "'" + to + "' runs the original AION and has no address, so kanban for it wait", hint);
+        }
+    }
+
+    private boolean runsOriginal(String device) {
+        return placement.workers().get(device) instanceof Worker worker && worker.runsOriginal();
+    }
+
+    /** The {@code devices} of the master's part: those of the file, and the workers that it exchanges kanban with. */
+    Node devicesOfMaster() {
+        Node devices = YamlNodes.mapEntries(
+                YamlNodes.find(root, DEVICES).orElse(YamlNodes.emptyMapping(root)),
+                (name, entry) -> name.equals(placement.masterName())
+                        ? Optional.empty()
+                        : Optional.of(YamlNodes.without(entry, "values")));
+        for (String other : linksOf(MASTER).keySet()) {
+            if (placement.workers().containsKey(other)) {
+                Node entry = YamlNodes.find(devices, other).orElse(YamlNodes.emptyMapping(root));
+                devices = YamlNodes.with(devices, other, allowed(entry, MASTER, other));
+            }
+        }
+        return devices;
+    }
+
+    /** The {@code devices} of a worker's part: the master, and the devices that it exchanges kanban with. */
+    Node devicesOf(Worker worker) {
+        Node master = shared(placement.masterName());
+        if (YamlNodes.find(master, "addr").isEmpty()) {
+            master = YamlNodes.with(
+                    master, "addr", YamlNodes.text(worker.master().host(), root));
+        }
+        if (YamlNodes.find(master, "aionPort").isEmpty()) {
+            master = YamlNodes.with(
+                    master, "aionPort", YamlNodes.number(worker.master().port(), root));
+        }
+        Node devices = YamlNodes.with(
+                YamlNodes.emptyMapping(root), worker.master().name(), allowed(master, worker.name(), MASTER));
+        for (String other : linksOf(worker.name()).keySet()) {
+            if (!other.equals(MASTER)) {
+                Node entry = allowed(shared(other), worker.name(), other);
+                Worker peer = placement.workers().get(other);
+                if (peer != null && !peer.removed() && !peer.runsOriginal() && isManaged(other)) {
+                    entry = YamlNodes.with(entry, "publicKey", YamlNodes.text(peer.publicKey(), root));
+                }
+                devices = YamlNodes.with(devices, other, entry);
+            }
+        }
+        return devices;
+    }
+
+    private Node allowed(Node entry, String receiver, String sender) {
+        Set<String> services = linksOf(receiver).getOrDefault(sender, Set.of());
+        if (services.isEmpty()) {
+            return entry;
+        }
+        List<Node> all = new ArrayList<>(
+                YamlNodes.find(entry, "allow").map(YamlNodes::items).orElse(List.of()));
+        services.forEach(service -> all.add(YamlNodes.text(service, root)));
+        return YamlNodes.with(entry, "allow", YamlNodes.list(root, all));
+    }
+
+    private Node shared(String device) {
+        return YamlNodes.mapEntries(
+                YamlNodes.find(root, DEVICES, device).orElse(YamlNodes.emptyMapping(root)),
+                (key, value) -> SHARED.contains(key) ? Optional.of(value) : Optional.empty());
+    }
+
+    /** Whether this file says what runs there. Any other device has a file of its own. */
+    private boolean isManaged(String device) {
+        return device.equals(MASTER) || placement.uses(device);
+    }
+
+    private boolean hasAddress(String device) {
+        return YamlNodes.find(root, DEVICES, device, "addr").isPresent();
+    }
+
+    /** A worker may know the master by the name that it had when they joined. */
+    private String nameOn(String device, String other) {
+        return other.equals(MASTER) && placement.workers().get(device) instanceof Worker worker
+                ? worker.master().name()
+                : other;
+    }
+
+    private Map<String, Set<String>> linksOf(String device) {
+        return links.computeIfAbsent(device, _ -> new TreeMap<>());
+    }
+}

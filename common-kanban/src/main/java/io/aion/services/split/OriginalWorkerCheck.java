@@ -1,0 +1,52 @@
+package io.aion.services.split;
+
+import io.aion.services.Faults;
+import io.aion.services.shape.ShapeReader;
+import io.aion.services.yaml.YamlNodes;
+import java.util.Set;
+import org.yaml.snakeyaml.nodes.Node;
+
+/** Reports what a worker that runs the original AION can't do for a microservice. */
+final class OriginalWorkerCheck {
+
+    /** The keys that it gets. */
+    private static final Set<String> KNOWN = Set.of(
+            "command",
+            "nextService",
+            "scale",
+            "env",
+            "position",
+            "always",
+            "multiple",
+            "startup",
+            "ports",
+            "directoryPath",
+            "serviceAccount",
+            "network",
+            "tag",
+            "volumeMountPathList",
+            "privileged",
+            "withoutKanban",
+            "targetNode",
+            "resources");
+
+    private OriginalWorkerCheck() {}
+
+    static void check(Node service, String worker, Faults faults) {
+        String runs = "'" + worker + "' runs the original AION, which ";
+        String hint = "update that worker, or change targetNode";
+        YamlNodes.entries(service).forEach((key, value) -> {
+            if (key.equals("readyMade")) {
+                faults.error(ShapeReader.at(value), runs + "has no ready-made microservices", hint);
+            } else if (!KNOWN.contains(key)) {
+                faults.warning(ShapeReader.at(value), runs + "ignores '" + key + "'", hint);
+            }
+        });
+        YamlNodes.mapScalars(service, scalar -> {
+            if (scalar.getValue().contains("${secret:")) {
+                faults.error(ShapeReader.at(scalar), runs + "has no secrets", hint);
+            }
+            return scalar;
+        });
+    }
+}

@@ -1,0 +1,247 @@
+package io.aion.services.split;
+
+import static io.aion.services.split.Placement.MASTER;
+
+import io.aion.services.At;
+import io.aion.services.Fault;
+import io.aion.services.Fault.Severity;
+import io.aion.services.Faults;
+import io.aion.services.Parsed;
+import io.aion.services.ProgramPins;
+import io.aion.services.ServicesFile;
+import io.aion.services.ServicesParser;
+import io.aion.services.check.CycleCheck;
+import io.aion.services.check.EdgeChecks;
+import io.aion.services.check.ServicesCheck;
+import io.aion.services.check.ServicesDraft;
+import io.aion.services.keys.ModelBuilder;
+import io.aion.services.keys.ServicesKeys;
+import io.aion.services.yaml.IndentationCheck;
+import io.aion.services.yaml.WrongYaml;
+import io.aion.services.yaml.YamlDocument;
+import io.aion.services.yaml.YamlNodes;
+import io.aion.services.yaml.YamlReader;
+import io.aion.services.yaml.YamlText;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.yaml.snakeyaml.nodes.Node;
+
+/**
+ * Splits one {@code services.yml} into a part for each device, and checks the whole and every part. It never throws. A part's text
+ * depends only on what its device needs, so a change for one worker leaves the others' texts as they were.
+ */
+public final class ServicesSplitter {
+
+    private static final String SERVICES = "microservices";
+    private static final String DEVICES = "devices";
+
+    /** What no single part shows: a misspelt name, or a loop, across devices. */
+    private static final List<ServicesCheck> ACROSS_DEVICES = List.of(new EdgeChecks(), new CycleCheck());
+
+    private final String fileName;
+    private final YamlDocument document;
+    private final Faults general;
+    private final Node root;
+    private final Placement placement;
+    private final DeviceLinks links;
+    private final Map<String, String> pins;
+    private final List<Fault> found = new ArrayList<>();
+
+    /** @param unfilled places of missing values */
+    private record Draft(Node services, Faults faults, Set<At> unfilled) {}
+
+    private ServicesSplitter(
+            YamlDocument document, String fileName, Collection<Worker> workers, Map<String, String> pins) {
+        this.fileName = fileName;
+        this.pins = pins;
+        this.document = document;
+        general = new Faults(fileName);
+        root = YamlNodes.merged(document.root(), general);
+        placement = new Placement(root, workers);
+        links = new DeviceLinks(root, placement);
+    }
+
+    /**
+     * Splits a file. If no microservice runs on a worker, the master's part is the file as {@code unsplit} reads it.
+     *
+     * @param content in UTF-8
+     * @param fileName what messages call it
+     * @param joined names of all devices that have joined, for advice on those that are no workers
+     * @param unsplit reads the file for one device
+     */
+    public static SplitFile split(
+            byte[] content, String fileName, Collection<Worker> workers, Set<String> joined, Supplier<Parsed> unsplit) {
+        Optional<YamlDocument> document =
+                workers.isEmpty() && !hasTargetNode(content) ? Optional.empty() : read(content);
+        if (document.isEmpty()) {
+            Parsed parsed = unsplit.get();
+            return new SplitFile(parsed.file(), Optional.empty(), Map.of(), parsed.faults());
+        }
+        return new ServicesSplitter(document.get(), fileName, workers, ProgramPins.of(content)).split(joined, unsplit);
+    }
+
+    /** Whether a file may be one for several devices. Only a master, which knows its workers, can then check it. */
+    public static boolean namesNodes(byte[] content) {
+        return hasTargetNode(content) && read(content).isPresent();
+    }
+
+    private static boolean hasTargetNode(byte[] content) {
+        return new String(content, StandardCharsets.UTF_8).contains(Placement.TARGET_NODE);
+    }
+
+    private static Optional<YamlDocument> read(byte[] content) {
+        try {
+            return YamlReader.read(content);
+        } catch (WrongYaml e) {
+            return Optional.empty(); // the parser reports it
+        }
+    }
+
+    private SplitFile split(Set<String> joined, Supplier<Parsed> unsplit) {
+        placement.check(joined, general);
+        if (placement.splits() && IndentationCheck.report(document, ServicesKeys.FILE, general)) {
+            return SplitFile.wrong(general.inOrder());
+        }
+        found.addAll(general.inOrder());
+        // All drafts come first: a part's devices follow from the edges of the others too.
+        Map<String, Draft> drafts = new LinkedHashMap<>();
+        placement.workers().keySet().forEach(worker -> drafts.put(worker, draft(worker)));
+        Optional<String> ownText = Optional.empty();
+        Optional<ServicesFile> own;
+        Draft master = placement.splits() ? draft(MASTER) : null;
+        if (master != null) {
+            checkWhole();
+            DevicePart part = part(YamlNodes.with(root, DEVICES, links.devicesOfMaster()), master, "", Map.of());
+            found.addAll(part.errors());
+            own = Optional.of(part.file());
+            ownText = Optional.of(part.text());
+        } else {
+            Parsed parsed = unsplit.get();
+            found.addAll(parsed.faults());
+            own = parsed.file();
+        }
+        boolean wrong = found.stream().anyMatch(ServicesSplitter::isError);
+        Map<String, DevicePart> parts = new LinkedHashMap<>();
+        drafts.forEach((name, draft) -> {
+            if (placement.workers().get(name) instanceof Worker worker) {
+                DevicePart part = part(
+                        head(worker), draft, DevicePart.header(worker.master().name()), pins);
+                parts.put(name, part);
+                found.addAll(worker.removed() ? List.of() : part.errors());
+            }
+        });
+        return wrong ? SplitFile.wrong(faults()) : new SplitFile(own, ownText, parts, faults());
+    }
+
+    /** The microservices of one device, with its values and the devices of their next services. */
+    private Draft draft(String device) {
+        Faults faults = new Faults(fileName);
+        DeviceValues values = new DeviceValues(root, device.equals(MASTER) ? placement.masterName() : device, faults);
+        Worker worker = placement.workers().get(device);
+        Node all = YamlNodes.find(root, SERVICES).orElse(YamlNodes.emptyMapping(root));
+        Node services = YamlNodes.mapEntries(all, (name, written) -> {
+            if (!placement.devicesOf(name).contains(device)) {
+                return Optional.empty();
+            }
+            Node service = links.route(values.fill(written), device, faults);
+            if (worker == null) {
+                return Optional.of(service);
+            }
+            if (worker.runsOriginal()) {
+                OriginalWorkerCheck.check(service, device, faults);
+            } else {
+                values.requireSecrets(service, worker.secrets());
+            }
+            return Optional.of(YamlNodes.without(service, Placement.TARGET_NODE));
+        });
+        return new Draft(services, faults, values.unfilled());
+    }
+
+    /** A worker's part without its microservices. */
+    private Node head(Worker worker) {
+        Node head = YamlNodes.with(YamlNodes.emptyMapping(root), "deviceName", YamlNodes.text(worker.name(), root));
+        Optional<Node> debug = YamlNodes.find(root, "debug");
+        if (debug.isPresent()) {
+            head = YamlNodes.with(head, "debug", debug.get());
+        }
+        return YamlNodes.with(head, DEVICES, links.devicesOf(worker));
+    }
+
+    /** Checks a part as its device will. Its warnings go to the others. */
+    private DevicePart part(Node head, Draft draft, String header, Map<String, String> programs) {
+        Node part = YamlNodes.with(head, SERVICES, draft.services());
+        List<Fault> faults = new ArrayList<>(draft.faults().inOrder());
+        ServicesFile file =
+                check(part, ServicesParser.CHECKS, draft.unfilled(), faults).withPrograms(programs);
+        String text = faults.stream().anyMatch(ServicesSplitter::isError)
+                ? ""
+                : header + YamlNodes.write(part) + ProgramPins.lines(file.programs());
+        if (text.getBytes(StandardCharsets.UTF_8).length > YamlText.MAX_BYTES) {
+            String message = "the part of '" + file.deviceName() + "' has more than " + YamlText.MAX_BYTES + " bytes";
+            faults.add(new Fault(Severity.ERROR, fileName, 1, 1, message, "give it fewer microservices"));
+        }
+        faults.stream().filter(fault -> !isError(fault)).forEach(found::add);
+        List<Fault> errors = faults.stream().filter(ServicesSplitter::isError).toList();
+        return errors.isEmpty() ? new DevicePart(text, file, errors) : new DevicePart("", ServicesFile.empty(), errors);
+    }
+
+    /** As if one device ran all. Its warnings would be about that device, so only errors count. */
+    private void checkWhole() {
+        Node devices = YamlNodes.find(root, DEVICES).orElse(YamlNodes.emptyMapping(root));
+        for (String worker : placement.workers().keySet()) {
+            if (YamlNodes.find(devices, worker).isEmpty()) {
+                devices = YamlNodes.with(devices, worker, YamlNodes.emptyMapping(root));
+            }
+        }
+        Node services = YamlNodes.mapEntries(
+                YamlNodes.find(root, SERVICES).orElseThrow(),
+                (_, service) -> Optional.of(YamlNodes.without(service, Placement.TARGET_NODE)));
+        List<Fault> faults = new ArrayList<>();
+        check(
+                YamlNodes.with(YamlNodes.with(root, DEVICES, devices), SERVICES, services),
+                ACROSS_DEVICES,
+                DeviceValues.references(root),
+                faults);
+        faults.stream().filter(ServicesSplitter::isError).forEach(found::add);
+        // The parts have no values any more, and so can't warn about them.
+        YamlNodes.find(root, DEVICES).ifPresent(written -> {
+            Node alone = YamlNodes.with(YamlNodes.emptyMapping(root), DEVICES, written);
+            check(alone, List.of(), Set.of(), found);
+        });
+    }
+
+    /** @param skipped places whose faults are left out */
+    private ServicesFile check(Node file, List<ServicesCheck> checks, Set<At> skipped, List<Fault> into) {
+        Faults faults = new Faults(fileName);
+        Optional<ServicesDraft> draft = ServicesParser.fields(
+                        new YamlDocument(file, document.lines(), document.lonely()), faults)
+                .map(fields -> new ServicesDraft(ModelBuilder.file(fields), fields));
+        draft.ifPresent(read -> checks.forEach(check -> check.check(read, faults)));
+        faults.inOrder().stream()
+                .filter(fault -> !skipped.contains(new At(fault.line(), fault.column())))
+                .forEach(into::add);
+        return draft.map(ServicesDraft::file).orElse(ServicesFile.empty());
+    }
+
+    /** Each once, although every worker of a group has it. */
+    private List<Fault> faults() {
+        Set<List<Object>> seen = new HashSet<>();
+        return found.stream()
+                .filter(fault -> seen.add(List.of(fault.line(), fault.column(), fault.message())))
+                .sorted(Comparator.comparingInt(Fault::line).thenComparingInt(Fault::column))
+                .toList();
+    }
+
+    private static boolean isError(Fault fault) {
+        return fault.severity() == Severity.ERROR;
+    }
+}

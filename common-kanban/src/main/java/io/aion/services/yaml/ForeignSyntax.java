@@ -1,0 +1,78 @@
+package io.aion.services.yaml;
+
+import io.aion.services.shape.TextRules;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What a person or a program wrote in place of YAML's own signs.
+ *
+ * @param index where it begins, in characters
+ * @param what what it is
+ * @param remedy what to do
+ * @param mended the text without any
+ */
+public record ForeignSyntax(int index, String what, String remedy, String mended) {
+
+    private static final String NO_COMMENT = "a comment begins with '#'";
+    /** Between spaces: {@code http://} is none. */
+    private static final Pattern COMMENT = Pattern.compile("(?<!\\S)(//|/\\*)(?!\\S)");
+
+    private static final Pattern COMMENT_LINE = Pattern.compile("^\\s*(//|/\\*|<!--|--(?!\\S)|;)");
+    private static final Pattern FENCE = Pattern.compile("^\\s*(```|~~~)");
+    /** What follows is no YAML anyway. */
+    private static final Pattern YAML_COMMENT = Pattern.compile("(?<!\\S)#");
+
+    /** The first one in a line of the file. */
+    static Optional<ForeignSyntax> inLine(String line) {
+        Matcher comment = YAML_COMMENT.matcher(line);
+        String code = comment.find() ? line.substring(0, comment.start()) : line;
+        Matcher fence = FENCE.matcher(code);
+        if (fence.find()) {
+            return Optional.of(new ForeignSyntax(
+                    fence.start(1), "'" + fence.group(1) + "', a code fence of Markdown,", "remove this line", "#"));
+        }
+        Matcher sign = COMMENT_LINE.matcher(code);
+        return sign.find() ? Optional.of(comment(code, sign)) : in(code);
+    }
+
+    /** The first one in a key or a value. */
+    public static Optional<ForeignSyntax> in(String text) {
+        Matcher sign = COMMENT.matcher(text);
+        if (sign.find()) {
+            return Optional.of(comment(text, sign));
+        }
+        StringBuilder mended = new StringBuilder();
+        int first = -1;
+        for (int i = 0; i < text.length(); i = text.offsetByCodePoints(i, 1)) {
+            int character = text.codePointAt(i);
+            Optional<String> meant = Lookalikes.meant(character);
+            first = first < 0 && meant.isPresent() ? i : first;
+            mended.append(meant.orElseGet(() -> Character.toString(character)));
+        }
+        if (first < 0) {
+            return Optional.empty();
+        }
+        int character = text.codePointAt(first);
+        String meant = Lookalikes.meant(character).orElseThrow();
+        String remedy =
+                meant.isEmpty() ? "remove it" : meant.isBlank() ? "write a plain space" : "write '" + meant + "'";
+        return Optional.of(
+                new ForeignSyntax(first, "the character " + TextRules.shown(character), remedy, mended.toString()));
+    }
+
+    private static ForeignSyntax comment(String text, Matcher sign) {
+        return new ForeignSyntax(
+                sign.start(1), "'" + sign.group(1) + "'", NO_COMMENT, text.substring(0, sign.start(1)) + "#");
+    }
+
+    public boolean isComment() {
+        return remedy.equals(NO_COMMENT);
+    }
+
+    /** For a fault in the key or value that has it. */
+    public String hint() {
+        return "it has " + what + ": " + remedy;
+    }
+}

@@ -1,0 +1,228 @@
+package io.aion.services.yaml;
+
+import static io.aion.services.shape.ShapeMatch.key;
+
+import io.aion.services.At;
+import io.aion.services.Faults;
+import io.aion.services.shape.Shape;
+import io.aion.services.shape.Shape.Group;
+import io.aion.services.shape.Shape.ListOf;
+import io.aion.services.shape.Shape.MapOf;
+import io.aion.services.shape.ShapeMatch;
+import io.aion.services.shape.ShapeReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.yaml.snakeyaml.DumperOptions.FlowStyle;
+import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+
+/**
+ * Finds entries of valid YAML that are indented too much or too little. Such an entry does not fit where it stands, but fits a
+ * mapping that another indentation would put it into: one that encloses it, or one that ends right before it.
+ *
+ * <p>Each of them is removed from the document, so that {@link ShapeReader} does not report it again in other words.
+ */
+public final class IndentationCheck {
+
+    public static final String WRONG = "wrong indentation: ";
+
+    private final YamlDocument document;
+    private final Faults faults;
+    private final ShapeMatch match;
+
+    /**
+     * A mapping of the file.
+     *
+     * @param called its name in messages
+     * @param last whether nothing follows in it, so that a less indented line can leave it
+     */
+    private record Level(Shape shape, String called, Node node, boolean last) {
+
+        boolean has(String key) {
+            return ShapeMatch.entries(node).stream()
+                    .anyMatch(entry -> key(entry).equals(key));
+        }
+    }
+
+    private IndentationCheck(YamlDocument document, Faults faults) {
+        this.document = document;
+        this.faults = faults;
+        this.match = new ShapeMatch(document);
+    }
+
+    /** Reports them, and returns whether there were any. */
+    public static boolean report(YamlDocument document, Group keys, Faults faults) {
+        int before = faults.errors();
+        new IndentationCheck(document, faults).walk(new Level(keys, "the top level", document.root(), true), List.of());
+        return faults.errors() > before;
+    }
+
+    /** @param outer the enclosing mappings, the nearest first */
+    private void walk(Level here, List<Level> outer) {
+        if (here.node() instanceof SequenceNode list && here.shape() instanceof ListOf items) {
+            for (Node item : list.getValue()) {
+                checkSwallowedItem(item);
+                boolean last = here.last() && item.equals(list.getValue().getLast());
+                walk(new Level(items.item(), "an entry of " + here.called(), item, last), outer);
+            }
+        } else if (here.node() instanceof MappingNode mapping && mapping.getFlowStyle() != FlowStyle.FLOW) {
+            walk(mapping.getValue(), here, outer);
+        }
+    }
+
+    private void walk(List<NodeTuple> entries, Level here, List<Level> outer) {
+        List<Level> inner = List.of();
+        for (int i = 0; i < entries.size(); i++) {
+            NodeTuple entry = entries.get(i);
+            List<NodeTuple> rest = entries.subList(i + 1, entries.size());
+            if (!match.isAtHome(entry, here.shape())) {
+                if (isTooFarOut(entry, here, inner)) {
+                    entries.remove(i--);
+                    continue;
+                }
+                if (isTooFarIn(entry, here, outer, i == 0, rest)) {
+                    if (ShapeReader.nothing(entry.getValueNode())) {
+                        // Only the line with the key has moved: what follows is its value.
+                        rest.clear();
+                    }
+                    entries.remove(i--);
+                    continue;
+                }
+            }
+            Optional<Shape> shape = ShapeMatch.shapeOf(key(entry), here.shape());
+            if (shape.isPresent()) {
+                Level value = new Level(shape.get(), quoted(entry), entry.getValueNode(), rest.isEmpty());
+                boolean hadEntries = !ShapeMatch.entries(value.node()).isEmpty();
+                walk(value, Stream.concat(Stream.of(here), outer.stream()).toList());
+                if (hadEntries && ShapeMatch.entries(value.node()).isEmpty()) {
+                    entries.set(i, ShapeMatch.withoutValue(entry));
+                }
+                inner = openAtEnd(value);
+            }
+        }
+    }
+
+    /** The mappings that the next line could still add to, the outermost first. */
+    private static List<Level> openAtEnd(Level level) {
+        List<Level> open = new ArrayList<>();
+        if (level.shape() instanceof ListOf items) {
+            if (level.node() instanceof SequenceNode list && !list.getValue().isEmpty()) {
+                open.addAll(openAtEnd(new Level(
+                        items.item(),
+                        "an entry of " + level.called(),
+                        list.getValue().getLast(),
+                        true)));
+            }
+        } else if (level.shape() instanceof Group || level.shape() instanceof MapOf) {
+            open.add(level);
+            List<NodeTuple> entries = ShapeMatch.entries(level.node());
+            if (!entries.isEmpty()) {
+                NodeTuple last = entries.getLast();
+                ShapeMatch.shapeOf(key(last), level.shape())
+                        .ifPresent(shape ->
+                                open.addAll(openAtEnd(new Level(shape, quoted(last), last.getValueNode(), true))));
+            }
+        }
+        return open;
+    }
+
+    private boolean isTooFarOut(NodeTuple entry, Level here, List<Level> inner) {
+        // A key without a value says too little to look further than one level.
+        for (Level home : ShapeMatch.isEmpty(entry.getValueNode()) ? nearest(inner) : inner) {
+            boolean fits = match.belongs(entry, home.shape()) || match.hasTakenSiblings(entry, home.shape());
+            if (fits && !(isSingleValue(entry) && home.has(key(entry)))) {
+                faults.error(at(entry), misplaced(entry, here, home), "indent it further");
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isTooFarIn(NodeTuple entry, Level here, List<Level> outer, boolean first, List<NodeTuple> rest) {
+        // Files of the original have unknown keys. One with a single value counts only where it could be moved out.
+        boolean single = isSingleValue(entry);
+        if (single && rest.stream().anyMatch(next -> match.isAtHome(next, here.shape()))) {
+            return false;
+        }
+        boolean near = single || ShapeMatch.isEmpty(entry.getValueNode());
+        for (Level home : near ? reachable(here, outer) : outer) {
+            boolean fits = match.belongs(entry, home.shape()) || ShapeMatch.hasLostItems(entry, home.shape());
+            if (fits && !(single && home.has(key(entry)))) {
+                return reportTooFarIn(entry, here, home, first);
+            }
+        }
+        return false;
+    }
+
+    /** The enclosing mapping; for an item of a list in a map, such as a next service, also the one around that. */
+    private static List<Level> reachable(Level here, List<Level> outer) {
+        boolean item =
+                outer.size() > 1 && outer.getFirst().shape() instanceof MapOf map && map.value() instanceof ListOf;
+        return item && here.last() ? outer.subList(0, 2) : nearest(outer);
+    }
+
+    private static List<Level> nearest(List<Level> levels) {
+        return levels.subList(0, Math.min(1, levels.size()));
+    }
+
+    /** A variable may be called {@code interval}, so that is an error only after variables in capitals. */
+    private boolean reportTooFarIn(NodeTuple entry, Level here, Level home, boolean first) {
+        if (!(here.shape() instanceof MapOf map && ShapeMatch.hasSingleValues(map) && isSingleValue(entry))) {
+            faults.error(at(entry), misplaced(entry, here, home), "indent it less");
+            return true;
+        }
+        String hint = "indent it less; if it belongs in " + here.called() + ", put quotes around the key";
+        boolean capitals = ShapeMatch.isInCapitals(map.names().example());
+        if (capitals
+                && !first
+                && ShapeMatch.entries(here.node()).stream()
+                        .takeWhile(other -> !other.equals(entry))
+                        .allMatch(other -> ShapeMatch.isInCapitals(key(other)))) {
+            faults.error(at(entry), misplaced(entry, here, home), hint);
+            return true;
+        }
+        if (capitals || !first) {
+            faults.warning(
+                    at(entry), "check the indentation: " + quoted(entry) + " may belong in " + home.called(), hint);
+        }
+        return false;
+    }
+
+    /** YAML reads an item that is indented too much as the second line of the item before. */
+    private void checkSwallowedItem(Node item) {
+        if (item instanceof ScalarNode text && text.getScalarStyle() == ScalarStyle.PLAIN) {
+            int end = Math.min(item.getEndMark().getLine(), document.lines().length - 1);
+            for (int line = item.getStartMark().getLine() + 1; line <= end; line++) {
+                String written = document.lines()[line];
+                if (written.stripLeading().startsWith("- ")) {
+                    faults.error(
+                            new At(line + 1, written.indexOf('-') + 1),
+                            WRONG + "this entry of a list has become part of the one before",
+                            "indent it less, or put quotes around the whole text");
+                }
+            }
+        }
+    }
+
+    private static String misplaced(NodeTuple entry, Level here, Level home) {
+        return WRONG + quoted(entry) + " belongs in " + home.called() + ", but is in " + here.called();
+    }
+
+    private static String quoted(NodeTuple entry) {
+        return "'" + ShapeReader.shortened(key(entry)) + "'";
+    }
+
+    private static boolean isSingleValue(NodeTuple entry) {
+        return entry.getValueNode() instanceof ScalarNode && !ShapeReader.nothing(entry.getValueNode());
+    }
+
+    private static At at(NodeTuple entry) {
+        return ShapeReader.at(entry.getKeyNode());
+    }
+}

@@ -1,0 +1,132 @@
+package io.aion.services.yaml;
+
+import io.aion.services.At;
+import io.aion.services.Faults;
+import io.aion.services.shape.Shape.Group;
+import io.aion.services.shape.ShapeReader;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the line whose indentation causes a syntax error. The parser stops at the first line that contradicts an earlier one,
+ * which is often the correct one of the two. So this class moves each suspect, and names the move that leaves no error.
+ */
+final class IndentationRepair {
+
+    /** Characters that are parsed for all tries together: enough for each suspect in a file of 20 KB. */
+    private static final int BUDGET = 2_000_000;
+
+    /** A key or an item of a list. Any other line would only become a part of the value before it. */
+    private static final Pattern ENTRY = Pattern.compile(" *(- |[^#\\s][^#]*:(\\s|$))");
+
+    private final String[] lines;
+    private final Group keys;
+
+    /** Lines {@code from} up to {@code to} move, so that the first one is indented by {@code indent} spaces. */
+    private record Move(int from, int to, int indent) {}
+
+    private IndentationRepair(String text, Group keys) {
+        this.lines = YamlText.lines(text);
+        this.keys = keys;
+    }
+
+    /** The error to report: the given one, unless a single move explains it. */
+    static WrongYaml explain(WrongYaml error, String text, Group keys) {
+        return new IndentationRepair(text, keys)
+                .best(error.at().line() - 1, BUDGET / text.length())
+                .orElse(error);
+    }
+
+    private Optional<WrongYaml> best(int stop, int tries) {
+        Optional<Move> best = Optional.empty();
+        int fewest = Integer.MAX_VALUE;
+        for (Move move : moves(stop).stream().limit(tries).toList()) {
+            int warnings = warningsAfter(move);
+            if (warnings < fewest) {
+                fewest = warnings;
+                best = Optional.of(move);
+            }
+            if (fewest == 0) {
+                break;
+            }
+        }
+        return best.map(move -> new WrongYaml(
+                new At(move.from() + 1, indent(move.from()) + 1),
+                IndentationCheck.WRONG + "this line begins with " + indent(move.from()) + " spaces",
+                "it fits with " + move.indent()
+                        + (move.to() > move.from() + 1 ? "; move the lines up to " + move.to() + " with it" : "")));
+    }
+
+    /** Suspects are the line at which the parser stopped, the line before, and each enclosing line with its first child. */
+    private List<Move> moves(int stop) {
+        Set<Integer> suspects = new LinkedHashSet<>();
+        int enclosed = Integer.MAX_VALUE;
+        int following = stop;
+        for (int line = Math.min(stop, lines.length - 1); line >= 0; line--) {
+            if (ENTRY.matcher(lines[line]).lookingAt()) {
+                if (indent(line) < enclosed) {
+                    suspects.addAll(List.of(Math.min(following, lines.length - 1), line));
+                    enclosed = line == stop ? enclosed : indent(line);
+                }
+                following = line;
+            }
+        }
+        TreeSet<Integer> indents = new TreeSet<>();
+        suspects.forEach(line -> indents.addAll(List.of(indent(line), indent(line) + 2, indent(line) + 4)));
+        List<Move> moves = new ArrayList<>();
+        for (int line : suspects) {
+            for (int to : new TreeSet<>(List.of(line + 1, endOfBlock(line)))) {
+                indents.stream()
+                        .filter(indent -> indent != indent(line))
+                        .forEach(indent -> moves.add(new Move(line, to, indent)));
+            }
+        }
+        return moves;
+    }
+
+    private int endOfBlock(int first) {
+        int end = first + 1;
+        for (int line = end; line < lines.length; line++) {
+            if (!lines[line].isBlank() && !lines[line].stripLeading().startsWith("#")) {
+                if (indent(line) <= indent(first)) {
+                    break;
+                }
+                end = line + 1;
+            }
+        }
+        return end;
+    }
+
+    /** {@link Integer#MAX_VALUE} where an error remains. */
+    private int warningsAfter(Move move) {
+        String[] moved = Arrays.copyOf(lines, lines.length);
+        int by = move.indent() - indent(move.from());
+        for (int line = move.from(); line < move.to(); line++) {
+            moved[line] = " ".repeat(Math.max(0, indent(line) + by)) + lines[line].substring(indent(line));
+        }
+        Faults faults = new Faults("");
+        try {
+            YamlReader.parse(String.join("\n", moved)).ifPresent(document -> {
+                IndentationCheck.report(document, keys, faults);
+                new ShapeReader(document, faults).read(document.root(), keys, "");
+            });
+        } catch (WrongYaml e) {
+            return Integer.MAX_VALUE;
+        }
+        return faults.errors() > 0 ? Integer.MAX_VALUE : faults.inOrder().size();
+    }
+
+    private int indent(int line) {
+        int spaces = 0;
+        while (lines[line].startsWith(" ", spaces)) {
+            spaces++;
+        }
+        return spaces;
+    }
+}

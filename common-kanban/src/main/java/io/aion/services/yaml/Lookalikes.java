@@ -1,0 +1,93 @@
+package io.aion.services.yaml;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+
+/**
+ * Characters that are taken for those of YAML and are others: Japanese and Chinese keyboards, web pages and word processors
+ * write them.
+ */
+public final class Lookalikes {
+
+    private static final int FULL_WIDTH_SPACE = 0x3000;
+    private static final int FULL_WIDTH_FIRST = 0xFF01;
+    private static final int FULL_WIDTH_LAST = 0xFF5E;
+    private static final int FULL_WIDTH_OFFSET = 0xFEE0;
+
+    private static final Map<String, String> OTHERS = Map.of(
+            "\u201C\u201D\u201E\u201F\u00AB\u00BB", "\"",
+            "\u2018\u2019\u201A\u201B", "'",
+            "\u2010\u2011\u2012\u2013\u2014\u2015\u2212\u2022", "-",
+            "\u2236\uFE55\uFE13\uA789", ":",
+            "\u3001", ",");
+
+    private Lookalikes() {}
+
+    /** What was meant: empty text for an invisible character, an empty answer for any character that is none of these. */
+    public static Optional<String> meant(int character) {
+        if (character < 0x80) {
+            return Optional.empty();
+        }
+        if (character == FULL_WIDTH_SPACE) {
+            return Optional.of("  "); // as wide as two
+        }
+        if (character >= FULL_WIDTH_FIRST && character <= FULL_WIDTH_LAST) {
+            return Optional.of(Character.toString(character - FULL_WIDTH_OFFSET));
+        }
+        return switch (Character.getType(character)) {
+            case Character.SPACE_SEPARATOR -> Optional.of(" ");
+            // Emoji and some scripts are made with joiners.
+            case Character.FORMAT -> character == 0x200C || character == 0x200D ? Optional.empty() : Optional.of("");
+            default ->
+                OTHERS.entrySet().stream()
+                        .filter(entry -> entry.getKey().indexOf(character) >= 0)
+                        .map(Map.Entry::getValue)
+                        .findFirst();
+        };
+    }
+
+    /** The space or invisible character that a text begins or ends with; YAML leaves out plain spaces only. */
+    public static OptionalInt around(String text) {
+        return text.isEmpty()
+                ? OptionalInt.empty()
+                : IntStream.of(text.codePointAt(0), text.codePointBefore(text.length()))
+                        .filter(Lookalikes::blank)
+                        .findFirst();
+    }
+
+    /** The quote that is none of YAML's, where a text begins with one and ends with one. */
+    public static OptionalInt quote(String text) {
+        return !text.isEmpty() && isQuote(text.codePointAt(0)) && isQuote(text.codePointBefore(text.length()))
+                ? OptionalInt.of(text.codePointAt(0))
+                : OptionalInt.empty();
+    }
+
+    /** The comma that is none of YAML's. */
+    public static OptionalInt comma(String text) {
+        return text.codePoints()
+                .filter(character -> meant(character).filter(","::equals).isPresent())
+                .findFirst();
+    }
+
+    private static boolean isQuote(int character) {
+        return meant(character)
+                .filter(meant -> meant.equals("\"") || meant.equals("'"))
+                .isPresent();
+    }
+
+    private static boolean blank(int character) {
+        return meant(character).filter(String::isBlank).isPresent();
+    }
+
+    /** Its name: {@code full-width colon}, {@code no-break space}. */
+    public static String name(int character) {
+        if (character == FULL_WIDTH_SPACE) {
+            return "full-width space";
+        }
+        String name = Character.getName(character);
+        return name == null ? "unnamed" : name.toLowerCase(Locale.ROOT).replace("fullwidth", "full-width");
+    }
+}

@@ -1,0 +1,237 @@
+package io.aion.services.yaml;
+
+import io.aion.services.At;
+import io.aion.services.Faults;
+import io.aion.services.shape.ShapeReader;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.DumperOptions.FlowStyle;
+import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
+import org.yaml.snakeyaml.emitter.Emitter;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.events.DocumentEndEvent;
+import org.yaml.snakeyaml.events.DocumentStartEvent;
+import org.yaml.snakeyaml.events.ImplicitTuple;
+import org.yaml.snakeyaml.events.MappingEndEvent;
+import org.yaml.snakeyaml.events.MappingStartEvent;
+import org.yaml.snakeyaml.events.ScalarEvent;
+import org.yaml.snakeyaml.events.SequenceEndEvent;
+import org.yaml.snakeyaml.events.SequenceStartEvent;
+import org.yaml.snakeyaml.events.StreamEndEvent;
+import org.yaml.snakeyaml.events.StreamStartEvent;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeId;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.resolver.Resolver;
+
+/**
+ * Makes changed copies of YAML nodes. A copy keeps the place of its original, so a fault in it names a line of the user's file.
+ * A node of an unexpected kind counts as empty: {@link ShapeReader} reports it.
+ */
+public final class YamlNodes {
+
+    private static final Resolver RESOLVER = new Resolver();
+
+    private YamlNodes() {}
+
+    /** A copy in which each {@code <<} is merged in. The other methods expect such a one. */
+    public static Node merged(Node node, Faults faults) {
+        return switch (node) {
+            case MappingNode mapping ->
+                mapping(
+                        node,
+                        new MappingEntries(faults)
+                                .of(mapping).stream()
+                                        .map(entry -> new NodeTuple(
+                                                text(entry.key(), mark(entry.at())), merged(entry.value(), faults)))
+                                        .toList());
+            case SequenceNode list ->
+                new SequenceNode(
+                        Tag.SEQ,
+                        true,
+                        list.getValue().stream()
+                                .map(item -> merged(item, faults))
+                                .toList(),
+                        node.getStartMark(),
+                        node.getEndMark(),
+                        list.getFlowStyle());
+            default -> node;
+        };
+    }
+
+    /** The values of a mapping by their keys, in its order. */
+    public static Map<String, Node> entries(Node node) {
+        Map<String, Node> entries = new LinkedHashMap<>();
+        tuples(node).forEach(tuple -> entries.put(key(tuple), tuple.getValueNode()));
+        return entries;
+    }
+
+    /** The value at this path of keys. */
+    public static Optional<Node> find(Node node, String... path) {
+        Optional<Node> found = Optional.of(node);
+        for (String key : path) {
+            found = found.flatMap(parent -> tuples(parent).stream()
+                    .filter(tuple -> key(tuple).equals(key))
+                    .map(NodeTuple::getValueNode)
+                    .findFirst());
+        }
+        return found.filter(value -> !ShapeReader.nothing(value));
+    }
+
+    /** The text at this path of keys; empty if there is none. */
+    public static String textAt(Node node, String... path) {
+        return find(node, path).orElse(null) instanceof ScalarNode scalar ? scalar.getValue() : "";
+    }
+
+    public static List<Node> items(Node node) {
+        return node instanceof SequenceNode list ? list.getValue() : List.of();
+    }
+
+    /** A mapping with this value under the key. A key that is there keeps its position. */
+    public static Node with(Node mapping, String key, Node value) {
+        if (!(mapping instanceof MappingNode) && !ShapeReader.nothing(mapping)) {
+            return mapping;
+        }
+        Map<String, NodeTuple> all = new LinkedHashMap<>();
+        tuples(mapping).forEach(tuple -> all.put(key(tuple), tuple));
+        all.compute(key, (_, was) -> new NodeTuple(was == null ? text(key, value) : was.getKeyNode(), value));
+        return mapping(mapping, all.values());
+    }
+
+    /** A mapping with each value changed, or left out where the change is empty. */
+    public static Node mapEntries(Node node, BiFunction<String, Node, Optional<Node>> change) {
+        if (!(node instanceof MappingNode)) {
+            return node;
+        }
+        return mapping(
+                node,
+                tuples(node).stream()
+                        .flatMap(tuple -> change
+                                .apply(key(tuple), tuple.getValueNode())
+                                .map(value -> new NodeTuple(tuple.getKeyNode(), value))
+                                .stream())
+                        .toList());
+    }
+
+    public static Node without(Node mapping, String key) {
+        return mapEntries(mapping, (name, value) -> name.equals(key) ? Optional.empty() : Optional.of(value));
+    }
+
+    /** A copy with each single value changed, at any depth. Keys stay. */
+    public static Node mapScalars(Node node, UnaryOperator<ScalarNode> change) {
+        return switch (node) {
+            case ScalarNode scalar -> change.apply(scalar);
+            case SequenceNode list ->
+                list(
+                        list,
+                        list.getValue().stream()
+                                .map(item -> mapScalars(item, change))
+                                .toList());
+            default -> mapEntries(node, (_, value) -> Optional.of(mapScalars(value, change)));
+        };
+    }
+
+    public static Node emptyMapping(Node place) {
+        return mapping(place, List.of());
+    }
+
+    public static Node list(Node place, List<? extends Node> items) {
+        FlowStyle style = place instanceof SequenceNode list ? list.getFlowStyle() : FlowStyle.BLOCK;
+        return new SequenceNode(Tag.SEQ, true, List.copyOf(items), place.getStartMark(), place.getEndMark(), style);
+    }
+
+    public static ScalarNode text(String text, Node place) {
+        return text(text, place.getStartMark());
+    }
+
+    public static Node number(int number, Node place) {
+        return new ScalarNode(
+                Tag.INT, Integer.toString(number), place.getStartMark(), place.getEndMark(), ScalarStyle.PLAIN);
+    }
+
+    /** As YAML without comments and aliases: the text depends on the content alone. */
+    public static String write(Node root) {
+        DumperOptions options = new DumperOptions();
+        options.setSplitLines(false);
+        StringWriter out = new StringWriter();
+        Emitter emitter = new Emitter(out, options);
+        try {
+            emitter.emit(new StreamStartEvent(null, null));
+            emitter.emit(new DocumentStartEvent(null, null, false, null, null));
+            emit(root, emitter);
+            emitter.emit(new DocumentEndEvent(null, null, false));
+            emitter.emit(new StreamEndEvent(null, null));
+        } catch (IOException e) {
+            throw new UncheckedIOException("writing into memory", e);
+        }
+        return out.toString();
+    }
+
+    /** SnakeYAML's own serializer would write aliases, and tags such as {@code !!int '010'}, which the parser refuses. */
+    private static void emit(Node node, Emitter emitter) throws IOException {
+        switch (node) {
+            case ScalarNode scalar -> {
+                boolean plain =
+                        RESOLVER.resolve(NodeId.scalar, scalar.getValue(), true).equals(scalar.getTag());
+                emitter.emit(new ScalarEvent(
+                        null,
+                        null,
+                        new ImplicitTuple(plain, true),
+                        scalar.getValue(),
+                        null,
+                        null,
+                        scalar.getScalarStyle()));
+            }
+            case SequenceNode list -> {
+                emitter.emit(new SequenceStartEvent(null, null, true, null, null, FlowStyle.BLOCK));
+                for (Node item : list.getValue()) {
+                    emit(item, emitter);
+                }
+                emitter.emit(new SequenceEndEvent(null, null));
+            }
+            default -> {
+                emitter.emit(new MappingStartEvent(null, null, true, null, null, FlowStyle.BLOCK));
+                for (NodeTuple tuple : tuples(node)) {
+                    emit(tuple.getKeyNode(), emitter);
+                    emit(tuple.getValueNode(), emitter);
+                }
+                emitter.emit(new MappingEndEvent(null, null));
+            }
+        }
+    }
+
+    private static List<NodeTuple> tuples(Node node) {
+        return node instanceof MappingNode mapping ? mapping.getValue() : List.of();
+    }
+
+    private static String key(NodeTuple tuple) {
+        return ((ScalarNode) tuple.getKeyNode()).getValue();
+    }
+
+    private static Node mapping(Node place, Collection<NodeTuple> tuples) {
+        return new MappingNode(
+                Tag.MAP, true, List.copyOf(tuples), place.getStartMark(), place.getEndMark(), FlowStyle.BLOCK);
+    }
+
+    /** The writer adds quotes where a plain text would mean something else. */
+    private static ScalarNode text(String text, Mark place) {
+        return new ScalarNode(Tag.STR, text, place, place, ScalarStyle.PLAIN);
+    }
+
+    private static Mark mark(At at) {
+        return new Mark("", 0, at.line() - 1, at.column() - 1, new int[0], 0);
+    }
+}

@@ -1,0 +1,31 @@
+package io.aion.services.yaml;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.services.Fault;
+import io.aion.services.shape.Key;
+import io.aion.services.shape.Shape.Bool;
+import io.aion.services.shape.Shape.Group;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class YamlFormTest {
+
+    private static final Group FILE =
+            new Group("the file", List.of(Key.of("dryRun", new Bool(), "no", "nothing is deleted")), true);
+
+    @Test
+    void aSwitchWithoutAValueIsNoNo() {
+        assertThat(read("dryRun: # yes"))
+                .singleElement()
+                .satisfies(fault -> assertThat(fault)
+                        .hasToString("f:1:1: error: 'dryRun' has no value (write yes or no, or remove it)"));
+        assertThat(read("dryRun: yes")).isEmpty();
+    }
+
+    private static List<Fault> read(String text) {
+        return YamlForm.read(text.getBytes(StandardCharsets.UTF_8), "f", FILE, (fields, faults) -> {})
+                .faults();
+    }
+}
