@@ -105,6 +105,27 @@ def test_only_changes_and_a_machine_that_is_away(device, plc, proxy):
     device.stop()
 
 
+@pytest.mark.parametrize("entry", [True, False])
+def test_one_kanban_says_offline_where_next_service_has_that_entry(device, plc, proxy, monkeypatch, entry):
+    if entry:
+        monkeypatch.setenv("AION_SEND_OFFLINE", "true")
+    device.channel.queue_bind("out", "after.a", "offline.1")
+    start(device, proxy, read={"a": "40011"}, onlyChanges=True)
+    assert device.take()["metadata"]["a"] == 0
+    proxy.away = True
+    proxy.cut()
+    until(lambda: proxy.refused > 2)
+    if not entry:
+        plc.write_register(10, 7)
+    proxy.away = False
+    if entry:
+        offline = device.take()
+        assert offline["connectionKey"] == "offline" and offline["metadata"]["a"] is None
+        assert "the Modbus device 127.0.0.1" in offline["metadata"]["machine"]["offline"]
+    back = device.take()["metadata"]
+    assert back["a"] == (0 if entry else 7) and "offline" not in back["machine"]
+
+
 def test_it_writes_only_what_the_settings_allow(device, plc, proxy):
     write = {"speed": "40011 INT -10..1500", "heat": "40012 INT * 0.1", "gain": "40013 REAL", "name": "40015 STRING[4]", "on": "coil 9"}
     start(device, proxy, read={"kept": "40020"}, write=write | {"absent": "45000"}, maxAge=3600)

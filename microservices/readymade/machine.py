@@ -2,9 +2,11 @@
 
 import contextlib
 import logging
+import os
 import threading
 import time
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 from datetime import UTC, datetime
 from typing import Any, Protocol
 
@@ -64,6 +66,7 @@ class Machine:
         self._connection: MachineConnection | None = None
         self._in_use = threading.Lock()
         self._sent: dict[str, Any] = {}
+        self._offline = False
         self._told: dict[tuple[str, str], float] = {}
         self._writing: aion.Work | None = None
         self._deadline = 0.0
@@ -84,8 +87,7 @@ class Machine:
         backoff = Backoff(f"reading {self._name}", stopping)
         while not stopping.wait(due - time.monotonic()):
             try:
-                with self._connected() as connection:
-                    readings = connection.read()
+                readings = self._read()
                 self._send(readings)
             except TryLater as failure:
                 due = time.monotonic() + backoff.failed(failure)
@@ -93,6 +95,20 @@ class Machine:
             backoff.succeeded()
             # More history follows at once. A cycle that was missed is left out.
             due = time.monotonic() if readings and readings[-1].history else max(due + self._settings["every"] / 1000, time.monotonic())
+
+    def _read(self) -> list[Reading]:
+        try:
+            with self._connected() as connection:
+                readings = connection.read()
+        except TryLater as failure:
+            if "AION_SEND_OFFLINE" in os.environ and not self._offline:
+                metadata = Reading(dict.fromkeys(self._settings["read"]), datetime.now(UTC)).metadata()
+                metadata["machine"]["offline"] = str(failure)
+                self._service.begin(replace(incoming.first_kanban(self._service.here, metadata), connection_key="offline")).result()
+                self._offline, self._sent = True, {}
+            raise
+        self._offline = False
+        return readings
 
     def _send(self, readings: list[Reading]) -> None:
         confirms = []
