@@ -16,12 +16,29 @@ public final class Faults {
     static final int MAX = 500;
 
     private final String file;
+    private final boolean accepted;
     private final Set<Fault> kept = new LinkedHashSet<>();
     private int errors;
     private int warnings;
 
+    /** Those of a new file. */
     public Faults(String file) {
+        this(file, false);
+    }
+
+    /** @param accepted whether an AION has accepted this file before; see {@link #errorIfNew} */
+    public Faults(String file, boolean accepted) {
         this.file = file;
+        this.accepted = accepted;
+    }
+
+    /** An error that earlier versions only warned about. A file that they accepted keeps its meaning. */
+    public void errorIfNew(At at, String message, String hint) {
+        if (accepted) {
+            warning(at, message, hint);
+        } else {
+            error(at, message, hint);
+        }
     }
 
     public void error(At at, String message) {

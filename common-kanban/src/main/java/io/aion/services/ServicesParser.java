@@ -54,7 +54,7 @@ public final class ServicesParser {
      * @param fileName what messages call it
      */
     public static Parsed parse(byte[] content, String fileName) {
-        return answer(content, fileName, faults -> readNew(content, faults));
+        return answer(content, new Faults(fileName), faults -> readNew(content, faults));
     }
 
     /**
@@ -64,14 +64,13 @@ public final class ServicesParser {
     public static Parsed parseAccepted(byte[] content, String fileName) {
         return answer(
                 content,
-                fileName,
+                new Faults(fileName, true),
                 faults -> YamlReader.read(content)
                         .map(document -> fields(document, faults).map(fields -> checked(fields, faults)))
                         .orElse(Optional.of(ServicesFile.empty())));
     }
 
-    private static Parsed answer(byte[] content, String fileName, Function<Faults, Optional<ServicesFile>> read) {
-        Faults faults = new Faults(fileName);
+    private static Parsed answer(byte[] content, Faults faults, Function<Faults, Optional<ServicesFile>> read) {
         Optional<ServicesFile> file = Optional.empty();
         try {
             file = read.apply(faults);

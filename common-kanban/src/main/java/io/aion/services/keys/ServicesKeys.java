@@ -248,8 +248,7 @@ public final class ServicesKeys {
                             new Whole(0, YEAR_MS, "it is in milliseconds, and at most a year", true),
                             "none",
                             "time between two starts, in milliseconds",
-                            "period",
-                            "schedule"),
+                            "period"),
                     Key.of(
                             "env",
                             new MapOf(

@@ -2,6 +2,7 @@ package io.aion.services.shape;
 
 import io.aion.services.Faults;
 import io.aion.services.Spelling;
+import io.aion.services.keys.GuessedKeys;
 import io.aion.services.keys.ServicesKeys;
 import io.aion.services.shape.Shape.Group;
 import io.aion.services.shape.Shape.ListOf;
@@ -17,7 +18,7 @@ import org.yaml.snakeyaml.nodes.Node;
 /**
  * A key that is not in the table. Files of the original carry some, so that alone is a warning. One or two slips away from
  * a known key that is not given itself, it is an error: passing over a misspelt {@code nextService} would lose kanban
- * quietly.
+ * quietly. So is one of the {@link GuessedKeys}.
  */
 public final class UnknownKey {
 
@@ -47,6 +48,15 @@ public final class UnknownKey {
                     entry.at(),
                     "unknown key '" + written + "' in " + group.title(),
                     ScalarReader.didYouMean(called.or(() -> near).orElseThrow()));
+            return;
+        }
+        Optional<String> advice = GuessedKeys.advice(written, group);
+        if (advice.isPresent()) {
+            faults.errorIfNew(
+                    entry.at(),
+                    "unknown key '" + ShapeReader.shortened(written) + "' in " + group.title()
+                            + "; kanban would not go as it says",
+                    called.map(ScalarReader::didYouMean).orElse(advice.get()));
             return;
         }
         String hint = called.or(() -> near)

@@ -48,6 +48,7 @@ public final class ServicesSplitter {
     private static final List<ServicesCheck> ACROSS_DEVICES = List.of(new EdgeChecks(), new CycleCheck());
 
     private final String fileName;
+    private final boolean accepted;
     private final YamlDocument document;
     private final Faults general;
     private final Node root;
@@ -60,7 +61,12 @@ public final class ServicesSplitter {
     private record Draft(Node services, Faults faults, Set<At> unfilled) {}
 
     private ServicesSplitter(
-            YamlDocument document, String fileName, Collection<Worker> workers, Map<String, String> pins) {
+            YamlDocument document,
+            String fileName,
+            boolean accepted,
+            Collection<Worker> workers,
+            Map<String, String> pins) {
+        this.accepted = accepted;
         this.fileName = fileName;
         this.pins = pins;
         this.document = document;
@@ -80,13 +86,30 @@ public final class ServicesSplitter {
      */
     public static SplitFile split(
             byte[] content, String fileName, Collection<Worker> workers, Set<String> joined, Supplier<Parsed> unsplit) {
+        return split(content, fileName, false, workers, joined, unsplit);
+    }
+
+    /** The same for a file that an AION has accepted before, as {@link ServicesParser#parseAccepted} reads it. */
+    public static SplitFile splitAccepted(
+            byte[] content, String fileName, Collection<Worker> workers, Set<String> joined) {
+        return split(content, fileName, true, workers, joined, () -> ServicesParser.parseAccepted(content, fileName));
+    }
+
+    private static SplitFile split(
+            byte[] content,
+            String fileName,
+            boolean accepted,
+            Collection<Worker> workers,
+            Set<String> joined,
+            Supplier<Parsed> unsplit) {
         Optional<YamlDocument> document =
                 workers.isEmpty() && !hasTargetNode(content) ? Optional.empty() : read(content);
         if (document.isEmpty()) {
             Parsed parsed = unsplit.get();
             return new SplitFile(parsed.file(), Optional.empty(), Map.of(), parsed.faults());
         }
-        return new ServicesSplitter(document.get(), fileName, workers, ProgramPins.of(content)).split(joined, unsplit);
+        return new ServicesSplitter(document.get(), fileName, accepted, workers, ProgramPins.of(content))
+                .split(joined, unsplit);
     }
 
     /** Whether a file may be one for several devices. Only a master, which knows its workers, can then check it. */
@@ -221,7 +244,7 @@ public final class ServicesSplitter {
 
     /** @param skipped places whose faults are left out */
     private ServicesFile check(Node file, List<ServicesCheck> checks, Set<At> skipped, List<Fault> into) {
-        Faults faults = new Faults(fileName);
+        Faults faults = new Faults(fileName, accepted);
         Optional<ServicesDraft> draft = ServicesParser.fields(
                         new YamlDocument(file, document.lines(), document.lonely()), faults)
                 .map(fields -> new ServicesDraft(ModelBuilder.file(fields), fields));

@@ -62,7 +62,6 @@ final class ServicesText {
 
     /** The same for a revision, which an AION has accepted before. */
     static SplitFile parseAccepted(byte[] content, String name, WorkerList workers) {
-        return ServicesSplitter.split(
-                content, name, workers.all(), workers.joined(), () -> ServicesParser.parseAccepted(content, name));
+        return ServicesSplitter.splitAccepted(content, name, workers.all(), workers.joined());
     }
 }

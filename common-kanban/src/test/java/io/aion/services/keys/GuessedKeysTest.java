@@ -1,0 +1,57 @@
+package io.aion.services.keys;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.services.Parsed;
+import io.aion.services.ServicesParser;
+import io.aion.services.split.ServicesSplitter;
+import io.aion.services.split.Worker;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class GuessedKeysTest {
+
+    @Test
+    void aKeyThatWouldChangeTheWayOfKanbanIsAnErrorThatSaysHowAionDoesIt() {
+        Map.of(
+                        "nextService: {default: [{name: b, if: x > 1}]}", "compute: {where",
+                        "nextService: {default: [{name: b, weight: 3}]}", "name, pattern, device and priority",
+                        "nextService: {default: [{name: b, nextDevice: c}]}", "did you mean device?",
+                        "schedule: 0 6 * * *", "schedule: {cron",
+                        "rate_limit: 1/s", "'window'",
+                        "Enabled: no", "remove the entry",
+                        "inputs: [b]", "nextService: {default",
+                        "on-error: b", "'dead'",
+                        "mqtt: {url: x}", "below 'readyMade'")
+                .forEach((entry, advice) -> {
+                    Parsed parsed = ServicesParser.parse(file(entry), "services.yml");
+                    assertThat(parsed.file()).as(entry).isEmpty();
+                    assertThat(parsed.faults().getFirst().hint()).as(entry).contains(advice);
+                });
+    }
+
+    @Test
+    void aNoteOnAnEdgeIsOnlyAWarning() {
+        assertThat(ServicesParser.parse(file("nextService: {default: [{name: b, description: all}]}"), "services.yml")
+                        .file())
+                .isPresent();
+    }
+
+    @Test
+    void aRevisionThatHasSuchAKeyStillOpensAlsoOnAMaster() {
+        byte[] content = file("targetNode: press\n    schedule: 0 6 * * *");
+        List<Worker> workers = List.of(Worker.ofOriginal("press", "office").orElseThrow());
+
+        assertThat(ServicesParser.parseAccepted(content, "services.yml").file()).isPresent();
+        assertThat(ServicesSplitter.splitAccepted(content, "services.yml", workers, Set.of())
+                        .own())
+                .isPresent();
+    }
+
+    private static byte[] file(String entry) {
+        return ("microservices:\n  a:\n    " + entry + "\n  b: {always: yes}\n").getBytes(UTF_8);
+    }
+}
