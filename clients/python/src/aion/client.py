@@ -55,15 +55,18 @@ class Client:
         await self._sender.close(CLOSE_LIMIT)
         self.cache.close()
 
-    async def receive(self, handler: Handler, *, idle: float | None = None) -> None:
+    async def receive(self, handler: Handler, *, idle: float | None = None, at_once: int = 1) -> None:
         """Calls the handler for each kanban of this instance's queue, one at a time, in order; once for each client.
 
         Returns after ``stop()`` (or SIGTERM or Ctrl-C in ``run``), or when the queue has been empty for ``idle`` seconds: for a
         microservice that is started when kanban wait and ends by itself.
+
+        With ``at_once`` above 1, an ``async`` handler is called for the next kanban while it still waits for earlier ones, up to
+        that number. The calls begin in order. A kanban that was delivered before is awaited before the next call begins.
         """
         if self._receiver is not None:
             raise RuntimeError("this client receives already; one queue has one handler")
-        self._receiver = Receiver(self.here, self._sender, self._store, handler, micros)
+        self._receiver = Receiver(self.here, self._sender, self._store, handler, micros, at_once)
         await self._receiver.run(idle)
 
     def stop(self) -> None:
@@ -75,15 +78,18 @@ class Client:
         """The first kanban of a microservice that begins by itself: start time, data path and number set."""
         return self.here.first_kanban(micros())
 
-    async def send(self, kanban: Kanban, *, payloads: Mapping[str, Given] | None = None) -> str:
+    async def send(self, kanban: Kanban, *, payloads: Mapping[str, Given] | None = None, id: str = "") -> str:
         """Sends a kanban that begins a flow; returns its id when RabbitMQ has taken it over. ``payloads`` as of ``Work.finish``.
 
         Waits while RabbitMQ is slow or away. Raises Refused where the kanban breaks a limit, CacheError or OSError where a
         payload can't be written, NotConfirmed where the client is closed before.
+
+        ``id`` is for a source that may send the same kanban again after a crash: receivers know a repeat by it. It should be a
+        UUIDv7, which tells when the flow began.
         """
         if payloads:
-            return await self._begin(await asyncio.to_thread(self._written, kanban, payloads))
-        return await self._begin(output_of(kanban, self.here))
+            return await self._begin(await asyncio.to_thread(self._written, kanban, payloads), id)
+        return await self._begin(output_of(kanban, self.here), id)
 
     async def report_outage(self, reason: str) -> None:
         """Says why this instance waits for its counterpart, such as a machine. Repeat it every 5 s; an empty reason ends the outage.
@@ -97,8 +103,8 @@ class Client:
         output = output_of(kanban, self.here, payloads)
         return self._store.write((output,))[0] if output.payloads else output
 
-    async def _begin(self, output: Output) -> str:
-        id = ids.first_id(micros())
+    async def _begin(self, output: Output, id: str = "") -> str:
+        id = id or ids.first_id(micros())
         trail = Trail(id=id, flow=id, service=self.here.service, number=self.here.number)
         message = await self._sender.send(Message(self.here.exchange, output.key, output.body, trail))
         await message.confirmed

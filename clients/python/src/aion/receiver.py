@@ -37,7 +37,9 @@ log = logging.getLogger("aion")
 class Receiver:
     """Receives on one connection; a sender publishes on another."""
 
-    def __init__(self, here: Environment, sender: Sender, store: Store, handler: Handler, now: Callable[[], int]) -> None:
+    def __init__(self, here: Environment, sender: Sender, store: Store, handler: Handler, now: Callable[[], int],
+                 at_once: int = 1) -> None:
+        self._at_once = at_once
         self._here = here
         self._sender = sender
         self._store = store
@@ -168,6 +170,10 @@ class Receiver:
                 self._wake.clear()
                 await self._wake.wait()
                 continue
+            if self._at_once > 1 and not self._next[0].repeated:  # the prefetch limits how many there are
+                self._keep(asyncio.create_task(self._handle(self._next.popleft())))
+                await asyncio.sleep(0)  # its call begins before that of the next one
+                continue
             delivery = self._handled = self._next.popleft()
             id = delivery.trail.id
             try:
@@ -283,7 +289,8 @@ class Receiver:
             return
         try:
             await channel.cancel(self._consumer)
-            self._consumer = await channel.consume(self._here.queue, PREFETCH, self._on_message,
+            prefetch = self._at_once if self._at_once > 1 else PREFETCH
+            self._consumer = await channel.consume(self._here.queue, prefetch, self._on_message,
                                                    lambda: self._acknowledge(tags, freed))
         except Lost:
             pass  # it comes again, and is known
