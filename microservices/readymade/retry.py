@@ -25,7 +25,9 @@ class TryLater(Exception):
 
 def one_line(text: object) -> str:
     """A counterpart's words or an error, fit for a sentence."""
-    words = text.decode(errors="replace") if isinstance(text, bytes) else str(text) or type(text).__name__
+    words = text.decode(errors="replace") if isinstance(text, bytes) else str(text)
+    if not words and isinstance(text, BaseException):
+        return type(text).__name__
     return " ".join(words.split())[:MAX_REASON]
 
 

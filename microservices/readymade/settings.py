@@ -4,23 +4,32 @@ import json
 import os
 import re
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeVar, overload
 
 VARIABLE = "AION_READY_MADE"
 Settings = dict[str, Any]
+Typed = TypeVar("Typed")
 
 
-def load(program: str) -> Settings:
-    """Reads them for the program in this file, beside which its settings.json lies. Ends the process if they are wrong."""
+@overload
+def load(program: str) -> Settings: ...
+@overload
+def load(program: str, kind: type[Typed]) -> Typed: ...
+def load(program: str, kind: type | None = None) -> object:
+    """Reads them for the program in this file, beside which its settings.json lies. Ends the process if they are wrong.
+
+    `kind` is a TypedDict with the keys of settings.json. A key that is neither required nor has a default is `NotRequired` there.
+    """
     schema = json.loads(Path(program).with_name("settings.json").read_text("utf-8"))
+    if kind and (differing := kind.__annotations__.keys() ^ schema["properties"].keys()):
+        raise SystemExit(f"only one of settings.json and the class {kind.__name__} has {', '.join(sorted(differing))}; add it to the other")
     if VARIABLE not in os.environ:
         raise SystemExit(f"the variable {VARIABLE} is not set; AION sets it from 'readyMade' in services.yml")
-    settings: Settings = _complete(json.loads(os.environ[VARIABLE]), schema, "")
-    return settings
+    return _complete(json.loads(os.environ[VARIABLE]), schema, "")
 
 
-def _complete(value: Any, schema: dict[str, Any], name: str) -> Any:
-    if "properties" in schema:
+def _complete(value: object, schema: dict[str, Any], name: str) -> object:
+    if isinstance(value, dict) and "properties" in schema:
         known = schema["properties"]
         defaults = {key: one["default"] for key, one in known.items() if "default" in one}
         return defaults | {key: _complete(inner, known.get(key, {}), key) for key, inner in value.items()}
@@ -29,6 +38,6 @@ def _complete(value: Any, schema: dict[str, Any], name: str) -> Any:
     if isinstance(value, list):
         return [_complete(inner, schema.get("items", {}), name) for inner in value]
     # AION has checked the file, but not the content of secrets and variables.
-    if "pattern" in schema and not re.fullmatch(schema["pattern"], value):
+    if isinstance(value, str) and "pattern" in schema and not re.fullmatch(schema["pattern"], value):
         raise SystemExit(f"with its secrets and variables filled in, the setting '{name}' is not {schema['title']}")
     return value
