@@ -6,11 +6,12 @@ import logging
 import signal
 import sys
 import threading
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from concurrent.futures import Future
 
 import aion
 
+from readymade.batches import Batch, Batches
 from readymade.retry import LONGEST_PAUSE, Backoff
 
 SOURCE_STOP_LIMIT = 3.0  # seconds; AION kills a process 10 s after SIGTERM, and the client needs up to 5 s to close
@@ -47,15 +48,22 @@ class Service:
                 raise aion.GiveUp(f"{self.here.service} only begins flows with these settings; remove it from 'nextService'")
             backoff.until_done(lambda: deliver(work))
 
-        asyncio.run(self._run(handle, source))
-        if self._failed:
-            raise SystemExit(1)
+        asyncio.run(self._run(handle, source, 1))
 
-    def begin(self, kanban: aion.Kanban) -> Future[str]:
-        """Begins a flow, after those of earlier calls. The result is its id, once RabbitMQ has confirmed it."""
-        return asyncio.run_coroutine_threadsafe(self._client.send(kanban), self._loop)
+    def run_batches(self, deliver: Callable[[Batch], None], source: Callable[[], None] | None = None, size: int = 64) -> None:
+        """Like `run`, but `deliver` gets all kanban that wait, up to `size`. See `Batch` for what becomes of each."""
+        batches = Batches(deliver, size, self.stopping)
+        # RabbitMQ hands over the next batch while one is under way.
+        asyncio.run(self._run(batches.handle, source, 2 * size))
 
-    async def _run(self, handle: Callable[[aion.Work], None], source: Callable[[], None] | None) -> None:
+    def begin(self, kanban: aion.Kanban, id: str = "") -> Future[str]:
+        """Begins a flow, after those of earlier calls. The result is its id, once RabbitMQ has confirmed it.
+
+        A source that may begin the same flow again after a crash gives it the same `id`, a UUIDv7.
+        """
+        return asyncio.run_coroutine_threadsafe(self._client.send(kanban, id=id), self._loop)
+
+    async def _run(self, handle: Callable[[aion.Work], Awaitable[None] | None], source: Callable[[], None] | None, at_once: int) -> None:
         self._loop = asyncio.get_running_loop()
         self._client = aion.Client(self.here)
         for number in (signal.SIGTERM, signal.SIGINT):
@@ -64,9 +72,11 @@ class Service:
             thread = threading.Thread(target=self._run_source, args=(source,), daemon=True)
             thread.start()
             reports = asyncio.create_task(self._report_outages())
-            await self._client.receive(handle)
+            await self._client.receive(handle, at_once=at_once)
             reports.cancel()
             await asyncio.to_thread(thread.join, SOURCE_STOP_LIMIT)
+        if self._failed:
+            raise SystemExit(1)
 
     async def _report_outages(self) -> None:
         reported = None  # the first report also ends an outage of the last run

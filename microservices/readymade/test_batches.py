@@ -1,0 +1,58 @@
+"""What becomes of each kanban of a batch. The tests of `sql` show the same through RabbitMQ."""
+
+import asyncio
+import threading
+
+import aion
+from aion.testing import hand_over
+
+from readymade.batches import Batches
+from readymade.retry import TryLater
+
+
+def outcomes(deliver, count, size=8):
+    """Of kanban with the ids 0, 1, ...: the reason if it is given up. All wait before the first one is delivered."""
+
+    async def run():
+        ready = threading.Event()
+        batches = Batches(lambda batch: ready.wait() and deliver(batch), size, threading.Event())
+        handlers = [asyncio.create_task(hand_over(batches.handle, id=str(n))) for n in range(count)]
+        await asyncio.sleep(0)
+        ready.set()
+        return [(await handler).given_up for handler in handlers]
+
+    return asyncio.run(run())
+
+
+def test_a_bad_kanban_is_given_up_alone_and_the_others_keep_their_order():
+    committed = []
+
+    def transaction(batch):
+        numbers = [int(work.id) for work in batch]
+        if 13 in numbers:
+            raise aion.GiveUp("unlucky")
+        committed.append(numbers)
+
+    assert outcomes(transaction, 30) == [""] * 13 + ["unlucky"] + [""] * 16
+    assert [n for numbers in committed for n in numbers] == [n for n in range(30) if n != 13]
+    assert max(map(len, committed)) == 8
+
+
+def test_after_a_cut_only_those_come_again_that_are_not_settled():
+    published, cuts = [], [5]
+
+    def number(work):
+        if work.id == "2":
+            raise aion.GiveUp("no topic")
+        return int(work.id)
+
+    def window(batch):
+        for work, n in batch.prepared(number):
+            if n in cuts:
+                cuts.remove(n)
+                raise TryLater("cut")
+            published.append(n)
+            batch.delivered(work)
+
+    assert outcomes(window, 8) == ["", "", "no topic", "", "", "", "", ""]
+    assert published == [0, 1, 3, 4, 5, 6, 7]
