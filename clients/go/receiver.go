@@ -41,7 +41,7 @@ type receiver struct {
 
 	mu      sync.Mutex
 	sub     *subscription
-	hands   inHand
+	window  receiveWindow
 	marked  string        // id of the repeated kanban in the handler
 	stopped bool          // nothing is taken in any more
 	parker  *sender       // of what is given up, made for the first one: a full "dead" must not hold up the outputs
@@ -58,7 +58,7 @@ func newReceiver(env Environment, settings Settings, handler Handler, s *sender,
 		handling: make(chan struct{}, 1),
 		stopping: make(chan struct{}),
 		ended:    make(chan struct{}),
-		hands:    newInHand(),
+		window:   newReceiveWindow(),
 		empty:    make(chan struct{}),
 		active:   make(chan struct{}, 1),
 	}
@@ -146,7 +146,7 @@ func (r *receiver) received(sub *subscription, d amqp.Delivery) {
 		r.mu.Unlock()
 		return // it comes again
 	}
-	what := r.hands.arrived(k)
+	what := r.window.arrived(k)
 	if what == handled {
 		sub.settlements <- settlement{tags: []uint64{d.DeliveryTag}}
 	}

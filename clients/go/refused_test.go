@@ -42,7 +42,7 @@ func TestOutputThatRabbitMQDoesNotTakeIsRefusedAndTheOthersGoOn(t *testing.T) {
 }
 
 func TestTheOneThatIsNotTakenIsFoundBySendingSingly(t *testing.T) {
-	l := line{pace: newPace(false)}
+	l := unconfirmedMessages{pace: newPace(false)}
 	for _, key := range []string{"a", "b", "c"} {
 		l.add(&outstanding{key: key})
 	}

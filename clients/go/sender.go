@@ -12,7 +12,7 @@ import (
 // ErrNotConfirmed is the end of what RabbitMQ had not confirmed when the client was closed: it may have arrived or not.
 var ErrNotConfirmed = errors.New("the client is closed, and RabbitMQ had not confirmed it; it may have arrived or not")
 
-// sender publishes, each message confirmed, on a connection of its own. One goroutine owns the line and the channel.
+// sender publishes, each message confirmed, on a connection of its own. One goroutine owns the unconfirmed messages and the channel.
 // Whoever sends waits while RabbitMQ is slow, full or away; what a full queue refuses or a lost connection leaves in
 // doubt is sent again, with the same id, before anything new.
 type sender struct {
@@ -24,23 +24,23 @@ type sender struct {
 	ctx      context.Context
 	cancel   context.CancelFunc
 
-	line     line
-	blocks   chan amqp.Blocking // of this connection
-	blocked  bool
-	broken   bool   // a write failed: nothing more is written to this channel
-	proven   bool   // something was answered on this channel
-	reported string // why there is no channel, as it was logged last
+	unconfirmed unconfirmedMessages
+	blocks      chan amqp.Blocking // of this connection
+	blocked     bool
+	broken      bool   // a write failed: nothing more is written to this channel
+	proven      bool   // something was answered on this channel
+	reported    string // why there is no channel, as it was logged last
 }
 
 // newSender begins to connect; what it is for ends the name of its connection.
 func newSender(env Environment, log *Logger, purpose string) *sender {
 	s := &sender{
-		link:     &link{url: env.URL, name: instanceName(env.Service, env.Number) + " " + purpose},
-		log:      log,
-		requests: make(chan *outstanding),
-		closing:  make(chan struct{}),
-		ended:    make(chan struct{}),
-		line:     line{pace: newPace(env.Strict)},
+		link:        &link{url: env.URL, name: instanceName(env.Service, env.Number) + " " + purpose},
+		log:         log,
+		requests:    make(chan *outstanding),
+		closing:     make(chan struct{}),
+		ended:       make(chan struct{}),
+		unconfirmed: unconfirmedMessages{pace: newPace(env.Strict)},
 	}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	go s.run()
@@ -92,7 +92,7 @@ func (s *sender) run() {
 			}
 		}
 	}
-	for _, o := range s.line.abandon() {
+	for _, o := range s.unconfirmed.abandon() {
 		o.done(ErrNotConfirmed)
 	}
 }
@@ -103,7 +103,7 @@ func (s *sender) over() bool {
 	case <-s.ctx.Done():
 		return true
 	case <-s.closing:
-		return s.line.empty()
+		return s.unconfirmed.empty()
 	default:
 		return false
 	}
@@ -131,22 +131,22 @@ func (s *sender) use() error {
 		var requests chan *outstanding
 		var pause <-chan time.Time
 		if !s.blocked && !s.broken {
-			if wait, due := s.line.due(); due && wait == 0 {
-				s.write(channel, s.line.resend())
+			if wait, due := s.unconfirmed.due(); due && wait == 0 {
+				s.write(channel, s.unconfirmed.resend())
 				continue
 			} else if due {
 				pause = time.After(wait)
-			} else if s.line.room() && closing != nil {
+			} else if s.unconfirmed.room() && closing != nil {
 				requests = s.requests
 			}
 		}
 		select {
 		case o := <-requests:
-			s.line.add(o)
+			s.unconfirmed.add(o)
 			s.write(channel, o)
 		case back, open := <-returns:
 			if open {
-				s.line.back(back.Exchange, back.RoutingKey, back.MessageId)
+				s.unconfirmed.back(back.Exchange, back.RoutingKey, back.MessageId)
 			} else {
 				returns = nil
 			}
@@ -163,13 +163,13 @@ func (s *sender) use() error {
 				blocks = nil
 			}
 		case <-pause:
-			s.line.pace.paused()
+			s.unconfirmed.pace.paused()
 		case <-closing:
 			closing = nil
 		case <-s.ctx.Done():
 			return amqp.ErrClosed
 		}
-		if closing == nil && s.line.empty() {
+		if closing == nil && s.unconfirmed.empty() {
 			return nil
 		}
 	}
@@ -190,11 +190,11 @@ func (s *sender) lost(end *amqp.Error) error {
 	if why := refusal(end); why != nil {
 		s.proven = true // nothing is wrong with RabbitMQ itself: it needs no longer pause
 		var refused *outstanding
-		if refused, dropped = s.line.lostOverOne(); refused != nil {
+		if refused, dropped = s.unconfirmed.lostOverOne(); refused != nil {
 			refused.done(why)
 		}
 	} else {
-		dropped = s.line.lost()
+		dropped = s.unconfirmed.lost()
 	}
 	for _, o := range dropped {
 		o.done(amqp.ErrClosed)
@@ -233,7 +233,7 @@ func (s *sender) takeReturns(returns <-chan amqp.Return) {
 			if !open {
 				return
 			}
-			s.line.back(back.Exchange, back.RoutingKey, back.MessageId)
+			s.unconfirmed.back(back.Exchange, back.RoutingKey, back.MessageId)
 		default:
 			return
 		}
@@ -242,15 +242,15 @@ func (s *sender) takeReturns(returns <-chan amqp.Return) {
 
 func (s *sender) answered(ack bool) {
 	s.proven = true
-	full := s.line.pace.state == wide
-	o, ended := s.line.answer(ack)
+	full := s.unconfirmed.pace.state == wide
+	o, ended := s.unconfirmed.answer(ack)
 	switch {
 	case o == nil:
 	case ended && ack:
 		o.done(nil)
 	case ended:
 		o.done(errors.New("RabbitMQ refused it"))
-	case full && s.line.pace.state != wide:
+	case full && s.unconfirmed.pace.state != wide:
 		why := "is full"
 		if ack {
 			why = "is not bound yet"

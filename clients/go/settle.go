@@ -115,7 +115,7 @@ func (r *receiver) settle(wasHandled bool, all ...*held) {
 	}
 	var s settlement
 	for _, k := range all {
-		if sub := r.sub; r.hands.settled(k, wasHandled) && sub != nil {
+		if sub := r.sub; r.window.settled(k, wasHandled) && sub != nil {
 			for _, t := range k.tags {
 				if t.on == sub {
 					s.tags = append(s.tags, t.number)
@@ -140,7 +140,7 @@ func (r *receiver) release(all ...*held) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, k := range all {
-		r.hands.release(k)
+		r.window.release(k)
 	}
 	r.changed()
 }

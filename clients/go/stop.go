@@ -70,7 +70,7 @@ func (r *receiver) idle(ctx context.Context, quiet time.Duration) error {
 			return errors.New("the client is closed")
 		case <-time.After(quiet):
 			r.mu.Lock()
-			idle := r.sub != nil && len(r.hands.all) == 0
+			idle := r.sub != nil && len(r.window.all) == 0
 			r.mu.Unlock()
 			if idle {
 				return nil
@@ -105,7 +105,7 @@ func (r *receiver) mark(id string) {
 // changed is called with the lock held, when something is no longer in hand.
 func (r *receiver) changed() {
 	r.stir()
-	if r.stopped && len(r.hands.all) == 0 {
+	if r.stopped && len(r.window.all) == 0 {
 		select {
 		case <-r.empty:
 		default:

@@ -80,7 +80,7 @@ func (s *subscription) read(received func(amqp.Delivery)) {
 // process may need them.
 func (s *subscription) acknowledge() {
 	defer close(s.flushed)
-	acks := ackLine{lowest: 1}
+	acks := pendingAcks{lowest: 1}
 	for one := range s.settlements {
 		tags, raise, frees := one.tags, one.raise, one.frees
 		for more := len(s.settlements); more > 0; more-- {
@@ -113,10 +113,10 @@ func (s *subscription) raise() {
 	}
 }
 
-// ackLine says with how few acknowledgements RabbitMQ can be told what is settled: one for all up to the first that is
+// pendingAcks says with how few acknowledgements RabbitMQ can be told what is settled: one for all up to the first that is
 // not, one each for those beyond. A quorum queue takes in 32 at once; what is beyond that when the channel is closed gets
 // lost, and those kanban come again. No I/O.
-type ackLine struct {
+type pendingAcks struct {
 	lowest uint64 // RabbitMQ counts deliveries of a channel from 1; all below this are settled
 	beyond map[uint64]bool
 }
@@ -126,7 +126,7 @@ type ack struct {
 	multiple bool // all up to this one
 }
 
-func (l *ackLine) settle(tags []uint64) (acks []ack) {
+func (l *pendingAcks) settle(tags []uint64) (acks []ack) {
 	if l.beyond == nil {
 		l.beyond = map[uint64]bool{}
 	}

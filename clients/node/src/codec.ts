@@ -1,4 +1,3 @@
-import type { Digits } from './digits.js';
 import { EMPTY, KanbanRefused, type Json, type JsonObject, type Kanban, type KanbanFields } from './kanban.js';
 import { READING, ValueCheck, WRITING, checkBytes, checkFiles, checkName, isPlain } from './limits.js';
 
@@ -41,7 +40,7 @@ export function decode(contentType: string | undefined, body: Buffer): Decoded {
 }
 
 /** The JSON form, all fields written; throws KanbanRefused where it breaks a limit. @param digits of the kanban it was made from */
-export function encode(kanban: Kanban, digits?: Digits): Buffer {
+export function encode(kanban: Kanban, digits?: { write(kanban: Kanban): string }): Buffer {
   const body = Buffer.from(digits ? digits.write(kanban) : JSON.stringify(kanban));
   checkBytes(body.length, WRITING);
   return body;

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { ConsumeMessage, Options } from 'amqplib';
 import { JSON_TYPE, complete, encode } from './codec.js';
 import type { Environment } from './environment.js';
-import { isAboutSize } from './keeper.js';
+import { isAboutSize } from './recovery.js';
 import { derivedId } from './names.js';
 
 /** AMQP keeps all headers in one frame: a reason may be long, but not that long. */

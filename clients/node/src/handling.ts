@@ -3,7 +3,7 @@ import { decode, type Decoded } from './codec.js';
 import { DeadMessage } from './dead.js';
 import type { Environment } from './environment.js';
 import { KanbanRefused } from './kanban.js';
-import type { Message } from './line.js';
+import type { Message } from './unconfirmed.js';
 import { describe, type Log } from './log.js';
 import { CrashMarks } from './marks.js';
 import { firstId } from './names.js';

@@ -38,25 +38,25 @@ export class Log {
 
   /** What helps to find a fault. */
   debug(message: string): void {
-    this.#line('debug', message);
+    this.#unconfirmed('debug', message);
   }
 
   /** What happened. */
   info(message: string): void {
-    this.#line('info', message);
+    this.#unconfirmed('info', message);
   }
 
   /** What somebody should look at some time. */
   warn(message: string): void {
-    this.#line('warn', message);
+    this.#unconfirmed('warn', message);
   }
 
   /** What somebody should look at now. */
   error(message: string): void {
-    this.#line('error', message);
+    this.#unconfirmed('error', message);
   }
 
-  #line(level: Level, message: string): void {
+  #unconfirmed(level: Level, message: string): void {
     const about = this.of ? { kanban: this.of.id, flow: this.of.flow } : {};
     this.write({ time: new Date().toISOString(), level, message, service: this.service, number: this.number, ...about });
   }

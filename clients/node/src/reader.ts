@@ -1,7 +1,7 @@
 import type { ConfirmChannel, ConsumeMessage } from 'amqplib';
 import { within } from './clock.js';
-import { InHand } from './inhand.js';
-import { Keeper, type ChannelUser } from './keeper.js';
+import { ReceiveWindow } from './window.js';
+import { ChannelRecovery, type ChannelUser } from './recovery.js';
 import type { Log } from './log.js';
 import { idOf } from './trail.js';
 
@@ -23,8 +23,8 @@ type Tag = Pick<Held, 'message' | 'epoch'>;
 
 /** Reads one queue, in order. Known copies are acknowledged without being handed out; a queue that is not there is waited for. */
 export class Reader implements ChannelUser {
-  readonly #inHand = new InHand<Tag>();
-  readonly #keeper: Keeper;
+  readonly #window = new ReceiveWindow<Tag>();
+  readonly #recovery: ChannelRecovery;
   #channel: ConfirmChannel | undefined;
   #epoch = 0;
   #raised = false;
@@ -38,13 +38,13 @@ export class Reader implements ChannelUser {
 
   /** @param handOut given each message that is new */
   constructor(url: string, name: string, private readonly queue: string, private readonly log: Log, private readonly handOut: (held: Held) => void) {
-    this.#keeper = new Keeper(url, name, this, log);
-    this.#keeper.start();
+    this.#recovery = new ChannelRecovery(url, name, this, log);
+    this.#recovery.start();
   }
 
   /** Whether a message, or a copy of it, came on the channel that is open now: RabbitMQ does not send it again on that. */
   isCurrent(held: Held): boolean {
-    return this.#inHand.tags(held).some(({ epoch }) => epoch === this.#epoch);
+    return this.#window.tags(held).some(({ epoch }) => epoch === this.#epoch);
   }
 
   async opened(channel: ConfirmChannel): Promise<void> {
@@ -54,7 +54,7 @@ export class Reader implements ChannelUser {
     await this.#consume(channel, FIRST_PREFETCH);
     this.#reading = true;
     this.#lastActivity = performance.now();
-    this.#keeper.proven();
+    this.#recovery.proven();
     await this.#makeWay();
   }
 
@@ -77,7 +77,7 @@ export class Reader implements ChannelUser {
     if (!wasHandled) this.#givenUp--;
     // Without a tag of this channel, a kanban may be under way while the consumer changes, and would lose its place.
     const isCurrent = this.isCurrent(held);
-    const tags = this.#inHand.settled(held, held.id, wasHandled);
+    const tags = this.#window.settled(held, held.id, wasHandled);
     const channel = this.#channel;
     if (channel && this.#reading && wasHandled && isCurrent && !this.#raised && !held.message.fields.redelivered && !this.#closing) {
       this.#raised = true;
@@ -90,7 +90,7 @@ export class Reader implements ChannelUser {
 
   /** One is given up. Until `dead` takes it, it holds a place of the prefetch: of the first prefetch the only one. */
   giveUp(held: Held): Promise<void> {
-    this.#inHand.giveUp(held);
+    this.#window.giveUp(held);
     this.#givenUp++;
     return this.#makeWay();
   }
@@ -101,7 +101,7 @@ export class Reader implements ChannelUser {
    */
   giveBack(held: Held): void {
     const isCurrent = this.isCurrent(held);
-    this.#inHand.release(held, held.id);
+    this.#window.release(held, held.id);
     if (!this.#closing && isCurrent) this.#channel?.close().catch(() => {});
     this.#noteActivity();
   }
@@ -109,7 +109,7 @@ export class Reader implements ChannelUser {
   /** Resolves when the queue has been empty for so many milliseconds as far as is known here, or this is closed. */
   async idle(millis: number): Promise<void> {
     while (!this.#closing) {
-      const idle = this.#reading && this.#inHand.size === 0;
+      const idle = this.#reading && this.#window.size === 0;
       const left = idle ? millis - (performance.now() - this.#lastActivity) : millis;
       if (left <= 0) return;
       await this.#change(left);
@@ -120,7 +120,7 @@ export class Reader implements ChannelUser {
   async settled(millis: number): Promise<void> {
     this.#closing = true;
     const end = performance.now() + millis;
-    while (this.#inHand.size > 0 && performance.now() < end) await this.#change(end - performance.now());
+    while (this.#window.size > 0 && performance.now() < end) await this.#change(end - performance.now());
     await within(Math.max(end - performance.now(), 1), "RabbitMQ's answer", this.#raising).catch(() => {});
   }
 
@@ -128,7 +128,7 @@ export class Reader implements ChannelUser {
   async close(): Promise<void> {
     this.#closing = true;
     this.#wake();
-    await this.#keeper.close();
+    await this.#recovery.close();
   }
 
   async #consume(channel: ConfirmChannel, prefetch: number): Promise<void> {
@@ -165,7 +165,7 @@ export class Reader implements ChannelUser {
     }
     this.#noteActivity();
     const held: Held = { message, id: idOf(message.properties), epoch: this.#epoch };
-    const arrival = this.#inHand.arrived(held, held.id, held, message.fields.redelivered);
+    const arrival = this.#window.arrived(held, held.id, held, message.fields.redelivered);
     if (arrival === 'new') this.handOut(held);
     else if (arrival === 'handled') this.#acknowledge([held]);
   }

@@ -1,7 +1,7 @@
 import type { ConfirmChannel } from 'amqplib';
-import { Keeper, type ChannelUser } from './keeper.js';
+import { ChannelRecovery, type ChannelUser } from './recovery.js';
 import { KanbanRefused } from './kanban.js';
-import { SendLine, type Entry, type Message } from './line.js';
+import { UnconfirmedMessages, type Entry, type Message } from './unconfirmed.js';
 import type { Log } from './log.js';
 
 /** Most that is sent and not confirmed: keeps RabbitMQ's batches full, and few copies are made when a queue is full. */
@@ -24,8 +24,8 @@ export interface Sent {
  * oldest first and with the same id, before anything new.
  */
 export class Sender implements ChannelUser {
-  readonly #line: SendLine;
-  readonly #keeper: Keeper;
+  readonly #unconfirmed: UnconfirmedMessages;
+  readonly #recovery: ChannelRecovery;
   readonly #waiting: { message: Message; resolve: (sent: Sent) => void; reject: (error: Error) => void }[] = [];
   #channel: ConfirmChannel | undefined;
   #sequence = 0;
@@ -37,9 +37,9 @@ export class Sender implements ChannelUser {
 
   /** @param strict one in flight always */
   constructor(url: string, name: string, strict: boolean, private readonly log: Log) {
-    this.#line = new SendLine(strict ? 1 : IN_FLIGHT);
-    this.#keeper = new Keeper(url, name, this, log);
-    this.#keeper.start();
+    this.#unconfirmed = new UnconfirmedMessages(strict ? 1 : IN_FLIGHT);
+    this.#recovery = new ChannelRecovery(url, name, this, log);
+    this.#recovery.start();
   }
 
   /** Throws if so many wait to be sent that no more should. What is made from kanban in hand is bounded by those. */
@@ -58,20 +58,20 @@ export class Sender implements ChannelUser {
 
   /** Sends it if it can go at once, and does not say what becomes of it. @return whether it was sent */
   offer(message: Message): boolean {
-    if (!this.#channel || this.#blocked || this.#closed || !this.#line.hasRoom) return false;
+    if (!this.#channel || this.#blocked || this.#closed || !this.#unconfirmed.hasRoom) return false;
     void this.submit(message);
     return true;
   }
 
   async opened(channel: ConfirmChannel): Promise<void> {
-    channel.on('ack', ({ deliveryTag, multiple }) => this.#answered(this.#line.acked(deliveryTag, multiple)));
+    channel.on('ack', ({ deliveryTag, multiple }) => this.#answered(this.#unconfirmed.acked(deliveryTag, multiple)));
     channel.on('nack', ({ deliveryTag, multiple }) => {
-      const refused = this.#line.nacked(deliveryTag, multiple);
+      const refused = this.#unconfirmed.nacked(deliveryTag, multiple);
       if (refused) this.#report(`a queue behind exchange '${refused.exchange}' with key '${refused.key}' is full`);
       this.#answered([]);
     });
     channel.on('return', ({ fields, properties }) => {
-      this.#line.returned(fields.exchange, fields.routingKey, properties.messageId as string | undefined);
+      this.#unconfirmed.returned(fields.exchange, fields.routingKey, properties.messageId as string | undefined);
       this.#report(`no queue takes what is sent to exchange '${fields.exchange}' with key '${fields.routingKey}' yet`);
     });
     this.#channel = channel;
@@ -81,11 +81,11 @@ export class Sender implements ChannelUser {
 
   lost(refusal?: string): void {
     this.#channel = undefined;
-    if (refusal === undefined) return this.#line.lost();
+    if (refusal === undefined) return this.#unconfirmed.lost();
     // Nothing is wrong with RabbitMQ itself: it needs no longer pause.
-    this.#keeper.proven();
-    this.#line.lostOverOne()?.done(new KanbanRefused(refusal));
-    if (this.#line.size === 0) this.#emptied?.();
+    this.#recovery.proven();
+    this.#unconfirmed.lostOverOne()?.done(new KanbanRefused(refusal));
+    if (this.#unconfirmed.size === 0) this.#emptied?.();
   }
 
   blocked(now: boolean): void {
@@ -97,34 +97,34 @@ export class Sender implements ChannelUser {
   async close(millis: number): Promise<void> {
     this.#closed = true;
     for (const { reject } of this.#waiting.splice(0)) reject(new NotConfirmed('nothing was sent: this client is closed'));
-    if (this.#line.size > 0) {
+    if (this.#unconfirmed.size > 0) {
       const timer = setTimeout(() => this.#emptied?.(), millis);
       await new Promise<void>((resolve) => (this.#emptied = resolve));
       clearTimeout(timer);
     }
     clearTimeout(this.#timer);
-    this.#line.abandon().forEach(({ done }) => done(new NotConfirmed(`not confirmed within ${millis / 1000} s of closing; it may have arrived or not`)));
-    await this.#keeper.close();
+    this.#unconfirmed.abandon().forEach(({ done }) => done(new NotConfirmed(`not confirmed within ${millis / 1000} s of closing; it may have arrived or not`)));
+    await this.#recovery.close();
   }
 
   #answered(ended: Entry[]): void {
-    this.#keeper.proven();
+    this.#recovery.proven();
     ended.forEach(({ done }) => done());
     if (ended.length > 0) this.#reported = '';
-    if (this.#line.size === 0) this.#emptied?.();
+    if (this.#unconfirmed.size === 0) this.#emptied?.();
     this.#advance();
   }
 
   /** Sends what may be sent now: what is to be sent again comes before anything new. */
   #advance(): void {
     while (this.#channel && !this.#blocked) {
-      const again = this.#line.oldestWaiting;
+      const again = this.#unconfirmed.oldestWaiting;
       if (again) {
-        if (!this.#line.mayAgain || this.#timer) return;
-        if (this.#line.pauseMillis > 0) return this.#later(this.#line.pauseMillis);
+        if (!this.#unconfirmed.mayAgain || this.#timer) return;
+        if (this.#unconfirmed.pauseMillis > 0) return this.#later(this.#unconfirmed.pauseMillis);
         this.#write(this.#channel, again);
       } else {
-        const next = this.#line.hasRoom ? this.#waiting.shift() : undefined;
+        const next = this.#unconfirmed.hasRoom ? this.#waiting.shift() : undefined;
         if (!next) return;
         const confirmed = new Promise<void>((resolve, reject) => {
           const properties = next.message.properties();
@@ -147,7 +147,7 @@ export class Sender implements ChannelUser {
   #later(millis: number): void {
     this.#timer = setTimeout(() => {
       this.#timer = undefined;
-      this.#line.paused();
+      this.#unconfirmed.paused();
       this.#advance();
     }, millis);
   }
@@ -155,14 +155,14 @@ export class Sender implements ChannelUser {
   /** What amqplib holds back because the socket is slow needs no watching: it is bounded by what may be unconfirmed. */
   #write(channel: ConfirmChannel, entry: Entry): void {
     const { exchange, key, body } = entry.message;
-    this.#line.sending(entry, ++this.#sequence);
+    this.#unconfirmed.sending(entry, ++this.#sequence);
     try {
       channel.publish(exchange, key, body, entry.properties);
     } catch (error) {
       if (error instanceof RangeError || error instanceof TypeError) {
         // Nothing was written: AMQP can't carry these properties.
         this.#sequence--;
-        this.#line.withdraw(entry);
+        this.#unconfirmed.withdraw(entry);
         entry.done(new KanbanRefused(`AMQP can't carry its properties: ${error.message}`));
       }
       // Else the channel is gone, and whoever keeps it says so next: then it is sent again.

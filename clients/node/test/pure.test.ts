@@ -3,9 +3,9 @@ import { createHash } from 'node:crypto';
 import { test } from 'node:test';
 import { Pauses } from '../src/clock.js';
 import { environmentOf, redacted } from '../src/environment.js';
-import { InHand } from '../src/inhand.js';
+import { ReceiveWindow } from '../src/window.js';
 import { EMPTY } from '../src/kanban.js';
-import { SendLine, type Entry } from '../src/line.js';
+import { UnconfirmedMessages, type Entry } from '../src/unconfirmed.js';
 import { afterKey, beforeQueue, derivedId, finishedKey, firstId, traceparent } from '../src/names.js';
 import { WIDE, allowed, confirmed, drained, nacked, paused, type Pace } from '../src/pace.js';
 import { routingKey } from '../src/trail.js';
@@ -87,66 +87,66 @@ test('the pace: stops, goes one by one with pauses that grow tenfold, and is wid
   assert.equal(allowed(nacked(nacked(pace)), 32), 1);
 });
 
-test('in hand: new, copies, handled, given up, given back', () => {
-  const inHand = new InHand<number>();
+test('receive window: new, copies, handled, given up, given back', () => {
+  const window = new ReceiveWindow<number>();
   const [a, b, c] = [{}, {}, {}];
-  assert.equal(inHand.arrived(a, 'a', 1), 'new');
-  assert.equal(inHand.arrived({}, 'a', 2), 'copy');
-  assert.equal(inHand.arrived(b, undefined, 3), 'new');
-  assert.deepEqual(inHand.settled(a, 'a', true), [1, 2]);
-  assert.deepEqual(inHand.settled(a, 'a', true), []);
-  assert.equal(inHand.arrived({}, 'a', 4), 'handled');
-  assert.deepEqual(inHand.settled(b, undefined, true), [3]);
-  assert.equal(inHand.arrived(c, 'c', 5), 'new');
-  inHand.settled(c, 'c', false);
-  assert.equal(inHand.arrived(c, 'c', 6), 'new');
-  inHand.release(c, 'c');
-  assert.equal(inHand.arrived(c, 'c', 7), 'new');
-  inHand.release(c, 'c');
-  assert.equal(inHand.size, 0);
+  assert.equal(window.arrived(a, 'a', 1), 'new');
+  assert.equal(window.arrived({}, 'a', 2), 'copy');
+  assert.equal(window.arrived(b, undefined, 3), 'new');
+  assert.deepEqual(window.settled(a, 'a', true), [1, 2]);
+  assert.deepEqual(window.settled(a, 'a', true), []);
+  assert.equal(window.arrived({}, 'a', 4), 'handled');
+  assert.deepEqual(window.settled(b, undefined, true), [3]);
+  assert.equal(window.arrived(c, 'c', 5), 'new');
+  window.settled(c, 'c', false);
+  assert.equal(window.arrived(c, 'c', 6), 'new');
+  window.release(c, 'c');
+  assert.equal(window.arrived(c, 'c', 7), 'new');
+  window.release(c, 'c');
+  assert.equal(window.size, 0);
 });
 
-test('in hand: one that is resent before its parking is confirmed is new', () => {
-  const inHand = new InHand<number>();
+test('receive window: one that is resent before its parking is confirmed is new', () => {
+  const window = new ReceiveWindow<number>();
   const [first, resent] = [{}, {}];
-  inHand.arrived(first, 'a', 1);
-  inHand.giveUp(first);
-  assert.equal(inHand.arrived({}, 'a', 2, true), 'copy');
-  assert.equal(inHand.arrived(resent, 'a', 3), 'new');
-  assert.deepEqual(inHand.settled(first, 'a', false), [1, 2]);
-  assert.equal(inHand.arrived({}, 'a', 4), 'copy');
-  assert.deepEqual(inHand.settled(resent, 'a', true), [3, 4]);
+  window.arrived(first, 'a', 1);
+  window.giveUp(first);
+  assert.equal(window.arrived({}, 'a', 2, true), 'copy');
+  assert.equal(window.arrived(resent, 'a', 3), 'new');
+  assert.deepEqual(window.settled(first, 'a', false), [1, 2]);
+  assert.equal(window.arrived({}, 'a', 4), 'copy');
+  assert.deepEqual(window.settled(resent, 'a', true), [3, 4]);
 });
 
-test('in hand: ten thousand ids are known, the oldest is forgotten', () => {
-  const inHand = new InHand<number>();
+test('receive window: ten thousand ids are known, the oldest is forgotten', () => {
+  const window = new ReceiveWindow<number>();
   for (let n = 0; n <= 10_000; n++) {
     const kanban = {};
-    inHand.arrived(kanban, `k${n}`, n);
-    inHand.settled(kanban, `k${n}`, true);
+    window.arrived(kanban, `k${n}`, n);
+    window.settled(kanban, `k${n}`, true);
   }
-  assert.deepEqual([inHand.arrived({}, 'k1', 0), inHand.arrived({}, 'k0', 0)], ['handled', 'new']);
+  assert.deepEqual([window.arrived({}, 'k1', 0), window.arrived({}, 'k0', 0)], ['handled', 'new']);
 });
 
 const { seed, below } = seeded();
-test(`the line: whatever RabbitMQ answers, each is confirmed once and none is lost (seed ${seed})`, () => {
+test(`unconfirmed messages: whatever RabbitMQ answers, each is confirmed once and none is lost (seed ${seed})`, () => {
   for (let round = 0; round < 300; round++) {
-    const line = new SendLine(1 + below(8));
+    const unconfirmed = new UnconfirmedMessages(1 + below(8));
     const confirmed: string[] = [];
     let made = 0;
     let sequence = 0;
     let lowest = 1;
     const check = (ended: Entry[]) => ended.forEach(({ properties }) => confirmed.push(properties.messageId!));
     const send = () => {
-      const again = line.oldestWaiting;
+      const again = unconfirmed.oldestWaiting;
       if (again) {
-        if (!line.mayAgain) return;
-        line.paused();
-        line.sending(again, ++sequence);
-      } else if (line.hasRoom && made < 40) {
+        if (!unconfirmed.mayAgain) return;
+        unconfirmed.paused();
+        unconfirmed.sending(again, ++sequence);
+      } else if (unconfirmed.hasRoom && made < 40) {
         const id = `k${made++}`;
         const message = { exchange: 'e', key: 'k', body: Buffer.alloc(0), properties: () => ({ messageId: id }) };
-        line.sending({ message, properties: { messageId: id }, sequence: 0, returned: false, done: () => {} }, ++sequence);
+        unconfirmed.sending({ message, properties: { messageId: id }, sequence: 0, returned: false, done: () => {} }, ++sequence);
       }
     };
     // For a while RabbitMQ does what it likes; then all is well, and all must end.
@@ -155,22 +155,22 @@ test(`the line: whatever RabbitMQ answers, each is confirmed once and none is lo
       const wild = step < 200;
       for (let i = below(4); i >= 0; i--) send();
       if (wild && below(20) === 0) {
-        line.lost();
+        unconfirmed.lost();
         sequence = 0;
         lowest = 1;
       } else if (lowest <= sequence) {
         const multiple = below(2) === 0;
         const upTo = multiple ? lowest + below(sequence - lowest + 1) : lowest;
         const answer = wild ? below(4) : 0;
-        if (answer === 1) line.nacked(upTo, multiple);
+        if (answer === 1) unconfirmed.nacked(upTo, multiple);
         else {
-          if (answer === 2 && !confirmed.includes('k0')) line.returned('e', 'k', 'k0');
-          check(line.acked(upTo, multiple));
+          if (answer === 2 && !confirmed.includes('k0')) unconfirmed.returned('e', 'k', 'k0');
+          check(unconfirmed.acked(upTo, multiple));
         }
         lowest = upTo + 1;
       }
     }
     assert.equal(new Set(confirmed).size, 40);
-    assert.equal(line.size, 0);
+    assert.equal(unconfirmed.size, 0);
   }
 });

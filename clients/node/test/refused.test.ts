@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import type { ConsumeMessage } from 'amqplib';
 import { DeadMessage } from '../src/dead.js';
 import { environmentOf } from '../src/environment.js';
-import { SendLine, type Entry } from '../src/line.js';
+import { UnconfirmedMessages, type Entry } from '../src/unconfirmed.js';
 import { LEFT_OUT, Scene, eventually } from './scene.js';
 
 const LARGEST = Number(process.env['AION_TEST_RABBITMQ_LARGEST']);
@@ -34,18 +34,18 @@ test('an output that RabbitMQ does not take is refused, and the others go on', {
 });
 
 test('the one that is not taken is found by sending singly', () => {
-  const line = new SendLine(32);
+  const unconfirmed = new UnconfirmedMessages(32);
   const entries = ['a', 'b', 'c'].map((key): Entry => ({ message: { exchange: 'e', key, body: Buffer.alloc(0), properties: () => ({}) }, properties: {}, sequence: 0, returned: false, done: () => {} }));
-  entries.forEach((entry, index) => line.sending(entry, index + 1));
-  assert.equal(line.lostOverOne(), undefined);
+  entries.forEach((entry, index) => unconfirmed.sending(entry, index + 1));
+  assert.equal(unconfirmed.lostOverOne(), undefined);
   for (const [index, entry] of entries.entries()) {
-    assert.deepEqual([line.oldestWaiting, line.mayAgain, line.pauseMillis], [entry, true, 0]);
-    line.sending(entry, index + 1);
-    assert.equal(line.mayAgain, false);
-    if (entry.message.key === 'b') assert.equal(line.lostOverOne(), entry);
-    else assert.deepEqual(line.acked(index + 1, false), [entry]);
+    assert.deepEqual([unconfirmed.oldestWaiting, unconfirmed.mayAgain, unconfirmed.pauseMillis], [entry, true, 0]);
+    unconfirmed.sending(entry, index + 1);
+    assert.equal(unconfirmed.mayAgain, false);
+    if (entry.message.key === 'b') assert.equal(unconfirmed.lostOverOne(), entry);
+    else assert.deepEqual(unconfirmed.acked(index + 1, false), [entry]);
   }
-  assert.equal(line.size, 0);
+  assert.equal(unconfirmed.size, 0);
 });
 
 test('a body that is not taken again goes into a file', () => {

@@ -10,7 +10,7 @@ from typing import Any
 import aion
 import pytest
 from aion.dead import DeadMessage
-from aion.line import Line
+from aion.unconfirmed import UnconfirmedMessages
 from conftest import Rabbit
 from pika import BasicProperties
 from test_receive import run
@@ -42,21 +42,21 @@ def test_an_output_that_rabbitmq_does_not_take_is_refused_and_the_others_go_on(r
 
 
 def test_the_one_that_is_not_taken_is_found_by_sending_singly() -> None:
-    line: Line[str] = Line()
+    unconfirmed: UnconfirmedMessages[str] = UnconfirmedMessages()
     for name in "abc":
-        line.sent(line.add(name), ord(name))
-    assert line.lost_over_one() is None
+        unconfirmed.sent(unconfirmed.add(name), ord(name))
+    assert unconfirmed.lost_over_one() is None
     found = []
     for sequence in range(1, 4):
-        entry = line.next()
-        assert entry is not None and not line.pause
-        line.sent(entry, sequence)
-        assert line.next() is None, "one at a time"
+        entry = unconfirmed.next()
+        assert entry is not None and not unconfirmed.pause
+        unconfirmed.sent(entry, sequence)
+        assert unconfirmed.next() is None, "one at a time"
         if entry.what == "b":
-            found.append(line.lost_over_one())
+            found.append(unconfirmed.lost_over_one())
         else:
-            assert line.answered(sequence, False, True) == [entry.what]
-    assert found == ["b"] and not len(line)
+            assert unconfirmed.answered(sequence, False, True) == [entry.what]
+    assert found == ["b"] and not len(unconfirmed)
 
 
 def test_a_body_that_is_not_taken_again_goes_into_a_file(tmp_path: Path) -> None:

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import asyncio
 
-from aion.line import IN_FLIGHT
 from aion.sender import Message, Sender, Trail
+from aion.unconfirmed import IN_FLIGHT
 from conftest import PATIENCE, Rabbit
 
 
@@ -17,7 +17,7 @@ def test_many_sends_at_once_keep_the_line_full_and_their_order(rabbit: Rabbit) -
 
         async def send(number: int) -> None:
             message = Message("after.a", "default.1", str(number).encode(), Trail(id=str(number)))
-            message.confirmed.add_done_callback(lambda _: lengths.append(len(sender._line)))
+            message.confirmed.add_done_callback(lambda _: lengths.append(len(sender._unconfirmed)))
             await (await sender.send(message)).confirmed
 
         sending = [asyncio.create_task(send(number)) for number in range(count)]

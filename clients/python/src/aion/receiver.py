@@ -15,7 +15,6 @@ from aion.environment import Environment
 from aion.freeing import Freeing
 from aion.handling import Calls, Failed
 from aion.incoming import Delivery, reread, unpack
-from aion.inhand import Acks, Arrival, InHand, Tag
 from aion.log import about
 from aion.marks import Marks
 from aion.parking import Parking
@@ -23,6 +22,7 @@ from aion.payloads import MEMBER, PayloadReference, to_free
 from aion.receipts import Progress, Receipts
 from aion.sender import Message, Sender
 from aion.store import Store
+from aion.window import Acks, Arrival, ReceiveWindow, Tag
 from aion.wire import CLOSE_LIMIT, Channel, Lost, Pauses, Wire
 from aion.work import Handler, Work, trail_of
 
@@ -49,7 +49,7 @@ class Receiver:
         self._marks = Marks(here.data_path / ".in-hand")
         self._receipts = Receipts(here, sender, now)
         self._progress = Progress(here, sender)
-        self._in_hand = InHand()
+        self._window = ReceiveWindow()
         self._next: deque[Delivery] = deque()
         self._wake = asyncio.Event()
         self._settled = asyncio.Event()
@@ -107,7 +107,7 @@ class Receiver:
                     await self._stopping.wait()
             except TimeoutError:
                 assert idle is not None
-                quiet = loop.time() - self._last if self._channel is not None and not len(self._in_hand) else 0
+                quiet = loop.time() - self._last if self._channel is not None and not len(self._window) else 0
                 if quiet >= idle:
                     return
                 left = idle - quiet
@@ -115,12 +115,12 @@ class Receiver:
     async def _until_settled(self, working: asyncio.Task[None]) -> None:
         """What the handler has is finished, confirmed and acknowledged; what waits for it is given back."""
         for delivery in self._next:
-            self._in_hand.release(delivery, delivery.trail.id)
+            self._window.release(delivery, delivery.trail.id)
         self._next.clear()
         try:
             async with asyncio.timeout(STOP_LIMIT):
                 await asyncio.wait((working,))
-                while (len(self._in_hand) or self._tasks) and self._channel is not None:
+                while (len(self._window) or self._tasks) and self._channel is not None:
                     self._settled.clear()
                     await self._settled.wait()
         except TimeoutError:
@@ -142,7 +142,7 @@ class Receiver:
         self._channel = None
         # They come again; what is in the handler goes on, and is known then.
         for delivery in self._next:
-            self._in_hand.release(delivery, delivery.trail.id)
+            self._window.release(delivery, delivery.trail.id)
         self._next.clear()
         self._settled.set()
 
@@ -153,7 +153,7 @@ class Receiver:
         self._last = asyncio.get_running_loop().time()
         delivery = unpack(self._here, self._now(), deliver.redelivered, channel.number, properties, body)
         tag = Tag(channel.number, deliver.delivery_tag)
-        arrival = self._in_hand.arrived(delivery, delivery.trail.id, tag, delivery.repeated)
+        arrival = self._window.arrived(delivery, delivery.trail.id, tag, delivery.repeated)
         if arrival is Arrival.HANDLED:
             self._acknowledge([tag])
         elif arrival is Arrival.NEW and delivery.fault:
@@ -214,7 +214,7 @@ class Receiver:
             else:
                 await self._publish(delivery, work, entered, self._now())
                 return
-        self._in_hand.release(delivery, delivery.trail.id)
+        self._window.release(delivery, delivery.trail.id)
         self._settled.set()
 
     async def _stopped_within(self, pause: float) -> None:
@@ -252,7 +252,7 @@ class Receiver:
 
     def _give_up(self, delivery: Delivery, reason: str) -> None:
         about(delivery.trail.id, delivery.trail.flow).warning("given up: %s", reason)
-        self._in_hand.give_up(delivery)
+        self._window.give_up(delivery)
         self._keep(asyncio.create_task(self._park(delivery, reason)))
 
     async def _park(self, delivery: Delivery, reason: str) -> None:
@@ -272,7 +272,7 @@ class Receiver:
 
     def _settle(self, delivery: Delivery, handled: bool) -> None:
         self._last = asyncio.get_running_loop().time()
-        tags = self._in_hand.settled(delivery, delivery.trail.id, handled)
+        tags = self._window.settled(delivery, delivery.trail.id, handled)
         channel = self._channel
         here = channel is not None and channel.number == delivery.channel
         if handled and here and not delivery.repeated and not self._raised and not self._stopping.is_set():

@@ -13,7 +13,7 @@ from pika import BasicProperties
 
 from aion.codec import Refused
 from aion.headers import Long
-from aion.line import IN_FLIGHT, Line
+from aion.unconfirmed import IN_FLIGHT, UnconfirmedMessages
 from aion.wire import CLOSE_LIMIT, Channel, Lost, Wire
 
 log = logging.getLogger("aion")
@@ -70,10 +70,10 @@ def properties_of(trail: Trail, sent: int) -> BasicProperties:
 
 
 class Sender:
-    """One line of messages, on a connection of its own. ``send`` waits while it is full."""
+    """Sends on a connection of its own. ``send`` waits while too many are unconfirmed."""
 
     def __init__(self, url: str, name: str, strict: bool, now: Callable[[], int]) -> None:
-        self._line: Line[Message] = Line(1 if strict else IN_FLIGHT)
+        self._unconfirmed: UnconfirmedMessages[Message] = UnconfirmedMessages(1 if strict else IN_FLIGHT)
         self._now = now
         self._wire = Wire(url, name, self)
         self._task: asyncio.Task[None] | None = None
@@ -89,7 +89,7 @@ class Sender:
 
     async def send(self, message: Message) -> Message:
         """Puts it behind all others; waits while too many are unconfirmed. Its ``confirmed`` says the rest."""
-        if self._closing or self._line.has_room and not self._waiting:
+        if self._closing or self._unconfirmed.has_room and not self._waiting:
             self._add(message)
             return message
         turn: asyncio.Future[None] = asyncio.get_running_loop().create_future()
@@ -102,7 +102,7 @@ class Sender:
 
     def offer(self, message: Message) -> bool:
         """The same for what may be left out: only if it can go at once."""
-        idle = self._channel is not None and self._line.has_room and self._line.full_speed and not self._waiting
+        idle = self._channel is not None and self._unconfirmed.has_room and self._unconfirmed.full_speed and not self._waiting
         if idle:
             self._add(message)
         return idle
@@ -111,13 +111,13 @@ class Sender:
         """Waits until all is confirmed, ``limit`` seconds at most, and closes."""
         self._closing = True
         self._empty.clear()
-        if len(self._line):
+        if len(self._unconfirmed):
             await asyncio.wait((asyncio.ensure_future(self._empty.wait()),), timeout=limit)
         if self._task is not None:
             self._task.cancel()
             await asyncio.wait((self._task,), timeout=CLOSE_LIMIT)
         await self._wire.close()
-        for message in self._line.abandon():
+        for message in self._unconfirmed.abandon():
             if not message.confirmed.done():
                 message.confirmed.set_exception(NotConfirmed("the client was closed before RabbitMQ had confirmed it"))
                 message.confirmed.exception()  # whoever waits for it hears of it; for the others it is no news
@@ -127,7 +127,7 @@ class Sender:
     def _add(self, message: Message) -> None:
         if self._closing:
             raise NotConfirmed("the client is closed: nothing can be sent any more")
-        self._line.add(message)
+        self._unconfirmed.add(message)
         self._pump()
 
     async def opened(self, channel: Channel) -> None:
@@ -140,10 +140,10 @@ class Sender:
         """Of Wire's User."""
         self._channel = None
         if not channel.refusal:
-            self._line.lost()
+            self._unconfirmed.lost()
             return
         self._wire.proven()  # nothing is wrong with RabbitMQ itself: it needs no longer pause
-        message = self._line.lost_over_one()
+        message = self._unconfirmed.lost_over_one()
         if message is not None:
             if not message.confirmed.done():
                 message.confirmed.set_exception(Refused(channel.refusal))
@@ -153,11 +153,11 @@ class Sender:
     def _pump(self) -> None:
         """Sends whatever may be sent now."""
         while self._channel is not None and self._timer is None:
-            entry = self._line.next()
+            entry = self._unconfirmed.next()
             if entry is None:
                 return
-            if self._line.pause:
-                self._timer = asyncio.get_running_loop().call_later(self._line.pause, self._after_pause)
+            if self._unconfirmed.pause:
+                self._timer = asyncio.get_running_loop().call_later(self._unconfirmed.pause, self._after_pause)
                 return
             message = entry.what
             properties = message.properties or properties_of(message.trail or Trail(), self._now())
@@ -165,20 +165,20 @@ class Sender:
                 sequence = self._channel.publish(message.exchange, message.key, properties, message.body)
             except Lost:
                 return  # told by lost(), too
-            self._line.sent(entry, sequence)
+            self._unconfirmed.sent(entry, sequence)
 
     def _after_pause(self) -> None:
         self._timer = None
-        self._line.paused()
+        self._unconfirmed.paused()
         self._pump()
 
     def _answered(self, sequence: int, multiple: bool, confirmed: bool) -> None:
-        fast = self._line.full_speed
-        done = self._line.answered(sequence, multiple, confirmed)
+        fast = self._unconfirmed.full_speed
+        done = self._unconfirmed.answered(sequence, multiple, confirmed)
         self._wire.proven()
-        if fast and not self._line.full_speed:
+        if fast and not self._unconfirmed.full_speed:
             log.warning("a queue is full, or none takes what is sent: sending slowly until it does")
-        elif not fast and self._line.full_speed:
+        elif not fast and self._unconfirmed.full_speed:
             log.info("sending at full speed again")
         for message in done:
             if not message.confirmed.done():  # cancelled by whoever waited for it
@@ -186,21 +186,21 @@ class Sender:
         self._go_on()
 
     def _go_on(self) -> None:
-        """Something has left the line."""
-        while self._waiting and self._line.has_room:
+        """A message is no longer unconfirmed."""
+        while self._waiting and self._unconfirmed.has_room:
             turn, message = self._waiting.popitem(last=False)
             if not turn.done():
                 # Here and not by whoever waits: that may be cancelled, or come after one that has not waited.
-                self._line.add(message)
+                self._unconfirmed.add(message)
                 turn.set_result(None)
-        if not len(self._line):
+        if not len(self._unconfirmed):
             self._empty.set()
         self._pump()
 
     def _returned(self, method: Any, properties: BasicProperties) -> None:
-        for entry in self._line.in_flight():
+        for entry in self._unconfirmed.in_flight():
             message = entry.what
             id = message.properties.message_id if message.properties else (message.trail or Trail()).id or None
             if (message.exchange, message.key, id) == (method.exchange, method.routing_key, properties.message_id):
-                self._line.returned(entry)
+                self._unconfirmed.returned(entry)
                 return

@@ -17,7 +17,7 @@ T = TypeVar("T")
 
 
 class State(Enum):
-    """Of one entry; what is confirmed leaves the line."""
+    """Of one entry; a confirmed one is removed."""
 
     WAITING = auto()
     IN_FLIGHT = auto()
@@ -35,7 +35,7 @@ class Entry(Generic[T]):
 
 
 @dataclass(slots=True)
-class Line(Generic[T]):
+class UnconfirmedMessages(Generic[T]):
     """The unconfirmed ones of one sender.
 
     At the first nack it stops until all that is in flight is answered; then what was refused goes again, oldest first,

@@ -22,9 +22,9 @@ type outstanding struct {
 	returned bool
 }
 
-// line holds what is not confirmed, in the order in which it was first sent, and what RabbitMQ's answers mean for it. No
+// unconfirmedMessages holds what is not confirmed, in the order in which it was first sent, and what RabbitMQ's answers mean for it. No
 // clock, no I/O.
-type line struct {
+type unconfirmedMessages struct {
 	pace     pace
 	inFlight []*outstanding // the oldest first: the library gives RabbitMQ's answers in the order of what was sent
 	again    []*outstanding // to be sent again before anything new, the oldest first
@@ -32,36 +32,36 @@ type line struct {
 }
 
 // room says whether something new may be sent, behind all that is there.
-func (l *line) room() bool {
-	return len(l.again) == 0 && len(l.inFlight) < l.pace.limit() && l.pace.pause == 0
+func (u *unconfirmedMessages) room() bool {
+	return len(u.again) == 0 && len(u.inFlight) < u.pace.limit() && u.pace.pause == 0
 }
 
 // add takes in something new that is being sent.
-func (l *line) add(o *outstanding) {
-	l.sent++
-	o.order = l.sent
-	l.inFlight = append(l.inFlight, o)
+func (u *unconfirmedMessages) add(o *outstanding) {
+	u.sent++
+	o.order = u.sent
+	u.inFlight = append(u.inFlight, o)
 }
 
 // due is the pause to make before something is sent again; false where nothing is, or its turn has not come.
-func (l *line) due() (time.Duration, bool) {
-	return l.pace.pause, len(l.inFlight) < l.pace.limit() && (len(l.again) > 0 || l.pace.pause > 0)
+func (u *unconfirmedMessages) due() (time.Duration, bool) {
+	return u.pace.pause, len(u.inFlight) < u.pace.limit() && (len(u.again) > 0 || u.pace.pause > 0)
 }
 
 // resend takes the oldest that is to be sent again; nil where there is none.
-func (l *line) resend() *outstanding {
-	if len(l.again) == 0 {
+func (u *unconfirmedMessages) resend() *outstanding {
+	if len(u.again) == 0 {
 		return nil
 	}
-	o := l.again[0]
-	l.again = l.again[1:]
-	l.inFlight = append(l.inFlight, o)
+	o := u.again[0]
+	u.again = u.again[1:]
+	u.inFlight = append(u.inFlight, o)
 	return o
 }
 
 // back notes that RabbitMQ gave this one back, since no queue takes it; its answer follows.
-func (l *line) back(exchange, key, id string) {
-	for _, o := range l.inFlight {
+func (u *unconfirmedMessages) back(exchange, key, id string) {
+	for _, o := range u.inFlight {
 		if !o.returned && o.exchange == exchange && o.key == key && o.made.MessageId == id {
 			o.returned = true
 			return
@@ -69,70 +69,70 @@ func (l *line) back(exchange, key, id string) {
 	}
 }
 
-// answer is RabbitMQ's to the oldest in flight. ended: it is not in the line any more.
-func (l *line) answer(ack bool) (o *outstanding, ended bool) {
-	if len(l.inFlight) == 0 {
+// answer is RabbitMQ's to the oldest in flight. ended: it is no longer unconfirmed.
+func (u *unconfirmedMessages) answer(ack bool) (o *outstanding, ended bool) {
+	if len(u.inFlight) == 0 {
 		return nil, false
 	}
-	o = l.inFlight[0]
-	l.inFlight = l.inFlight[1:]
+	o = u.inFlight[0]
+	u.inFlight = u.inFlight[1:]
 	switch {
 	case o.lossy:
 		ended = true
 	case ack && !o.returned:
-		l.pace.confirmed()
+		u.pace.confirmed()
 		ended = true
 	default:
-		l.sendAgain(o)
-		l.pace.refused()
+		u.sendAgain(o)
+		u.pace.refused()
 	}
-	l.settle()
+	u.settle()
 	return o, ended
 }
 
 // lost: the channel is gone; what was in flight may have arrived or not. Those that are not sent again are given back.
-func (l *line) lost() (dropped []*outstanding) {
-	for _, o := range l.inFlight {
+func (u *unconfirmedMessages) lost() (dropped []*outstanding) {
+	for _, o := range u.inFlight {
 		if o.lossy {
 			dropped = append(dropped, o)
 		} else {
-			l.sendAgain(o)
+			u.sendAgain(o)
 		}
 	}
-	l.inFlight = nil
-	l.settle()
+	u.inFlight = nil
+	u.settle()
 	return dropped
 }
 
 // lostOverOne: RabbitMQ has closed the channel over one of those in flight, which it does not take as it is. Where there is
 // only one, that is refused; else they are sent again one at a time, to find it.
-func (l *line) lostOverOne() (refused *outstanding, dropped []*outstanding) {
-	if len(l.inFlight) == 1 {
-		refused, l.inFlight = l.inFlight[0], nil
+func (u *unconfirmedMessages) lostOverOne() (refused *outstanding, dropped []*outstanding) {
+	if len(u.inFlight) == 1 {
+		refused, u.inFlight = u.inFlight[0], nil
 		return refused, nil
 	}
-	dropped = l.lost()
-	l.pace.singly()
+	dropped = u.lost()
+	u.pace.singly()
 	return nil, dropped
 }
 
-func (l *line) empty() bool { return len(l.inFlight) == 0 && len(l.again) == 0 }
+func (u *unconfirmedMessages) empty() bool { return len(u.inFlight) == 0 && len(u.again) == 0 }
 
 // abandon gives back all that is left.
-func (l *line) abandon() []*outstanding {
-	rest := append(l.inFlight, l.again...)
-	l.inFlight, l.again = nil, nil
+func (u *unconfirmedMessages) abandon() []*outstanding {
+	rest := append(u.inFlight, u.again...)
+	u.inFlight, u.again = nil, nil
 	return rest
 }
 
-func (l *line) sendAgain(o *outstanding) {
+func (u *unconfirmedMessages) sendAgain(o *outstanding) {
 	o.returned = false
-	l.again = append(l.again, o)
-	sort.Slice(l.again, func(a, b int) bool { return l.again[a].order < l.again[b].order })
+	u.again = append(u.again, o)
+	sort.Slice(u.again, func(a, b int) bool { return u.again[a].order < u.again[b].order })
 }
 
-func (l *line) settle() {
-	if len(l.inFlight) == 0 {
-		l.pace.drained()
+func (u *unconfirmedMessages) settle() {
+	if len(u.inFlight) == 0 {
+		u.pace.drained()
 	}
 }

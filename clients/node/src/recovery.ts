@@ -14,7 +14,7 @@ const ANSWER_MILLIS = 10_000;
 /** How long a close waits for RabbitMQ's answer. */
 const CLOSE_MILLIS = 2_000;
 
-/** Who uses the channel that a keeper keeps. */
+/** Who uses the channel that a ChannelRecovery keeps open. */
 export interface ChannelUser {
   /** There is a new channel. What this throws closes it, and it is tried again after a pause. */
   opened(channel: ConfirmChannel): Promise<void>;
@@ -40,7 +40,7 @@ export function isAboutSize(refusal: string): boolean {
 }
 
 /** Keeps one connection with one channel open, and makes them again when they are lost. */
-export class Keeper {
+export class ChannelRecovery {
   readonly #stop = new AbortController();
   readonly #pauses = new Pauses(FIRST_PAUSE, LONGEST_PAUSE);
   #socket = new AbortController();

@@ -52,10 +52,10 @@ func TestPaceAfterAFullQueue(t *testing.T) {
 
 // Whatever RabbitMQ answers and however often the channel is lost: each message ends once, those that are sent anew or
 // again go out in order, and never more than allowed are in flight.
-func TestLineKeepsOrderAndLosesNothing(t *testing.T) {
+func TestUnconfirmedKeepOrderAndNoneIsLost(t *testing.T) {
 	for seed := time.Now().UnixNano(); seed%500 != 0; seed++ {
 		random := rand.New(rand.NewSource(seed))
-		l := line{pace: newPace(random.Intn(4) == 0)}
+		l := unconfirmedMessages{pace: newPace(random.Intn(4) == 0)}
 		const count = 60
 		added, ended := 0, map[uint64]int{}
 		for steps := 0; len(ended) < count; steps++ {
@@ -101,7 +101,7 @@ func TestLineKeepsOrderAndLosesNothing(t *testing.T) {
 }
 
 func TestLossyIsNeverSentAgain(t *testing.T) {
-	l := line{pace: newPace(false)}
+	l := unconfirmedMessages{pace: newPace(false)}
 	progress := &outstanding{lossy: true}
 	l.add(progress)
 	if _, ended := l.answer(false); !ended || !l.empty() || l.pace.state != wide {
@@ -113,8 +113,8 @@ func TestLossyIsNeverSentAgain(t *testing.T) {
 	}
 }
 
-func TestInHand(t *testing.T) {
-	h := newInHand()
+func TestReceiveWindow(t *testing.T) {
+	h := newReceiveWindow()
 	message := func(id string, repeated bool, number uint64) *held {
 		return &held{trail: trail{id: id, named: id != ""}, repeated: repeated, tags: []tag{{nil, number}}}
 	}
@@ -137,7 +137,7 @@ func TestInHand(t *testing.T) {
 }
 
 func TestOneResentBeforeItsParkingIsConfirmedIsHandled(t *testing.T) {
-	h := newInHand()
+	h := newReceiveWindow()
 	message := func(repeated bool) *held {
 		return &held{trail: trail{id: "a", named: true}, repeated: repeated, tags: []tag{{}}}
 	}
@@ -179,7 +179,7 @@ func TestMarks(t *testing.T) {
 func TestAcksAreFewAndExact(t *testing.T) {
 	seed := time.Now().UnixNano()
 	random := rand.New(rand.NewSource(seed))
-	l := ackLine{lowest: 1}
+	l := pendingAcks{lowest: 1}
 	const count = 300
 	order := random.Perm(count)
 	settled, told := map[uint64]bool{}, map[uint64]bool{}
@@ -212,7 +212,7 @@ func TestAcksAreFewAndExact(t *testing.T) {
 	if len(told) != count || len(l.beyond) != 0 {
 		t.Errorf("seed %d: %d told", seed, len(told))
 	}
-	if acks := (&ackLine{lowest: 1}).settle([]uint64{2, 1, 3, 5}); fmt.Sprint(acks) != "[{5 false} {3 true}]" {
+	if acks := (&pendingAcks{lowest: 1}).settle([]uint64{2, 1, 3, 5}); fmt.Sprint(acks) != "[{5 false} {3 true}]" {
 		t.Error(acks)
 	}
 }

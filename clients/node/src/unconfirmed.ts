@@ -24,7 +24,7 @@ export interface Entry {
 }
 
 /** What is sent and not confirmed, in the order in which it was sent first, and what RabbitMQ's answers mean for it. No I/O. */
-export class SendLine {
+export class UnconfirmedMessages {
   #entries: Entry[] = [];
   #inFlight = 0;
   #pace: Pace = WIDE;

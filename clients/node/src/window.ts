@@ -22,7 +22,7 @@ export class KnownIds {
 }
 
 /** What has been handed out and what was handled, and so what each new message is. `Tag` tells what is to be acknowledged. No I/O. */
-export class InHand<Tag> {
+export class ReceiveWindow<Tag> {
   readonly #handled = new KnownIds(REMEMBERED);
   readonly #held = new Map<object, Tag[]>();
   readonly #byId = new Map<string, object>();

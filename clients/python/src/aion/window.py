@@ -44,7 +44,7 @@ class KnownIds:
 
 
 @dataclass(slots=True)
-class InHand:
+class ReceiveWindow:
     """Kanban in hand with their tags, and known ids. ``kanban`` is any object that stands for one message."""
 
     _held: dict[object, list[Tag]] = field(default_factory=dict)

@@ -28,55 +28,55 @@ const (
 	copied                 // is in hand already: acknowledged together with that one
 )
 
-// inHand is what a receiver has in hand, what it has seen handled, and so what each new message is. No clock, no I/O.
-type inHand struct {
+// receiveWindow is what a receiver has in hand, what it has seen handled, and so what each new message is. No clock, no I/O.
+type receiveWindow struct {
 	all     map[*held]bool
 	byID    map[string]*held
 	handled lastIDs
 }
 
-func newInHand() inHand {
-	return inHand{all: map[*held]bool{}, byID: map[string]*held{}, handled: newLastIDs(rememberedHandled)}
+func newReceiveWindow() receiveWindow {
+	return receiveWindow{all: map[*held]bool{}, byID: map[string]*held{}, handled: newLastIDs(rememberedHandled)}
 }
 
 // arrived takes a message in, and says what it is.
-func (h *inHand) arrived(k *held) arrival {
+func (w *receiveWindow) arrived(k *held) arrival {
 	if k.named {
-		if h.handled.has(k.id) {
+		if w.handled.has(k.id) {
 			return handled
 		}
 		// A person can resend one from "dead" before this receiver has seen the confirm of its parking.
-		if first := h.byID[k.id]; first != nil && (k.repeated || !first.givenUp) {
+		if first := w.byID[k.id]; first != nil && (k.repeated || !first.givenUp) {
 			first.tags = append(first.tags, k.tags...)
 			return copied
 		}
-		h.byID[k.id] = k
+		w.byID[k.id] = k
 	}
-	h.all[k] = true
+	w.all[k] = true
 	return fresh
 }
 
 // settled: it was handled, or given up and then must be handled when somebody sends it again under the same id. If that one is
 // redelivered because its acknowledgement was lost, it is handled again too: nothing tells the two apart. false: it was
 // settled or released before.
-func (h *inHand) settled(k *held, wasHandled bool) bool {
-	if !h.release(k) {
+func (w *receiveWindow) settled(k *held, wasHandled bool) bool {
+	if !w.release(k) {
 		return false
 	}
 	if k.named && wasHandled {
-		h.handled.add(k.id)
+		w.handled.add(k.id)
 	}
 	return true
 }
 
 // release: no longer in hand, and not settled: it and its copies come again.
-func (h *inHand) release(k *held) bool {
-	if !h.all[k] {
+func (w *receiveWindow) release(k *held) bool {
+	if !w.all[k] {
 		return false
 	}
-	delete(h.all, k)
-	if h.byID[k.id] == k {
-		delete(h.byID, k.id)
+	delete(w.all, k)
+	if w.byID[k.id] == k {
+		delete(w.byID, k.id)
 	}
 	return true
 }
