@@ -137,19 +137,24 @@ func TestReceiveWindow(t *testing.T) {
 }
 
 func TestOneResentBeforeItsParkingIsConfirmedIsHandled(t *testing.T) {
-	h := newReceiveWindow()
+	channel := &subscription{}
 	message := func(repeated bool) *held {
-		return &held{trail: trail{id: "a", named: true}, repeated: repeated, tags: []tag{{}}}
+		return &held{trail: trail{id: "a", named: true}, repeated: repeated, tags: []tag{{on: channel}}}
 	}
-	first, resent := message(false), message(false)
-	h.arrived(first)
-	first.givenUp = true
-	if h.arrived(message(true)) != copied || h.arrived(resent) != fresh {
-		t.Error("only a redelivered one is a copy of one that is given up")
-	}
-	h.settled(first, false)
-	if h.arrived(message(false)) != copied || len(resent.tags) != 2 {
-		t.Error("the resent one stays in hand when the first is settled")
+	for _, redelivered := range []bool{false, true} {
+		h := newReceiveWindow()
+		first := message(false)
+		h.arrived(first)
+		first.givenUp = true
+		channel = &subscription{}
+		resent := message(redelivered)
+		if h.arrived(message(true)) != copied || h.arrived(resent) != fresh {
+			t.Error("only the first redelivery is a copy of one that is given up")
+		}
+		h.settled(first, false)
+		if h.arrived(message(false)) != copied || len(resent.tags) != 2 {
+			t.Error("the resent one stays in hand when the first is settled")
+		}
 	}
 }
 

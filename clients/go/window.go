@@ -14,6 +14,9 @@ type held struct {
 	frees    []Reference
 }
 
+// channel is the one on which it came last.
+func (k *held) channel() *subscription { return k.tags[len(k.tags)-1].on }
+
 // tag is a message on a channel: acknowledged there or nowhere.
 type tag struct {
 	on     *subscription
@@ -45,8 +48,9 @@ func (w *receiveWindow) arrived(k *held) arrival {
 		if w.handled.has(k.id) {
 			return handled
 		}
-		// A person can resend one from "dead" before this receiver has seen the confirm of its parking.
-		if first := w.byID[k.id]; first != nil && (k.repeated || !first.givenUp) {
+		// A person can resend one from "dead" before this receiver has seen the confirm of its parking. So only the first
+		// redelivery on a new channel is a copy of one that is given up.
+		if first := w.byID[k.id]; first != nil && (!first.givenUp || k.repeated && first.channel() != k.channel()) {
 			first.tags = append(first.tags, k.tags...)
 			return copied
 		}

@@ -165,7 +165,8 @@ export class Reader implements ChannelUser {
     }
     this.#noteActivity();
     const held: Held = { message, id: idOf(message.properties), epoch: this.#epoch };
-    const arrival = this.#window.arrived(held, held.id, held, message.fields.redelivered);
+    const redelivers = (tags: readonly Tag[]) => message.fields.redelivered && tags.every(({ epoch }) => epoch !== this.#epoch);
+    const arrival = this.#window.arrived(held, held.id, held, redelivers);
     if (arrival === 'new') this.handOut(held);
     else if (arrival === 'handled') this.#acknowledge([held]);
   }

@@ -37,13 +37,14 @@ export class ReceiveWindow<Tag> {
    *
    * @param kanban what it will be known by
    * @param id undefined where it has none: then it can't be known again
+   * @param redelivers whether it is the first redelivery on this channel of the kanban with the given tags
    */
-  arrived(kanban: object, id: string | undefined, tag: Tag, redelivered = false): Arrival {
+  arrived(kanban: object, id: string | undefined, tag: Tag, redelivers = (_first: readonly Tag[]) => false): Arrival {
     if (id !== undefined) {
       if (this.#handled.has(id)) return 'handled';
       const first = this.#byId.get(id);
       // A person can resend one from `dead` before this reader has seen the confirm of its parking.
-      if (first && (redelivered || !this.#givenUp.has(first))) {
+      if (first && (!this.#givenUp.has(first) || redelivers(this.tags(first)))) {
         this.#held.get(first)!.push(tag);
         return 'copy';
       }

@@ -111,7 +111,7 @@ test('receive window: one that is resent before its parking is confirmed is new'
   const [first, resent] = [{}, {}];
   window.arrived(first, 'a', 1);
   window.giveUp(first);
-  assert.equal(window.arrived({}, 'a', 2, true), 'copy');
+  assert.equal(window.arrived({}, 'a', 2, () => true), 'copy');
   assert.equal(window.arrived(resent, 'a', 3), 'new');
   assert.deepEqual(window.settled(first, 'a', false), [1, 2]);
   assert.equal(window.arrived({}, 'a', 4), 'copy');

@@ -1,3 +1,5 @@
+import pytest
+
 from aion.window import REMEMBERED, Acks, Arrival, ReceiveWindow, KnownIds, Tag
 
 
@@ -16,12 +18,13 @@ def test_one_given_up_is_new_when_it_comes_again() -> None:
     assert window.arrived(object(), "a", Tag(2, 1), redelivered=True) is Arrival.NEW
 
 
-def test_one_resent_before_its_parking_is_confirmed_is_new() -> None:
+@pytest.mark.parametrize("redelivered", [False, True])
+def test_one_resent_before_its_parking_is_confirmed_is_new(redelivered: bool) -> None:
     window, first, resent = ReceiveWindow(), object(), object()
     window.arrived(first, "a", Tag(1, 1))
     window.give_up(first)
     assert window.arrived(object(), "a", Tag(2, 1), redelivered=True) is Arrival.COPY
-    assert window.arrived(resent, "a", Tag(2, 2)) is Arrival.NEW
+    assert window.arrived(resent, "a", Tag(2, 2), redelivered) is Arrival.NEW
     assert window.settled(first, "a", False) == [Tag(1, 1), Tag(2, 1)]
     assert window.arrived(object(), "a", Tag(2, 3)) is Arrival.COPY
     assert window.settled(resent, "a", True) == [Tag(2, 2), Tag(2, 3)]

@@ -60,8 +60,9 @@ class ReceiveWindow:
         if id in self._handled:
             return Arrival.HANDLED
         first = self._by_id.get(id)
-        # A person can resend one from ``dead`` before this receiver has seen the confirm of its parking.
-        if first is not None and (redelivered or first not in self._given_up):
+        # A person can resend one from ``dead`` before this receiver has seen the confirm of its parking. So only the first
+        # redelivery on a new channel is a copy of one that is given up.
+        if first is not None and (first not in self._given_up or redelivered and self._held[first][-1].channel != tag.channel):
             self._held[first].append(tag)
             return Arrival.COPY
         self._by_id[id] = kanban

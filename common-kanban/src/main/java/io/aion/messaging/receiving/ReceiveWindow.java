@@ -97,8 +97,9 @@ final class ReceiveWindow {
                 return Admission.HANDLED;
             }
             WindowSlot first = unsettledById.get(slot.id);
-            // A person can resend one from "dead" before this reader has seen the confirm of its parking.
-            if (first != null && (slot.redelivered || !first.givenUp)) {
+            // A person can resend one from "dead" before this reader has seen the confirm of its parking. So only
+            // the first redelivery on a new channel is a copy of one that is given up.
+            if (first != null && (!first.givenUp || (slot.redelivered && !from.delivered(first.tags)))) {
                 duplicates++;
                 first.tags.addAll(slot.tags);
                 return Admission.COPY;

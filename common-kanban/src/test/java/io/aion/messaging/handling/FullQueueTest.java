@@ -139,6 +139,33 @@ class FullQueueTest {
         }
     }
 
+    /** After a lost channel, the original and the resent one are both marked as redelivered. */
+    @Test
+    void oneResentBeforeItsParkingIsConfirmedIsHandledAfterALostChannel() throws Exception {
+        fillDead();
+        String queue = scene.before("b", 1);
+        List<String> got = BrokerScene.shared();
+        try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, delivery -> {
+            got.add(delivery.trail().id());
+            switch (got.size()) {
+                case 1 -> delivery.park("on purpose");
+                // Closes the channel.
+                case 2 -> delivery.giveBack();
+                default -> delivery.handled();
+            }
+        })) {
+            for (String id : List.of("a", "a")) {
+                scene.publish(queue, "application/json", id, "{}");
+            }
+            soon().until(() -> reader.stats().handled() == 1);
+            assertThat(got).containsExactly("a", "a", "a");
+            soon().until(() -> {
+                scene.drain(Names.DEAD);
+                return reader.stats().parked() == 1;
+            });
+        }
+    }
+
     private void fillDead() throws Exception {
         scene.host.policy("dead", "^dead$", Map.of("max-length", 1, "overflow", "reject-publish"));
         scene.channel.confirmSelect();
