@@ -6,7 +6,7 @@ import java.util.List;
  * A web page of the user, an entry of {@code pages}.
  *
  * @param name as in the file
- * @param folder its files, below {@code AION_SERVICES_DIR}
+ * @param folder its files, below {@code AION_SERVICES_DIR}; empty for a screen, which AION draws from {@code show}
  * @param port on which AION serves it
  * @param listen address on which AION serves it
  * @param certificate name of the secret with key and certificates; empty for plain HTTP
@@ -17,6 +17,8 @@ import java.util.List;
  * @param writes topics of static kanban that it may read and write
  * @param maxRate most sends and writes a second, of all its browsers together
  * @param maxSize most bytes of one kanban with its files
+ * @param title of its screen
+ * @param show what its screen shows, in this order
  */
 public record UserPage(
         String name,
@@ -30,13 +32,32 @@ public record UserPage(
         List<String> reads,
         List<String> writes,
         int maxRate,
-        long maxSize) {
+        long maxSize,
+        String title,
+        List<ShowItem> show) {
 
     public UserPage {
         sends = List.copyOf(sends);
         follows = List.copyOf(follows);
         reads = List.copyOf(reads);
         writes = List.copyOf(writes);
+        show = List.copyOf(show);
+    }
+
+    /** The entries {@code value} and {@code curve} of {@code show}. */
+    public List<ShowItem.Reading> readings() {
+        return show.stream()
+                .filter(ShowItem.Reading.class::isInstance)
+                .map(ShowItem.Reading.class::cast)
+                .toList();
+    }
+
+    /** The fields whose history it may read. */
+    public List<ShowItem.FieldPath> curves() {
+        return readings().stream()
+                .filter(ShowItem.Reading::curve)
+                .map(ShowItem.Reading::field)
+                .toList();
     }
 
     /** Whether it may read a topic of static kanban. */

@@ -2,13 +2,18 @@ package io.aion.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aion.services.ShowItem.FieldPath;
 import io.aion.services.UserPage.Access;
 import io.aion.services.change.Change;
 import io.aion.services.change.Changes;
 import io.aion.services.keys.UserPageKeys;
 import io.aion.services.shape.Key;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 class UserPageTest {
@@ -17,6 +22,8 @@ class UserPageTest {
             microservices:
               reception: {always: yes}
               screen: {withoutKanban: yes}
+              line.press:
+                readyMade: {modbus: {host: plc, read: {bar: 40001 INT}, write: {speed: 40002 INT 0..1500}}}
             pages:
             """;
 
@@ -36,14 +43,16 @@ class UserPageTest {
                         none,
                         none,
                         20,
-                        10_000_000));
+                        10_000_000,
+                        "desk",
+                        List.of()));
     }
 
     @Test
     void everyKeyIsReadAndShownAsAChange() {
         ServicesFile all = file("""
                   desk: {folder: web/desk, port: 1, listen: 0.0.0.0, certificate: a.pem, access: open, sends: [reception],
-                    follows: [screen], reads: [a], writes: [b], maxRate: 3, maxSize: 2Ki}
+                    follows: [screen], reads: [a], writes: [b], maxRate: 3, maxSize: 2Ki, title: Desk, show: [{alarms: []}]}
                 """);
         assertThat(all.pages().values())
                 .containsExactly(new UserPage(
@@ -58,7 +67,9 @@ class UserPageTest {
                         List.of("a"),
                         List.of("b"),
                         3,
-                        2048));
+                        2048,
+                        "Desk",
+                        List.of(new ShowItem.Alarms(List.of()))));
         assertThat(Changes.between(file("  desk: {port: 8100}"), all))
                 .extracting(Change::key)
                 .containsExactlyElementsOf(
@@ -79,7 +90,76 @@ class UserPageTest {
                         "'receptoin' is in 'sends' of the page 'a' but not in 'microservices' (did you mean reception?)")
                 .contains("'screen' is in 'sends' of the page 'a' but has 'withoutKanban: yes'")
                 .contains("port 8100 is already taken by the page 'a'")
-                .contains("'folder: ../secrets'", "'folder: .'", "error: unknown key 'public'", "services.yml:8:");
+                .contains("'folder: ../secrets'", "'folder: .'", "error: unknown key 'public'", "services.yml:10:");
+    }
+
+    @Test
+    void showMakesAScreenAndKeepsTheTypesOfWhatAButtonSends() {
+        UserPage page = file("""
+                  wall:
+                    port: 8100
+                    show:
+                      - {curve: line.press.bar, label: Pressure, unit: bar, limit: 180.5, decimals: 1}
+                      - {input: line.press.speed}
+                      - {button: Call, send: {reception: {lamp: true, order: "4711", code: 007, id: 340123450000000017}}}
+                """).pages().get("wall");
+        assertThat(page)
+                .extracting(UserPage::folder, UserPage::sends, UserPage::follows)
+                .containsExactly("", List.of(), List.of());
+        assertThat(page)
+                .extracting(UserPage::show)
+                .isEqualTo(List.of(
+                        new ShowItem.Reading(
+                                new FieldPath("line.press", "bar"),
+                                true,
+                                "Pressure",
+                                "bar",
+                                Optional.of(new BigDecimal("180.5")),
+                                OptionalInt.of(1)),
+                        new ShowItem.Input(new FieldPath("line.press", "speed"), "speed", ""),
+                        new ShowItem.Button(
+                                "Call",
+                                "reception",
+                                Map.of(
+                                        "lamp",
+                                        true,
+                                        "order",
+                                        "4711",
+                                        "code",
+                                        "007",
+                                        "id",
+                                        new BigDecimal("340123450000000017")))));
+    }
+
+    @Test
+    void anEntryOfShowThatCanNeverWorkIsAnError() {
+        Parsed parsed = parse("""
+                  wall:
+                    port: 8100
+                    show:
+                      - {value: receptoin.count}
+                      - {value: reception}
+                      - {curve: line.press.bars, limit: "1,5"}
+                      - {input: line.press.bar, limit: 3}
+                      - {alarms: [reception]}
+                      - {value: reception.a, curve: reception.a}
+                      - {button: Call}
+                      - {button: Call, send: {screen: {aionPage: x}}}
+                """);
+        assertThat(parsed.file()).isEmpty();
+        assertThat(parsed.faults().toString())
+                .contains(
+                        "'receptoin' is in 'show' but not in 'microservices' (did you mean reception?)",
+                        "'value: reception' is not a microservice, a dot and a field",
+                        "'bars' is in 'show' but not in 'read' of 'line.press'",
+                        "'limit: 1,5' is not a number",
+                        "'bar' is in 'show' but not in 'write' of 'line.press'",
+                        "'limit' has no meaning beside 'input'",
+                        "'reception' is in 'alarms', but is no alarm",
+                        "needs exactly one of value, curve",
+                        "the button has nothing to send",
+                        "the name 'aionPage'",
+                        "'screen', which takes no kanban");
     }
 
     private static ServicesFile file(String pages) {

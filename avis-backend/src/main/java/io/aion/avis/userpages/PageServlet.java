@@ -82,6 +82,8 @@ final class PageServlet extends HttpServlet {
                 throw Refusal.of(
                         HttpStatus.FORBIDDEN,
                         "a page with a sign-in may have no service worker, which would see the password");
+            } else if (page.folder().isEmpty()) {
+                throw Problem.notFound("this page has no folder");
             } else {
                 folder.serve(path, request, response);
             }

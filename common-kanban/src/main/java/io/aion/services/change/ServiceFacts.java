@@ -7,6 +7,7 @@ import io.aion.services.Microservice.Order;
 import io.aion.services.Microservice.Port;
 import io.aion.services.Microservice.VolumeMount;
 import io.aion.services.Secrets;
+import io.aion.services.ShowItem;
 import io.aion.services.TimeSpans;
 import io.aion.services.UserPage;
 import io.aion.services.change.Changes.Value;
@@ -47,7 +48,31 @@ final class ServiceFacts {
         facts.put("writes", list(page.writes()));
         facts.put("maxRate", number(page.maxRate()));
         facts.put("maxSize", number(page.maxSize()));
+        facts.put("title", Value.of(page.title()));
+        facts.put(
+                "show",
+                Value.of(page.show().stream().map(ServiceFacts::shown).toList().toString()));
         return facts;
+    }
+
+    private static String shown(ShowItem item) {
+        return switch (item) {
+            case ShowItem.Reading one ->
+                (one.curve() ? "curve " : "value ") + one.field() + " as " + (one.label() + " " + one.unit()).strip()
+                        + one.limit().map(limit -> " with limit " + limit).orElse("")
+                        + (one.decimals().isPresent()
+                                ? " with " + one.decimals().getAsInt() + " decimals"
+                                : "");
+            case ShowItem.Alarms one -> "alarms " + one.services();
+            case ShowItem.Input one -> "input " + one.field() + " as " + (one.label() + " " + one.unit()).strip();
+            case ShowItem.Button one ->
+                "button " + one.label() + " to " + one.service() + " "
+                        + one.metadata().entrySet().stream()
+                                .map(field -> field.getKey() + ": "
+                                        + Secrets.mask(
+                                                field.getKey(), field.getValue().toString()))
+                                .toList();
+        };
     }
 
     static Map<String, Value> of(Microservice service) {

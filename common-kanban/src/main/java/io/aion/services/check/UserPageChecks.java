@@ -27,6 +27,7 @@ public final class UserPageChecks implements ServicesCheck {
             services(draft, page, "sends", page.sends(), faults);
             services(draft, page, "follows", page.follows(), faults);
         }
+        new ShowChecks(draft, faults).check();
     }
 
     private static void services(ServicesDraft draft, UserPage page, String key, List<String> names, Faults faults) {

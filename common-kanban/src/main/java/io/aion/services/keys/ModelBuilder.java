@@ -36,12 +36,14 @@ public final class ModelBuilder {
 
     public static ServicesFile file(Fields root) {
         String deviceName = text(root, "deviceName", "");
+        Map<String, Microservice> services =
+                named(root, "microservices", (field, name) -> microservice(field, name, deviceName));
         return new ServicesFile(
                 deviceName,
                 bool(root, "debug"),
                 named(root, "devices", ModelBuilder::device),
-                named(root, "microservices", (field, name) -> microservice(field, name, deviceName)),
-                named(root, "pages", UserPageKeys::page));
+                services,
+                named(root, "pages", (field, name) -> UserPageKeys.page(field, name, services.keySet())));
     }
 
     private static Device device(Field field, String name) {

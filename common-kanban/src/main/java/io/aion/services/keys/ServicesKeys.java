@@ -424,8 +424,17 @@ public final class ServicesKeys {
                     Key.of("pages", UserPageKeys.PAGES, "none", "web pages of your own by name")));
 
     /** The tables of the manual, in its order. */
-    public static final List<Group> GROUPS =
-            List.of(FILE, DEVICE, MICROSERVICE, NEXT, PORTS, RESOURCES, AMOUNTS, PERSONAL_DATA, UserPageKeys.PAGE);
+    public static final List<Group> GROUPS = List.of(
+            FILE,
+            DEVICE,
+            MICROSERVICE,
+            NEXT,
+            PORTS,
+            RESOURCES,
+            AMOUNTS,
+            PERSONAL_DATA,
+            UserPageKeys.PAGE,
+            ShowKeys.ITEM);
 
     private ServicesKeys() {}
 }

@@ -1,6 +1,7 @@
 package io.aion.services.keys;
 
 import io.aion.services.Amounts;
+import io.aion.services.ShowItem;
 import io.aion.services.UserPage;
 import io.aion.services.shape.Item.Field;
 import io.aion.services.shape.Item.Fields;
@@ -14,6 +15,7 @@ import io.aion.services.shape.Shape.Whole;
 import io.aion.services.shape.TextRule;
 import io.aion.services.shape.TextRules;
 import io.aion.services.shape.Values;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 
@@ -45,7 +47,7 @@ public final class UserPageKeys {
                     Key.of(
                             "folder",
                             new Text(FOLDER),
-                            "the page's name",
+                            "the page's name; none with `show`",
                             "its files, below `AION_SERVICES_DIR`",
                             "directory",
                             "path",
@@ -85,23 +87,28 @@ public final class UserPageKeys {
                             "20",
                             "most sends and writes a second, of all its browsers together",
                             "rate"),
+                    Key.of("maxSize", new Text(Amounts.SIZE), "10M", "most bytes of one kanban with its files", "size"),
+                    Key.of("title", ShowKeys.WORDS, "the page's name", "the title of its screen"),
                     Key.of(
-                            "maxSize",
-                            new Text(Amounts.SIZE),
-                            "10M",
-                            "most bytes of one kanban with its files",
-                            "size")),
+                            "show",
+                            ShowKeys.SHOW,
+                            "none",
+                            "values, curves, alarms and controls. Without `folder`, AION draws a screen of them",
+                            "widgets")),
             true);
 
     static final MapOf PAGES = new MapOf(TextRules.OTHER_NAME, PAGE, MAX_PAGES, "desk: {port: 8100}");
 
     private UserPageKeys() {}
 
-    static UserPage page(Field field, String name) {
+    static UserPage page(Field field, String name, Collection<String> services) {
         Fields fields = (Fields) field.value();
+        List<ShowItem> show = Values.groups(fields, "show").stream()
+                .flatMap(entry -> ShowKeys.item(entry, services).stream())
+                .toList();
         return new UserPage(
                 name,
-                Values.text(fields, "folder").orElse(name),
+                Values.text(fields, "folder").orElse(show.isEmpty() ? name : ""),
                 (int) Values.whole(fields, "port", 0),
                 Values.text(fields, "listen").orElse("127.0.0.1"),
                 Values.text(fields, "certificate").orElse(""),
@@ -112,6 +119,8 @@ public final class UserPageKeys {
                 Values.list(fields, "reads"),
                 Values.list(fields, "writes"),
                 (int) Values.whole(fields, "maxRate", 20),
-                Amounts.bytes(Values.text(fields, "maxSize").orElse("10M")));
+                Amounts.bytes(Values.text(fields, "maxSize").orElse("10M")),
+                Values.text(fields, "title").orElse(name),
+                show);
     }
 }

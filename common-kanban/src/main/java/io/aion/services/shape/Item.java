@@ -12,7 +12,7 @@ public sealed interface Item {
     /** Where it begins. */
     At at();
 
-    /** A text, a whole number ({@link Long}) or a {@link Boolean}. */
+    /** A text, a whole number ({@link Long}) or a {@link Boolean}. The number of a {@link Shape.Scalar} is a {@code BigDecimal}. */
     record Leaf(Object value, At at) implements Item {}
 
     /** A list. */

@@ -9,6 +9,7 @@ import io.aion.services.shape.Shape.Choice;
 import io.aion.services.shape.Shape.Text;
 import io.aion.services.shape.Shape.Whole;
 import io.aion.services.yaml.Scalars;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -83,6 +84,20 @@ public final class ScalarReader {
             return Optional.empty();
         }
         return Optional.of(new Leaf(node.getValue(), ShapeReader.at(node)));
+    }
+
+    /** What JSON would not write as a number, such as {@code 007}, stays a text. */
+    Optional<Item> any(ScalarNode node, String label) {
+        String written = node.getValue();
+        At at = ShapeReader.at(node);
+        if (node.getTag().equals(Tag.NULL)) {
+            faults.error(at, "'" + label + "' has no value", "write a text, a number, true or false");
+            return Optional.empty();
+        }
+        if (node.getScalarStyle() == ScalarStyle.PLAIN && written.matches("-?(0|[1-9][0-9]{0,39})(\\.[0-9]{1,40})?")) {
+            return Optional.of(new Leaf(new BigDecimal(written), at));
+        }
+        return node.getTag().equals(Tag.BOOL) ? bool(node, label) : Optional.of(new Leaf(written, at));
     }
 
     Optional<Item> choice(ScalarNode node, Choice choice, String label) {

@@ -36,6 +36,14 @@ public sealed interface Shape {
         }
     }
 
+    /** A single value of any type, as YAML reads it: quotes make it a text. */
+    record Scalar() implements Shape {
+        @Override
+        public String called() {
+            return "a text, a number, true or false";
+        }
+    }
+
     /** One of a few words. */
     record Choice(List<String> words) implements Shape {
         public Choice {

@@ -117,7 +117,7 @@ public final class ShapeMatch {
                 value instanceof MappingNode
                         && first(value).stream().allMatch(first -> fits(first.getValueNode(), map.value()));
             case Group group -> value instanceof MappingNode && hasKeysOf(value, group);
-            case Shape.Bool _, Shape.Whole _, Shape.Text _, Shape.Choice _ ->
+            case Shape.Bool _, Shape.Whole _, Shape.Text _, Shape.Choice _, Shape.Scalar _ ->
                 value instanceof ScalarNode && silent.read(value, shape, "").isPresent();
         };
     }

@@ -118,6 +118,7 @@ class ServicesManualTest {
             // The page says once what a name is made of.
             case Text text -> text.rule().what().replaceFirst(" made of .*", "");
             case Choice choice -> "`" + String.join("`, `", choice.words()) + "`";
+            case Shape.Scalar any -> any.called();
             case ListOf list
             when list.item() instanceof Group group ->
                 "list of " + group.title().replaceFirst("an? ", "") + "s";

@@ -29,7 +29,7 @@ public record ServicesDir(Path folder, Path home, boolean local) {
         ServicesFile file = ServicesParser.parse(content, "").file().orElse(ServicesFile.empty());
         List<String> paths = Stream.concat(
                         file.microservices().values().stream().flatMap(this::usedBy),
-                        file.pages().values().stream().map(UserPage::folder))
+                        file.pages().values().stream().map(UserPage::folder).filter(folder -> !folder.isEmpty()))
                 .distinct()
                 .toList();
         List<String> missing = file.microservices().values().stream()

@@ -1,0 +1,68 @@
+package io.aion.services;
+
+import java.math.BigDecimal;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** One entry of a page's {@code show}. It also grants the page what it names, and nothing more. */
+public sealed interface ShowItem {
+
+    /**
+     * The newest value of a field: {@code value} and {@code curve}.
+     *
+     * @param curve whether AION also keeps its history
+     * @param limit drawn as a line; it raises no alarm
+     * @param decimals digits after the point
+     */
+    record Reading(
+            FieldPath field, boolean curve, String label, String unit, Optional<BigDecimal> limit, OptionalInt decimals)
+            implements ShowItem {}
+
+    /** The raised alarms of these {@code alarm} rules. */
+    record Alarms(List<String> services) implements ShowItem {
+        public Alarms {
+            services = List.copyOf(services);
+        }
+    }
+
+    /** Sends what a person types as this one field. */
+    record Input(FieldPath field, String label, String unit) implements ShowItem {}
+
+    /**
+     * Sends a fixed kanban.
+     *
+     * @param metadata texts, {@link BigDecimal}s and {@link Boolean}s
+     */
+    record Button(String label, String service, Map<String, Object> metadata) implements ShowItem {
+        public Button {
+            metadata = Ordered.copy(metadata);
+        }
+    }
+
+    /**
+     * A field in the kanban of a microservice, written {@code press.speed}.
+     *
+     * @param path keys or list indexes, with dots between them
+     */
+    record FieldPath(String service, String path) {
+
+        /** A microservice's name may have dots too, so the longest name that fits counts. Without one, the first dot divides. */
+        public static FieldPath of(String written, Collection<String> services) {
+            int dot = services.stream()
+                    .filter(name -> written.startsWith(name + "."))
+                    .map(String::length)
+                    .max(Comparator.naturalOrder())
+                    .orElse(written.indexOf('.'));
+            return new FieldPath(written.substring(0, dot), written.substring(dot + 1));
+        }
+
+        @Override
+        public String toString() {
+            return service + "." + path;
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package io.aion.services.keys;
+
+import io.aion.services.ShowItem;
+import io.aion.services.ShowItem.FieldPath;
+import io.aion.services.shape.Item.Fields;
+import io.aion.services.shape.Item.Leaf;
+import io.aion.services.shape.Key;
+import io.aion.services.shape.Shape.Group;
+import io.aion.services.shape.Shape.ListOf;
+import io.aion.services.shape.Shape.MapOf;
+import io.aion.services.shape.Shape.Scalar;
+import io.aion.services.shape.Shape.Text;
+import io.aion.services.shape.Shape.Whole;
+import io.aion.services.shape.TextRule;
+import io.aion.services.shape.TextRules;
+import io.aion.services.shape.Values;
+import java.math.BigDecimal;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** The keys of an entry of a page's {@code show}, and the {@link ShowItem} that they make. */
+public final class ShowKeys {
+
+    private static final int MAX_ITEMS = 50;
+
+    private static final Text FIELD = new Text(TextRule.of(
+            "[^.\\u0000]+(\\.[^.\\u0000]+)+", 300, "a microservice, a dot and a field of its kanban", "press.speed"));
+    private static final Text NUMBER =
+            new Text(TextRule.of("-?[0-9]+(\\.[0-9]+)?", 30, "a number, with a point before its decimals", "180.5"));
+    static final Text WORDS = new Text(TextRule.of("[^\\u0000]+", 100, "a text", ""));
+    private static final TextRule SENT_FIELD =
+            TextRule.of("(?!aion-|aionPage$)[^\\u0000]+", 300, "the name of a field that is not AION's", "lamp");
+
+    public static final Group ITEM = new Group(
+            "a show item",
+            List.of(
+                    Key.of("value", FIELD, "none", "shows the newest value of this field", "text", "number"),
+                    Key.of("curve", FIELD, "none", "the same, beside its curve of up to 7 days", "chart", "trend"),
+                    Key.of(
+                            "alarms",
+                            new ListOf(new Text(TextRules.SERVICE_NAME), MAX_ITEMS, "- too-high"),
+                            "none",
+                            "shows the raised alarms of these `alarm` rules at the top"),
+                    Key.of("input", FIELD, "none", "sends what a person types as this field", "setpoint"),
+                    Key.of("button", WORDS, "none", "a button with this text, which sends `send`"),
+                    Key.of(
+                            "send",
+                            new MapOf(
+                                    TextRules.SERVICE_NAME,
+                                    new MapOf(SENT_FIELD, new Scalar(), MAX_ITEMS, "lamp: true"),
+                                    1,
+                                    "press: {lamp: true}"),
+                            "none",
+                            "for a `button`: one microservice, and the metadata that it gets"),
+                    Key.of(
+                            "label",
+                            WORDS,
+                            "the field",
+                            "what a `value`, `curve` or `input` is called",
+                            "name",
+                            "title"),
+                    Key.of("unit", WORDS, "none", "stands behind its number"),
+                    Key.of("limit", NUMBER, "none", "upper limit of a `value` or `curve`. It raises no alarm", "max"),
+                    Key.of(
+                            "decimals",
+                            new Whole(0, 15, "a number has about 15 digits"),
+                            "as needed",
+                            "digits after the point of a `value` or `curve`",
+                            "digits",
+                            "precision")),
+            true);
+
+    static final ListOf SHOW = new ListOf(ITEM, MAX_ITEMS, "- {value: press.strokes}");
+
+    private ShowKeys() {}
+
+    /**
+     * Empty for an entry that lacks a key, which {@code ShowChecks} reports.
+     *
+     * @param services the names of all microservices
+     */
+    public static Optional<ShowItem> item(Fields entry, Collection<String> services) {
+        if (entry.fields().containsKey("alarms")) {
+            return Optional.of(new ShowItem.Alarms(Values.list(entry, "alarms")));
+        }
+        if (entry.fields().containsKey("button")) {
+            return button(entry);
+        }
+        return Values.text(entry, "value")
+                .or(() -> Values.text(entry, "curve"))
+                .or(() -> Values.text(entry, "input"))
+                .map(written -> withField(entry, FieldPath.of(written, services)));
+    }
+
+    private static ShowItem withField(Fields entry, FieldPath field) {
+        String label = Values.text(entry, "label").orElse(field.path());
+        String unit = Values.text(entry, "unit").orElse("");
+        if (Values.has(entry, "input")) {
+            return new ShowItem.Input(field, label, unit);
+        }
+        int decimals = (int) Values.whole(entry, "decimals", -1);
+        return new ShowItem.Reading(
+                field,
+                Values.has(entry, "curve"),
+                label,
+                unit,
+                Values.text(entry, "limit").map(BigDecimal::new),
+                decimals < 0 ? OptionalInt.empty() : OptionalInt.of(decimals));
+    }
+
+    private static Optional<ShowItem> button(Fields entry) {
+        return Values.groups(entry, "send").stream()
+                .flatMap(send -> send.fields().entrySet().stream())
+                .findFirst()
+                .map(to -> {
+                    Map<String, Object> metadata = new LinkedHashMap<>();
+                    ((Fields) to.getValue().value())
+                            .fields()
+                            .forEach((name, field) -> metadata.put(name, ((Leaf) field.value()).value()));
+                    return new ShowItem.Button(Values.text(entry, "button").orElseThrow(), to.getKey(), metadata);
+                });
+    }
+}
