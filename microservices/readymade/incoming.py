@@ -1,8 +1,10 @@
 """From a message or a file that came from outside to the first kanban of a flow."""
 
 import base64
+import contextlib
 import io
 import json
+import math
 import os
 import shutil
 import time
@@ -10,11 +12,18 @@ import uuid
 from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
-from typing import IO, Any
+from typing import IO, Any, NamedTuple
 
 import aion
 from aion.codec import encode
 from aion.payloads import MEMBER
+
+
+class Content(NamedTuple):
+    """The fields of a message, and name and bytes of each file that came with it."""
+
+    fields: dict[str, Any]
+    files: tuple[tuple[str, bytes], ...] = ()
 
 
 def first_kanban(here: aion.Environment, metadata: Mapping[str, Any], file: Path | None = None) -> aion.Kanban:
@@ -22,26 +31,62 @@ def first_kanban(here: aion.Environment, metadata: Mapping[str, Any], file: Path
     return replace(here.first_kanban(time.time_ns() // 1000), prior_success=True, metadata=metadata, file_list=(str(file),) if file else ())
 
 
-def from_message(here: aion.Environment, body: bytes, origin: Mapping[str, Any]) -> aion.Kanban:
-    """A kanban with the message and `origin` as its metadata. A message that no kanban can hold goes into a file. Raises OSError."""
+def from_message(here: aion.Environment, body: bytes, origin: Mapping[str, Mapping[str, Any]]) -> aion.Kanban:
+    """A kanban of a message that does not say what it is. Raises OSError."""
+    return from_content(here, Content(fields_of(body)), body, origin)
+
+
+def from_content(here: aion.Environment, content: Content, body: bytes, origin: Mapping[str, Mapping[str, Any]]) -> aion.Kanban:
+    """A kanban with the fields and `origin` as its metadata. If no kanban can hold them, `body` goes into a file. Raises OSError."""
+    # A stranger must not name payloads: the next microservice would read and delete them.
+    metadata: dict[str, Any] = {"body": content.fields} if MEMBER in content.fields else dict(content.fields)
+    for name, facts in origin.items():
+        metadata[name] = {**facts, "original": metadata[name]} if name in metadata else facts
+    files = tuple(str(store(here, name, io.BytesIO(data))) for name, data in content.files)
+    kanban = replace(first_kanban(here, metadata), file_list=files)
     try:
-        kanban = first_kanban(here, {**_fields(body), **origin})
         encode(kanban)
     except aion.Refused:
         return first_kanban(here, origin, store(here, "body", io.BytesIO(body)))
     return kanban
 
 
-def _fields(body: bytes) -> dict[str, Any]:
+def fields_of(body: bytes) -> dict[str, Any]:
+    """The fields of a JSON object. Anything else is in `body`, or in `bodyBase64` if it is no UTF-8."""
+    with contextlib.suppress(ValueError):
+        parsed = parse_json(body)
+        # The two bytes of a binary number, such as 31 00, would pass for JSON in UTF-16.
+        if b"\0" not in body or isinstance(parsed, dict | list):
+            return as_fields(parsed)
     try:
-        parsed = json.loads(body, parse_constant=str)
-    except (ValueError, RecursionError):
-        try:
-            return {"body": body.decode()}
-        except UnicodeDecodeError:
-            return {"bodyBase64": base64.b64encode(body).decode()}
-    # A stranger must not name payloads: the next microservice would read and delete them.
-    return parsed if isinstance(parsed, dict) and MEMBER not in parsed else {"body": parsed}
+        return {"body": body.decode()}
+    except UnicodeDecodeError:
+        return {"bodyBase64": base64.b64encode(body).decode()}
+
+
+def as_fields(parsed: Any) -> dict[str, Any]:
+    """Any value of JSON as metadata."""
+    return parsed if isinstance(parsed, dict) else {"body": parsed}
+
+
+def parse_json(text: bytes | str) -> Any:
+    """NaN and what is beyond a double, such as 1e999, stay texts. Raises ValueError, also for a name with two values."""
+    try:
+        return json.loads(text, parse_constant=str, parse_float=_float, object_pairs_hook=_object)
+    except RecursionError:
+        raise ValueError("it is nested too deeply") from None
+
+
+def _float(digits: str) -> float | str:
+    return number if math.isfinite(number := float(digits)) else digits
+
+
+def _object(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
+    fields = dict(pairs)
+    for name, value in pairs if len(fields) < len(pairs) else ():
+        if value != fields[name]:
+            raise ValueError(f"the name '{name[:100]}' has two values")
+    return fields
 
 
 def received_folder(here: aion.Environment) -> Path:

@@ -9,27 +9,21 @@ import threading
 from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler
 from typing import Any
-from urllib.parse import parse_qsl, unquote, urlsplit
+from urllib.parse import parse_qsl, unquote_to_bytes, urlsplit
 
+import content
+from content import MAX_BODY, Rejected
+from options import Options
 from readymade import incoming, tls
 from readymade.repeats import Repeats
 from readymade.retry import TIMEOUT, Backoff, TryLater, one_line
 from readymade.service import Service
-from readymade.settings import Settings
+from signature import is_signed
 
-MAX_BODY = 16 * 1024 * 1024  # bytes
 MAX_CALLERS = 32  # at a time, each with a thread and a body; further ones wait to be accepted
 MAX_LINE = 1024  # bytes of the line before a chunk
 
 log = logging.getLogger("readymade")
-
-
-class Rejected(Exception):
-    """A request that begins no flow."""
-
-    def __init__(self, status: HTTPStatus, reason: str) -> None:
-        super().__init__(reason)
-        self.status = status
 
 
 class Listener(socketserver.ThreadingTCPServer):
@@ -40,9 +34,10 @@ class Listener(socketserver.ThreadingTCPServer):
     request_queue_size = 128
     timeout = 0.2  # seconds between two looks at `stopping`
 
-    def __init__(self, service: Service, settings: Settings) -> None:
+    def __init__(self, service: Service, settings: Options) -> None:
         self.service = service
-        self.token: str = settings.get("token", "")
+        self.token = settings.get("token", "")
+        self.signature = settings.get("signature")
         self._tls = tls.server_context(settings) if "certificate" in settings else None
         self.repeats = Repeats()
         self._callers = threading.BoundedSemaphore(MAX_CALLERS)
@@ -99,33 +94,47 @@ class Request(BaseHTTPRequestHandler):
 
     def _begin_flow(self) -> str:
         path, _, parameters = self.path.partition("?")
-        query = dict(parse_qsl(parameters, keep_blank_values=True))
-        self._check_caller(query.pop("token", ""))
+        self._check_caller(dict(parse_qsl(parameters)).get("token", ""))
         body = self._body()
-        # curl calls everything a form, JSON too.
-        if self.headers.get_content_type() == "application/x-www-form-urlencoded" and b"=" in body and body.lstrip()[:1] not in b'{["':
-            body = json.dumps(dict(parse_qsl(body.decode(errors="replace"), keep_blank_values=True))).encode()
-        service = self.server.service
-        origin = {"webhook": {"path": unquote(path), "query": query}}
+        if (signature := self.server.signature) and not is_signed(body, self.headers, signature):
+            wanted = f"the header {signature['header']} must have the HMAC-{signature['algorithm'].upper()} of the body, in hex or Base64"
+            raise Rejected(wanted, HTTPStatus.UNAUTHORIZED)
+        body = content.unpacked(body, self.headers)
+        read = content.read(body, self.headers)
+        service, origin = self.server.service, {"webhook": self._path_and_query(path, parameters)}
         id = f"{key} {self.path}" if (key := self.headers.get("Idempotency-Key")) else ""
         try:
-            confirmed = self.server.repeats.once(id, body, lambda: service.begin(incoming.from_message(service.here, body, origin)))
+            confirmed = self.server.repeats.once(id, body, lambda: service.begin(incoming.from_content(service.here, read, body, origin)))
         except OSError as error:
-            raise Rejected(HTTPStatus.INSUFFICIENT_STORAGE, f"the body can't be stored: {error.strerror}") from None
+            raise Rejected(f"the body can't be stored: {error.strerror}", HTTPStatus.INSUFFICIENT_STORAGE) from None
         # Without a limit: the kanban can't be called back, and MAX_CALLERS bounds how many wait for RabbitMQ.
         if confirmed.exception() is not None:
-            raise Rejected(HTTPStatus.SERVICE_UNAVAILABLE, f"no flow was begun: {confirmed.exception()}")
+            raise Rejected(f"no flow was begun: {confirmed.exception()}", HTTPStatus.SERVICE_UNAVAILABLE)
         return confirmed.result()
+
+    def _path_and_query(self, path: str, parameters: str) -> dict[str, Any]:
+        """A URL is in UTF-8, but an old device writes it in the charset of its body."""
+
+        def read(charset: str | None) -> dict[str, Any]:
+            # The server has read the bytes of the URL as Latin-1.
+            query = content.form(parameters.encode("latin-1"), charset, "the query")
+            query.pop("token", None)
+            return {"path": content.decoded(unquote_to_bytes(path.encode("latin-1")), charset, "the path"), "query": query}
+
+        try:
+            return read(None)
+        except Rejected:
+            return read(self.headers.get_content_charset())
 
     def _check_caller(self, in_query: str) -> None:
         if token := self.server.token:
             scheme, _, in_header = self.headers.get("Authorization", "").partition(" ")
             shown = in_header.strip() if scheme.lower() == "bearer" else in_query
             if not hmac.compare_digest(shown.encode(), token.encode()):
-                raise Rejected(HTTPStatus.UNAUTHORIZED, "send the token as 'Authorization: Bearer TOKEN', or as ?token=TOKEN")
-        elif "Origin" in self.headers or not self._calls_loopback():
+                raise Rejected("send the token as 'Authorization: Bearer TOKEN', or as ?token=TOKEN", HTTPStatus.UNAUTHORIZED)
+        elif not self.server.signature and ("Origin" in self.headers or not self._calls_loopback()):
             # Any web page can make a browser on this machine send a request to a local port.
-            raise Rejected(HTTPStatus.FORBIDDEN, "without a 'token' in its settings, this webhook takes only programs that call localhost")
+            raise Rejected("without a 'token' in its settings, this webhook takes only programs that call localhost", HTTPStatus.FORBIDDEN)
 
     def _calls_loopback(self) -> bool:
         try:
@@ -134,10 +143,14 @@ class Request(BaseHTTPRequestHandler):
             return False
 
     def _body(self) -> bytes:
-        if self.headers.get("Content-Encoding", "identity").lower() != "identity":
-            raise Rejected(HTTPStatus.UNSUPPORTED_MEDIA_TYPE, "send the body without Content-Encoding")
-        if self.headers.get("Transfer-Encoding", "").lower() != "chunked":
-            return self._read(self.headers.get("Content-Length", "0"), 10, MAX_BODY)
+        transfer = ", ".join(self.headers.get_all("Transfer-Encoding", [])).strip().lower()
+        if transfer in ("", "identity"):
+            lengths = set(self.headers.get_all("Content-Length", []))
+            if not lengths and self.request_version == "HTTP/1.0":  # its body would end with the connection, as a cut does
+                raise Rejected("send the header Content-Length", HTTPStatus.LENGTH_REQUIRED)
+            return self._read(",".join(lengths) or "0", 10, MAX_BODY)
+        if transfer != "chunked":
+            raise Rejected("the only Transfer-Encoding is chunked; name gzip in Content-Encoding", HTTPStatus.NOT_IMPLEMENTED)
         body = bytearray()
         while chunk := self._read(self.rfile.readline(MAX_LINE).partition(b";")[0], 16, MAX_BODY - len(body)):
             body += chunk
@@ -150,10 +163,10 @@ class Request(BaseHTTPRequestHandler):
         except ValueError:
             size = -1
         if size > room:
-            raise Rejected(HTTPStatus.REQUEST_ENTITY_TOO_LARGE, f"the body may have at most {MAX_BODY} bytes")
+            raise Rejected(f"the body may have at most {MAX_BODY} bytes", HTTPStatus.REQUEST_ENTITY_TOO_LARGE)
         data = self.rfile.read(max(size, 0))
         if len(data) != size:
-            raise Rejected(HTTPStatus.BAD_REQUEST, "the body does not have the length that the request names")
+            raise Rejected("the body does not have the length that the request names")
         return data
 
     def _answer(self, status: HTTPStatus, body: dict[str, str]) -> None:
@@ -162,7 +175,7 @@ class Request(BaseHTTPRequestHandler):
         self.send_header("Content-Type", "application/json")
         self.send_header("Content-Length", str(len(text)))
         self.send_header("Connection", "close")
-        if status == HTTPStatus.UNAUTHORIZED:
+        if status == HTTPStatus.UNAUTHORIZED and self.server.token:
             self.send_header("WWW-Authenticate", "Bearer")
         self.end_headers()
         self.wfile.write(text)

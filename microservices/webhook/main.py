@@ -1,13 +1,14 @@
 """Sends each kanban to a URL, or begins a flow with each request that it receives."""
 
 from listener import Listener
+from options import Options
 from readymade.service import Service
 from readymade.settings import load
 from sender import Sender
 
 
 def main() -> None:
-    settings, service = load(__file__), Service()
+    settings, service = load(__file__, Options), Service()
     if "url" in settings:
         service.run(deliver=Sender(settings).send)
     else:

@@ -2,6 +2,8 @@
 
 import base64
 import http.client
+import io
+import re
 import urllib.error
 import urllib.request
 from datetime import UTC, datetime
@@ -10,14 +12,16 @@ from typing import Any
 from urllib.parse import quote, urlsplit
 
 import aion
+import content
+from options import Options
 from readymade import incoming, template, tls
 from readymade.retry import MAX_REASON, TIMEOUT, TryLater, one_line
-from readymade.settings import Settings
 
-MAX_ANSWER = 16 * 1024 * 1024  # bytes
 # These client errors are about the settings or the moment, and would meet every kanban alike.
 FOR_NOW = (401, 403, 405, 407, 408, 421, 423, 425, 426, 429)
 NOT_FOUND = (404, 410)
+PRINTABLE_ASCII = "".join(map(chr, range(32, 127)))
+GUID = re.compile(r"\{[0-9A-Fa-f]{8}(?:-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12}\}")  # as Windows writes it
 
 
 class _NoRedirects(urllib.request.HTTPRedirectHandler):
@@ -34,6 +38,11 @@ def url_part(text: str) -> str:
     return quote(text, safe="")
 
 
+def header_value(text: str, work: aion.Work) -> str:
+    """Percent-encodes what a header can't carry of a field: line ends, and all that is no ASCII."""
+    return text if GUID.search(text) else template.fill(text, work, lambda field: quote(field, safe=PRINTABLE_ASCII))
+
+
 def asked_pause(retry_after: str) -> float:
     """Seconds of the header Retry-After, which has a number or a date; 0 if it has neither."""
     try:
@@ -45,7 +54,7 @@ def asked_pause(retry_after: str) -> float:
 class Sender:
     """One request at a time, each on a new connection."""
 
-    def __init__(self, settings: Settings) -> None:
+    def __init__(self, settings: Options) -> None:
         self._settings = settings
         # Only the host is ever logged: the path of a webhook is often its secret.
         self._host = urlsplit(settings["url"]).netloc
@@ -56,14 +65,16 @@ class Sender:
             self._headers["Authorization"] = f"Bearer {settings['token']}"
         elif "username" in settings:
             self._headers["Authorization"] = "Basic " + base64.b64encode(f"{settings['username']}:{settings.get('password', '')}".encode()).decode()
-        self._headers |= settings.get("headers", {})
 
     def send(self, work: aion.Work) -> None:
         """Returns when the server has answered with 2xx."""
         settings = self._settings
         url = quote(template.fill(settings["url"], work, url_part), safe="%/:?#[]@!$&'()*+,;=")
         body = None if settings["method"] in ("GET", "DELETE") else template.json_body(settings.get("json"), work)
-        request = urllib.request.Request(url, body, {"Idempotency-Key": template.header_id(work)} | self._headers, method=settings["method"])
+        headers = {"Idempotency-Key": template.header_id(work), **self._headers, **({"Content-Length": str(len(body))} if body else {})}
+        headers |= {name: header_value(text, work) for name, text in settings.get("headers", {}).items()}
+        # A stream goes in blocks, so TIMEOUT limits each of them and not the whole upload.
+        request = urllib.request.Request(url, io.BytesIO(body) if body else None, headers, method=settings["method"])
         try:
             try:
                 with self._opener.open(request, timeout=TIMEOUT) as response:
@@ -76,12 +87,19 @@ class Sender:
             raise TryLater(f"{self._host} can't be reached: {one_line(getattr(error, 'reason', error))}") from None
 
     def _pass_on(self, work: aion.Work, response: http.client.HTTPResponse) -> None:
-        answer = response.read(MAX_ANSWER + 1)
-        if len(answer) > MAX_ANSWER:
-            raise aion.GiveUp(f"{self._host} took the request, but its answer has more than {MAX_ANSWER} bytes")
-        if response.length:
-            raise http.client.IncompleteRead(b"", response.length)
-        work.finish(incoming.from_message(work.here, answer, {"webhook": {"status": response.status}}))
+        try:
+            answer = response.read(content.MAX_BODY + 1)
+            if len(answer) > content.MAX_BODY:
+                raise content.Rejected(f"it has more than {content.MAX_BODY} bytes")
+            if response.length:
+                raise http.client.IncompleteRead(answer, response.length)
+            answer = content.unpacked(answer, response.headers)
+            work.finish(incoming.from_content(work.here, content.read(answer, response.headers), answer, {"webhook": {"status": response.status}}))
+        except (content.Rejected, OSError, http.client.HTTPException) as fault:
+            # HTTP allows the other methods to be repeated. These two would have their effect twice.
+            if isinstance(fault, content.Rejected) or self._settings["method"] in ("POST", "PATCH"):
+                raise aion.GiveUp(f"{self._host} took the request, but its answer can't be passed on: {one_line(fault)}") from None
+            raise
 
     def _judged(self, refusal: urllib.error.HTTPError) -> Exception:
         status = refusal.code

@@ -1,8 +1,12 @@
 """Against Python's HTTP server and client."""
 
+import base64
+import gzip
+import hmac
 import http.client
 import json
 import ssl
+import subprocess
 import threading
 import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -11,13 +15,13 @@ from types import SimpleNamespace
 from urllib.parse import urlsplit
 
 import pytest
-from conftest import PATIENCE, Proxy, every, free_port, until
+from conftest import PATIENCE, Proxy, every, free_port, installed, until
 
 
 @pytest.fixture
 def site():
-    """Answers with the statuses of `answers`, then with `otherwise`."""
-    state = SimpleNamespace(requests=[], answers=[], otherwise=200)
+    """Answers with the statuses of `answers`, then with `otherwise`. `bodies` has headers and body of the next answers."""
+    state = SimpleNamespace(requests=[], answers=[], otherwise=200, bodies=[])
 
     class Handler(BaseHTTPRequestHandler):
         def do_POST(self):
@@ -27,8 +31,11 @@ def site():
             self.send_response(status)
             self.send_header("Location", "/elsewhere")
             self.send_header("Retry-After", "1" if status == 429 else "soon")
+            headers, answer = state.bodies.pop(0) if state.bodies else ({}, b'{"said": "so"}')
+            for header in headers.items():
+                self.send_header(*header)
             self.end_headers()
-            self.wfile.write(b'{"said": "so"}')
+            self.wfile.write(answer)
 
     with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server, Proxy(server.server_port) as state.proxy:
         threading.Thread(target=server.serve_forever, args=(0.02,)).start()
@@ -75,16 +82,28 @@ def test_order_is_kept_when_rabbitmq_takes_back_the_kanban_that_waits(device, si
 
 def test_a_field_stays_in_its_place_and_what_is_refused_goes_to_dead(device, site):
     site.answers = [422, 404]
-    settings = {"url": site.url + "/ä/{to}?q={to}", "json": {"text": "To {to}", "n": "{n.0?}"}, "token": "sesame", "headers": {"X-Plant": "7"}}
-    device.start("webhook", settings | {"answer": True})
+    settings = {"url": site.url + "/ä/{to}?q={to}", "json": {"text": "To {to}", "n": "{n.0?}"}, "token": "sesame", "answer": True}
+    guid = "{6B29FC40-CA47-1067-B31D-00DD010662DA}"
+    device.start("webhook", settings | {"headers": {"X-Plant": guid, "X-To": "<{to}>"}})
     invalid, unknown, climbing = device.put({"to": "a"}), device.put({"to": "b"}), device.put({"to": ".."})
     device.put({"to": 'a/b?c&d=e#"\r\n', "n": [2]}, id="foreign\r\nX-Evil: 1")
     assert device.take()["metadata"] == {"said": "so", "webhook": {"status": 200}}
     request, encoded = site.requests[-1], "a%2Fb%3Fc%26d%3De%23%22%0D%0A"
     assert (request.path, request.body) == (f"/%C3%A4/{encoded}?q={encoded}", {"text": 'To a/b?c&d=e#"\r\n', "n": 2})
-    assert (request.headers["Authorization"], request.headers["X-Plant"], request.headers["X-Evil"]) == ("Bearer sesame", "7", None)
+    assert (request.headers["Authorization"], request.headers["X-Plant"], request.headers["X-Evil"]) == ("Bearer sesame", guid, None)
+    assert request.headers["X-To"] == '<a/b?c&d=e#"%0D%0A>'
     dead = dict(device.dead() for _ in range(3))
     assert "422 Unprocessable" in dead[invalid] and '"said"' in dead[invalid] and "404" in dead[unknown] and "another path" in dead[climbing]
+
+
+def test_an_answer_is_read_as_its_headers_say_and_a_bad_one_repeats_no_request(device, site):
+    japanese = {"Content-Type": "application/json; charset=Shift_JIS", "Content-Encoding": "gzip"}
+    site.bodies = [({"Content-Length": "99"}, b"cut"), (japanese, b"plain"), (japanese, gzip.compress('{"part": "部品"}'.encode("cp932")))]
+    device.start("webhook", {"url": site.url, "answer": True})
+    sent = [device.put({"n": n}) for n in range(3)]
+    assert device.take()["metadata"] == {"part": "部品", "webhook": {"status": 200}}
+    dead = dict(device.dead() for _ in range(2))
+    assert "took the request" in dead[sent[0]] and "is not gzip" in dead[sent[1]] and len(site.requests) == 3
 
 
 def test_a_secret_that_is_no_url_ends_it_with_a_sentence(device):
@@ -119,6 +138,39 @@ def test_each_accepted_request_is_in_rabbitmq(device):
     assert device.take()["metadata"]["b"] == "ä"
     assert device.take()["metadata"]["a"] == 2
     assert Path(device.take()["fileList"][0]).read_bytes() == b"x" * 2_000_000
+
+
+def test_what_curl_sends_arrives_whole(device, tmp_path):
+    port, picture = free_port(), bytes(range(256)) * 9 + b"\r\n--\r\n"
+    device.start("webhook", {"listen": port})
+    device.logs("listens on")
+    (tmp_path / "写真.jpg").write_bytes(picture)
+
+    def curl(path, *arguments, body=None):
+        command = [installed("curl", "curl"), "--noproxy", "*", "-so/dev/null", "-w%{http_code}", f"127.0.0.1:{port}{path}", *arguments]
+        return int(subprocess.run(command, input=body, cwd=tmp_path, capture_output=True, check=True).stdout)
+
+    assert curl("/", "-d", '{"press": "p7",}') == curl("/?unit=%B0C", "-d", "a=1") == 400
+    assert curl("/", "-0", "-XPOST") == 411 and curl("/", "-HTransfer-Encoding: gzip, chunked", "-d", "a=1") == 501
+    assert curl("/工場?a=1&a=2", "-F", "press=p7", "-F", "tag=a", "-F", "tag=傷", "-F", "photo=@写真.jpg") == 202
+    kanban = device.take()
+    assert kanban["metadata"] == {"press": "p7", "tag": ["a", "傷"], "photo": "写真.jpg", "webhook": {"path": "/工場", "query": {"a": ["1", "2"]}}}
+    assert [(Path(file).name, Path(file).read_bytes()) for file in kanban["fileList"]] == [("写真.jpg", picture)]
+    packed = ("-HContent-Encoding: gzip", "-HContent-Type: application/json; charset=latin1", "--data-binary", "@-")
+    assert curl("/?unit=%B0C", *packed, body=gzip.compress(b'{"webhook": "\xb0"}')) == 202
+    assert device.take()["metadata"] == {"webhook": {"path": "/", "query": {"unit": "°C"}, "original": "°"}}
+
+
+def test_only_a_signed_body_begins_a_flow(device):
+    # The example of GitHub's page "Validating webhook deliveries".
+    secret, signed = "It's a Secret to Everybody", "757107ea0eb2509fc211221cce984b8a37570b6d7586c22c46f4379c8b043e17"
+    post = listening(device, signature={"secret": secret})
+    assert post(b"Hello, World!") == post(b"Hello, World?", X_Hub_Signature_256=signed) == post(b"", X_Hub_Signature_256="\xe4") == 401
+    for shown in (f"sha256={signed}", signed.upper(), base64.b64encode(bytes.fromhex(signed))):
+        assert post(b"Hello, World!", X_Hub_Signature_256=shown, Host="example.com") == 202
+    packed = gzip.compress(b"packed")
+    assert post(packed, Content_Encoding="gzip", X_Hub_Signature_256=hmac.digest(secret.encode(), packed, "sha256").hex()) == 202
+    assert [device.take()["metadata"]["body"] for _ in range(4)] == ["Hello, World!"] * 3 + ["packed"]
 
 
 def test_a_request_that_is_repeated_with_its_key_begins_no_second_flow(device):

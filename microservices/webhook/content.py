@@ -1,0 +1,171 @@
+"""Reads the body of a request or an answer as its headers describe it. No I/O."""
+
+import codecs
+import gzip
+import io
+import re
+import zlib
+from collections.abc import Iterable
+from email.message import Message
+from email.parser import HeaderParser
+from email.utils import collapse_rfc2231_value
+from http import HTTPStatus
+from typing import Any
+from urllib.parse import unquote_to_bytes
+
+from readymade import incoming
+from readymade.incoming import Content
+from readymade.retry import one_line
+
+MAX_BODY = 16 * 1024 * 1024  # bytes, packed and unpacked
+MAX_FIELDS = 50_000  # of a form; a kanban holds no more values
+MAX_FILES = 100  # of a form; each is synced to the disk
+MAX_PART_HEADERS = 8_192  # bytes
+MAX_FILE_NAME = 255  # bytes, Linux' limit
+BYTE_ORDER_MARKS = {codecs.BOM_UTF8: "utf-8-sig", codecs.BOM_UTF32_LE: "utf-32", codecs.BOM_UTF16_LE: "utf-16", codecs.BOM_UTF16_BE: "utf-16"}
+# Under these names, Windows and browsers send a superset (WHATWG Encoding Standard), as with ① in Shift_JIS.
+SUPERSETS = dict.fromkeys(("shift_jis", "windows-31j", "x-sjis"), "cp932") | dict.fromkeys(("gb2312", "gbk"), "gb18030")
+SUPERSETS |= {"euc_kr": "cp949", "iso8859-1": "cp1252"}
+NO_CHARSETS = ("idna", "punycode", "raw-unicode-escape", "undefined", "unicode-escape")  # but Python knows them
+FIRST_NAME = re.compile(rb'(?!\s*[\["])[^\x00-\x1f<>{}"=]*=')  # of a form
+
+
+class Rejected(Exception):
+    """A request that begins no flow."""
+
+    def __init__(self, reason: str, status: HTTPStatus = HTTPStatus.BAD_REQUEST) -> None:
+        super().__init__(reason)
+        self.status = status
+
+
+def unpacked(body: bytes, headers: Message) -> bytes:
+    """The body without its Content-Encoding. Raises Rejected."""
+    coding = ", ".join(headers.get_all("Content-Encoding", [])).strip().lower()
+    if coding in ("", "identity"):
+        return body
+    if coding not in ("gzip", "x-gzip"):
+        raise Rejected(f"the Content-Encoding '{one_line(coding)}' is unknown; use gzip or none", HTTPStatus.UNSUPPORTED_MEDIA_TYPE)
+    try:
+        body = gzip.GzipFile(fileobj=io.BytesIO(body)).read(MAX_BODY + 1)
+    except (OSError, EOFError, zlib.error) as error:
+        raise Rejected(f"the body is not gzip, as its Content-Encoding says: {one_line(error)}") from None
+    if len(body) > MAX_BODY:
+        raise Rejected(f"the unpacked body may have at most {MAX_BODY} bytes", HTTPStatus.REQUEST_ENTITY_TOO_LARGE)
+    return body
+
+
+def read(body: bytes, headers: Message) -> Content:
+    """Raises Rejected if the body is not what its Content-Type says."""
+    kind, charset = headers.get_content_type(), headers.get_content_charset()
+    if not body:
+        return Content({"body": ""})
+    if kind == "multipart/form-data":
+        return _multipart(body, headers)
+    if kind == "application/x-www-form-urlencoded":
+        # curl calls everything a form, JSON and files too.
+        bare = body.removeprefix(codecs.BOM_UTF8)
+        if bare.lstrip().startswith(b"{"):
+            return Content(incoming.as_fields(_json(body, charset)))
+        if FIRST_NAME.match(bare):
+            return Content(form(bare.rstrip(b"\r\n"), charset))
+    if _is_json(kind):
+        return Content(incoming.as_fields(_json(body, charset)))
+    # Some frameworks add a charset to every type.
+    if charset not in (None, "binary") and (kind.startswith("text/") or kind.endswith(("xml", "json", "urlencoded"))):
+        body = _text(body, charset).encode(errors="surrogatepass")
+    return Content(incoming.fields_of(body))
+
+
+def form(encoded: bytes, charset: str | None, what: str = "the form") -> dict[str, Any]:
+    """The fields of a form or a query. A repeated name gives a list. Raises Rejected."""
+    if encoded.count(b"&") >= MAX_FIELDS:
+        raise Rejected(f"{what} may have at most {MAX_FIELDS} fields", HTTPStatus.REQUEST_ENTITY_TOO_LARGE)
+    split = (pair.replace(b"+", b" ").partition(b"=") for pair in encoded.split(b"&") if pair)
+    pairs = [(unquote_to_bytes(name), unquote_to_bytes(value)) for name, _, value in split]
+    charset = charset or dict(pairs).get(b"_charset_", b"").decode("latin-1")  # as browsers name it
+    return _gathered((decoded(name, charset, what), decoded(value, charset, what)) for name, value in pairs)
+
+
+def decoded(data: bytes, charset: str | None, what: str) -> str:
+    """The text, in UTF-8 unless a charset is given. Raises Rejected."""
+    try:
+        codec = codecs.lookup(SUPERSETS.get(charset or "", charset or "utf-8")).name
+        if codec in NO_CHARSETS:
+            raise LookupError
+        return data.decode(SUPERSETS.get(codec, codec))
+    except UnicodeDecodeError:
+        raise Rejected(f"{what} is not in {charset or 'UTF-8'}; name its charset, or its type, in Content-Type") from None
+    except (LookupError, ValueError):
+        raise Rejected(f"the charset '{one_line(charset)}' is unknown; use UTF-8", HTTPStatus.UNSUPPORTED_MEDIA_TYPE) from None
+
+
+def _text(body: bytes, charset: str | None, what: str = "the body") -> str:
+    return decoded(body, next((codec for mark, codec in BYTE_ORDER_MARKS.items() if body.startswith(mark)), charset), what)
+
+
+def _is_json(kind: str) -> bool:
+    return kind in ("application/json", "text/json") or kind.endswith("+json")
+
+
+def _json(body: bytes, charset: str | None, what: str = "the body") -> Any:
+    try:
+        # Python knows UTF-16 by its zeros.
+        return incoming.parse_json(body if b"\0" in body[:4] else _text(body, charset, what))
+    except ValueError as error:
+        raise Rejected(f"{what} is not valid JSON: {one_line(error)}") from None
+
+
+def _gathered(pairs: Iterable[tuple[str, Any]]) -> dict[str, Any]:
+    values: dict[str, list[Any]] = {}
+    for name, value in pairs:
+        values.setdefault(name, []).append(value)
+    return {name: some[0] if len(some) == 1 else some for name, some in values.items()}
+
+
+def _multipart(body: bytes, headers: Message) -> Content:
+    """By RFC 7578. The field of a file has the file's name."""
+    parts = _parts(body, headers)
+    named = next((data.decode("latin-1") for head, data in parts if b'name="_charset_"' in head), None)
+    charset = headers.get_content_charset() or named
+    pairs: list[tuple[str, Any]] = []
+    files = []
+    for head, data in parts:
+        part = HeaderParser().parsestr(decoded(head, charset, "a header in the form"))
+        name = collapse_rfc2231_value(part.get_param("name", "", "Content-Disposition"))
+        if not name:
+            raise Rejected("a part of the form has no name in its Content-Disposition")
+        if part.get("Content-Transfer-Encoding", "binary").strip().lower() not in ("binary", "7bit", "8bit"):
+            raise Rejected("send the parts of a form without Content-Transfer-Encoding", HTTPStatus.UNSUPPORTED_MEDIA_TYPE)
+        file, kind, what = part.get_filename(), part.get_content_type(), f"the field '{one_line(name)}'"
+        if not file and _is_json(kind):
+            pairs.append((name, _json(data, part.get_content_charset(charset), what)))
+        elif not file and (not data or kind.startswith("text/") or kind.endswith("xml")):
+            pairs.append((name, _text(data, part.get_content_charset(charset), what)))
+        else:
+            files.append((_file_name(file or name), data))
+            pairs.append((name, files[-1][0]))
+    if len(files) > MAX_FILES:
+        raise Rejected(f"the form may have at most {MAX_FILES} files", HTTPStatus.REQUEST_ENTITY_TOO_LARGE)
+    return Content(_gathered(pairs), tuple(files))
+
+
+def _parts(body: bytes, headers: Message) -> list[tuple[bytes, bytes]]:
+    """Headers and data of each part. Python's parser for mail passes over a missing end, and is slow with large files."""
+    if not (boundary := headers.get_boundary()):
+        raise Rejected("the Content-Type of the form has no boundary")
+    delimiter = b"\r\n--" + re.escape(boundary.encode(errors="replace"))
+    whole, *rest = re.split(delimiter + rb"--[ \t]*(?:\r?\n|\Z)", b"\r\n" + body, maxsplit=1)
+    if not rest:
+        raise Rejected("the form does not end with its boundary")
+    parts = [part.partition(b"\r\n\r\n") for part in re.split(delimiter + rb"[ \t]*\r\n", whole, maxsplit=MAX_FIELDS + 1)[1:]]
+    if len(parts) > MAX_FIELDS:
+        raise Rejected(f"the form may have at most {MAX_FIELDS} fields", HTTPStatus.REQUEST_ENTITY_TOO_LARGE)
+    if any(not (gap or head.endswith(b"\r\n")) or len(head) > MAX_PART_HEADERS for head, gap, _ in parts):
+        raise Rejected("the headers of a part of the form have no end")
+    return [(head, data) for head, _, data in parts]
+
+
+def _file_name(given: str) -> str:
+    """Without folders, which some senders include."""
+    name = "".join(filter(str.isprintable, re.split(r"[/\\]", given)[-1]))
+    return name.encode()[-MAX_FILE_NAME:].decode(errors="ignore") if name.strip(".") else "file"

@@ -1,0 +1,26 @@
+"""The types of settings.json."""
+
+from typing import NotRequired, TypedDict
+
+
+class Signature(TypedDict):
+    secret: str
+    header: str
+    algorithm: str
+
+
+class Options(TypedDict):
+    url: NotRequired[str]
+    method: str
+    json: NotRequired[dict[str, str]]
+    headers: NotRequired[dict[str, str]]
+    answer: bool
+    username: NotRequired[str]
+    password: NotRequired[str]
+    token: NotRequired[str]
+    listen: NotRequired[int]
+    address: str
+    signature: NotRequired[Signature]
+    ca: NotRequired[str]
+    certificate: NotRequired[str]
+    privateKey: NotRequired[str]

@@ -1,0 +1,15 @@
+"""Checks the HMAC with which a caller has signed the body of its request. No I/O."""
+
+import base64
+import hmac
+from email.message import Message
+
+from options import Signature
+
+
+def is_signed(body: bytes, headers: Message, signature: Signature) -> bool:
+    """Senders write the HMAC in hex or in Base64, and some put `sha256=` before it."""
+    algorithm = signature["algorithm"]
+    digest = hmac.digest(signature["secret"].encode(), body, algorithm)
+    shown = headers.get(signature["header"], "").strip().removeprefix(f"{algorithm}=").encode(errors="replace")
+    return hmac.compare_digest(shown.lower(), digest.hex().encode()) or hmac.compare_digest(shown, base64.b64encode(digest))
