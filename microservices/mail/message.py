@@ -8,8 +8,8 @@ from email.message import EmailMessage
 from pathlib import Path
 
 import aion
+from options import Options
 from readymade import template
-from readymade.settings import Settings
 
 ADDRESS = re.compile(r"(?!.*=\?)[A-Za-z0-9.#$&'*+/=?^_`{|}~-]{1,64}@[A-Za-z0-9.-]{1,189}")
 MAX_SUBJECT = 500  # characters
@@ -18,7 +18,7 @@ MAX_ATTACHED = 25 * 1024 * 1024  # bytes of all files of a mail; few servers tak
 POLICY = policy.SMTP.clone(refold_source="none", cte_type="7bit")
 
 
-def recipients(settings: Settings, work: aion.Work) -> list[str]:
+def recipients(settings: Options, work: aion.Work) -> list[str]:
     """The addresses of `to`. An entry that is empty, by an optional field, is left out."""
     addresses = {template.fill(entry, work).strip(): entry for entry in settings["to"]}
     addresses.pop("", None)
@@ -30,7 +30,7 @@ def recipients(settings: Settings, work: aion.Work) -> list[str]:
     return list(addresses)
 
 
-def compose(settings: Settings, work: aion.Work, to: list[str]) -> bytes:
+def compose(settings: Options, work: aion.Work, to: list[str]) -> bytes:
     """The mail. A repeated one has the same Message-ID, by which many mailboxes show it once."""
     mail = EmailMessage(POLICY)
     mail.set_raw("From", settings["from"])

@@ -1,12 +1,20 @@
 """Against aiosmtpd."""
 
+import base64
 import contextlib
 import email
 import email.policy
+import json
+import socket
 import ssl
+import threading
+import time
+from http.server import BaseHTTPRequestHandler, HTTPServer
 from types import SimpleNamespace
+from urllib.parse import parse_qsl
 
 import pytest
+import smtp as connections
 from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import AuthResult
 from conftest import PATIENCE, Proxy, every, free_port
@@ -16,17 +24,27 @@ class Mailbox:
     def __init__(self):
         self.mails = []
         self.greylisted = {"grey@example.com"}
+        self.quotas = ["554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException"] * 2
 
-    async def handle_RCPT(self, _server, _session, envelope, address, _options):
+    async def auth_XOAUTH2(self, _server, arguments):
+        return AuthResult(success=base64.b64decode(arguments[1]) == b"user=aion@example.com\1auth=Bearer granted\1\1", handled=False)
+
+    async def handle_RCPT(self, _server, session, envelope, address, _options):
         if address in self.greylisted:
             self.greylisted.remove(address)
             return "451 4.7.1 Greylisted"
+        if envelope.mail_from.startswith("old"):
+            return f"554 5.7.1 <{envelope.mail_from}>: Sender address rejected: Access denied"
+        if "." not in session.host_name:
+            return f"504 5.5.2 <{session.host_name}>: Helo command rejected: need fully-qualified hostname"
         if address.startswith("nobody"):
-            return "550 5.1.1 No such user"
+            return f"550 5.1.1 <{address}>: Recipient address rejected: User unknown in relay recipient table"
         envelope.rcpt_tos.append(address)
         return "250 OK"
 
     async def handle_DATA(self, _server, _session, envelope):
+        if b"hurry" in envelope.content and self.quotas:
+            return self.quotas.pop()
         if b"lottery" in envelope.content:
             return "554 5.7.1 Spam"
         self.mails.append(SimpleNamespace(to=envelope.rcpt_tos, mail=email.message_from_bytes(envelope.content, policy=email.policy.default)))
@@ -72,12 +90,16 @@ def test_text_stays_text(device):
 
 def test_a_refusal_for_now_waits_and_one_for_good_goes_to_dead(device):
     with smtp(data_size_limit=5000) as (mails, settings, _):
-        device.start("mail", settings | {"to": ["shift@example.com", "{to?}"]})
+        settings |= {"to": ["shift@example.com", "{to?}"]}
         unknown, spam, large = device.put({"to": "nobody@example.com"}), device.put({"a": "lottery"}), device.put({"a": "x" * 6000})
-        device.handled(device.put({"to": "grey@example.com"}))
+        device.start("mail", settings | {"from": "old@example.com"})
+        device.logs("takes no mail from old@example.com")
+        device.stop()
+        device.start("mail", settings)
+        device.handled(device.put({"to": "grey@example.com", "a": "hurry"}))
     assert [one.to for one in mails] == [["shift@example.com"], ["shift@example.com", "grey@example.com"]]
     dead = dict(device.dead() for _ in range(3))
-    assert "No such user); the other recipients got" in dead[unknown] and "554 5.7.1 Spam" in dead[spam] and "552" in dead[large]
+    assert "recipient table); the other recipients got" in dead[unknown] and "554 5.7.1 Spam" in dead[spam] and "552" in dead[large]
 
 
 def test_it_attaches_only_files_of_the_data_folder(device):
@@ -115,3 +137,54 @@ def test_an_unknown_certificate_and_a_wrong_password_keep_the_kanban(device, cer
         device.start("mail", settings | {"password": "sesame"})
         device.handled(id)
     assert len(mails) == 1
+
+
+@pytest.mark.filterwarnings("ignore:Session.login_data")
+def test_it_signs_in_with_a_token_and_gets_a_new_one_after_a_refusal(device, certificate):
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(*certificate)
+    asked, wrong = [], "AADSTS7000215: Invalid client secret provided. Trace ID: "
+    answers = [(401, {"error": "invalid_client", "error_description": f"{wrong}{n}"}) for n in range(2)]
+    answers += [(200, {"token_type": "Bearer", "expires_in": 3599, "access_token": token}) for token in ("without-the-right", "granted")]
+
+    class Endpoint(BaseHTTPRequestHandler):
+        def do_POST(self):
+            asked.append(dict(parse_qsl(self.rfile.read(int(self.headers["Content-Length"])).decode())))
+            status, answer = answers.pop(0)
+            self.send_response(status)
+            self.send_header("Content-Length", len(json.dumps(answer)))
+            self.end_headers()
+            self.wfile.write(json.dumps(answer).encode())
+
+    with HTTPServer(("127.0.0.1", 0), Endpoint) as endpoint, smtp(auth_required=True, tls_context=context) as (mails, settings, _):
+        endpoint.socket = context.wrap_socket(endpoint.socket, server_side=True)
+        threading.Thread(target=endpoint.serve_forever, args=(0.02,), daemon=True).start()
+        oauth = {"url": f"https://127.0.0.1:{endpoint.server_port}/token", "clientId": "app", "clientSecret": "se&same+"}
+        device.start("mail", settings | {"security": "starttls", "ca": certificate[0].read_text(), "oauth": oauth})
+        device.handled([device.put({}) for _ in range(2)][-1])
+        endpoint.shutdown()
+    form = {"grant_type": "client_credentials", "client_id": "app", "client_secret": "se&same+", "scope": "https://outlook.office365.com/.default"}
+    assert asked == [form] * 4 and len(mails) == 2
+    assert device.log.count("Invalid client secret") == device.log.count("may send as aion@example.com") == 1 and "se&same" not in device.log
+
+
+def test_an_upload_may_take_longer_than_any_time_limit(monkeypatch):
+    limit, mail = 1.0, b"x" * 3_000_000 + b"\r\n"
+    for name in ("TIMEOUT", "LAST_REPLY_LIMIT"):
+        monkeypatch.setattr(connections, name, limit)
+
+    def slow_link(listener):
+        with listener.accept()[0] as client:
+            client.sendall(b"220 ready\r\n354 go on\r\n")
+            end = b""
+            while end != b"\n.\r\n":
+                end = (end + client.recv(16_384))[-4:]
+                time.sleep(0.01)
+            client.sendall(b"250 taken\r\n")
+
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        listener.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 65_536)
+        threading.Thread(target=slow_link, args=(listener,), daemon=True).start()
+        with contextlib.closing(connections.connect(*listener.getsockname(), None)) as server:
+            server.sock.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, 65_536)
+            assert server.data(mail) == (250, b"taken")

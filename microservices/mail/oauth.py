@@ -1,0 +1,59 @@
+"""Gets access tokens with OAuth's client credentials (RFC 6749, section 4.4)."""
+
+import http.client
+import json
+import ssl
+import time
+import urllib.request
+from typing import Any
+from urllib.parse import urlencode, urlsplit
+
+from options import OAuth
+from readymade.retry import TIMEOUT, TryLater, one_line
+
+MAX_ANSWER = 65_536  # bytes
+USUAL_LIFE = 600  # seconds of a token, if the server does not say
+
+
+class Tokens:
+    """Keeps a token for half of its life."""
+
+    def __init__(self, settings: OAuth, tls: ssl.SSLContext) -> None:
+        self._settings = settings
+        self._host = urlsplit(settings["url"]).netloc
+        # Without urllib's other handlers, it follows no redirect and returns a refusal like any answer.
+        self._opener = urllib.request.OpenerDirector()
+        self._opener.add_handler(urllib.request.ProxyHandler())
+        self._opener.add_handler(urllib.request.HTTPSHandler(context=tls))
+        self._token = ""
+        self._renew_at = 0.0
+
+    def current(self) -> str:
+        """Raises TryLater."""
+        if time.monotonic() >= self._renew_at:
+            status, answer = self._ask()
+            if not isinstance(token := answer.get("access_token"), str):
+                # Microsoft adds ids and a time, which would make each refusal a new sentence in the log.
+                words = str(answer.get("error_description") or answer.get("error") or "without a token").partition("Trace ID")[0]
+                raise TryLater(f"{self._host} answers {status} {one_line(words)}; check 'oauth'")
+            life = str(answer.get("expires_in"))
+            self._token, self._renew_at = token, time.monotonic() + (int(life) if life.isdecimal() else USUAL_LIFE) / 2
+        return self._token
+
+    def forget(self) -> None:
+        """After a refusal: a right that was granted meanwhile is only in a new token."""
+        self._renew_at = 0.0
+
+    def _ask(self) -> tuple[int, dict[str, Any]]:
+        settings = self._settings
+        form = {"grant_type": "client_credentials", "client_id": settings["clientId"], "client_secret": settings["clientSecret"]}
+        try:
+            with self._opener.open(settings["url"], urlencode(form | {"scope": settings["scope"]}).encode(), TIMEOUT) as response:
+                status, body = response.status, response.read(MAX_ANSWER)
+        except (OSError, http.client.HTTPException) as error:
+            raise TryLater(f"{self._host} can't be reached for a token: {one_line(getattr(error, 'reason', error))}") from None
+        try:
+            answer = json.loads(body)
+        except ValueError:
+            answer = None
+        return status, answer if isinstance(answer, dict) else {}

@@ -1,0 +1,30 @@
+"""The types of settings.json."""
+
+from typing import NotRequired, TypedDict
+
+
+class OAuth(TypedDict):
+    url: str
+    clientId: str
+    clientSecret: str
+    scope: str
+
+
+# Not a class, because `from` is a word of Python.
+Options = TypedDict(
+    "Options",
+    {
+        "host": str,
+        "port": NotRequired[int],
+        "security": str,
+        "username": NotRequired[str],
+        "password": NotRequired[str],
+        "oauth": NotRequired[OAuth],
+        "ca": NotRequired[str],
+        "from": str,
+        "to": list[str],
+        "subject": str,
+        "text": str,
+        "attach": bool,
+    },
+)

@@ -1,0 +1,57 @@
+"""A connection to an SMTP server, with the time limits and the greeting of RFC 5321."""
+
+import re
+import smtplib
+import socket
+import ssl
+from typing import Any
+
+from readymade.retry import TIMEOUT
+
+# Section 4.5.3.2. A server that scans a mail is silent meanwhile, and a client that gives up then sends the mail twice.
+REPLY_LIMIT = 300.0  # seconds for an answer, or for one block of the mail
+LAST_REPLY_LIMIT = 600.0  # seconds, once the mail is under way
+BLOCK = 16_384  # bytes
+FULL_NAME = re.compile(r"(?!localhost\.)(?:[A-Za-z0-9][A-Za-z0-9-]*\.)+[A-Za-z]{2,}")
+
+
+def own_name(host_name: str, address: str) -> str:
+    """The name for EHLO. Servers refuse one without a domain; section 4.1.4 asks for the address then."""
+    if FULL_NAME.fullmatch(host_name):
+        return host_name
+    return f"[IPv6:{address.partition('%')[0]}]" if ":" in address else f"[{address}]"
+
+
+class _Patient(smtplib.SMTP):
+    limit = REPLY_LIMIT
+
+    def send(self, data: Any) -> None:
+        # A socket's time limit covers a whole call, however large and however slow the link.
+        for at in range(0, len(data), BLOCK):
+            super().send(data[at : at + BLOCK])
+
+    def getreply(self) -> tuple[int, bytes]:
+        if self.sock:
+            self.sock.settimeout(self.limit)
+        return super().getreply()
+
+    def data(self, msg: Any) -> tuple[int, bytes]:
+        self.limit = LAST_REPLY_LIMIT
+        try:
+            return super().data(msg)
+        finally:
+            self.limit = TIMEOUT  # only QUIT follows
+
+
+class _PatientTls(_Patient, smtplib.SMTP_SSL):
+    pass
+
+
+def connect(host: str, port: int, tls: ssl.SSLContext | None) -> smtplib.SMTP:
+    """A connection that has got the server's greeting. Raises OSError."""
+    # With a name of its own smtplib does not ask DNS for one, which takes long on a device without it.
+    name = socket.gethostname()
+    smtp = _PatientTls(host, port, name, timeout=TIMEOUT, context=tls) if tls else _Patient(host, port, name, timeout=TIMEOUT)
+    assert smtp.sock
+    smtp.local_hostname = own_name(name, smtp.sock.getsockname()[0])
+    return smtp
