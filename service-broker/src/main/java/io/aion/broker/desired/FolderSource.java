@@ -1,5 +1,6 @@
 package io.aion.broker.desired;
 
+import io.aion.spring.OwnFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -69,13 +70,13 @@ final class FolderSource implements ServicesSource {
     public void replace(byte[] content) throws CannotApply {
         Path file = file();
         try {
-            Path written = AtomicFile.target(file).getParent();
+            Path written = OwnFile.shared(file).folder();
             if (!Files.isWritable(written)) {
                 throw new CannotApply(
                         written + " is not writable: if it is a mounted ConfigMap, change that, otherwise give AION's"
                                 + " user write permission");
             }
-            AtomicFile.replace(file, content);
+            OwnFile.shared(file).write(content);
         } catch (IOException e) {
             throw new CannotApply(file + " can't be replaced: " + e, e);
         }

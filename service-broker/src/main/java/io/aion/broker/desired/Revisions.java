@@ -1,5 +1,6 @@
 package io.aion.broker.desired;
 
+import io.aion.spring.OwnFile;
 import io.aion.spring.ServicesView;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -123,9 +124,8 @@ final class Revisions {
         String id = TIME.format(next(all)) + "-" + TextVersion.of(content).substring(0, 12) + ".yml";
         // First: other services must never see the revision without it, also after a kill.
         keepPart(id, ownPart);
-        AtomicFile.replace(folder.resolve(id), content);
-        AtomicFile.replace(
-                folder.resolve(id + AUTHOR), (author.via() + "\n" + author.name()).getBytes(StandardCharsets.UTF_8));
+        OwnFile.shared(folder.resolve(id)).write(content);
+        OwnFile.shared(folder.resolve(id + AUTHOR)).write((author.via() + "\n" + author.name()).getBytes(StandardCharsets.UTF_8));
         List<Revision> now = list();
         for (Revision old : now.subList(Math.min(kept, now.size()), now.size())) {
             Files.deleteIfExists(folder.resolve(old.id() + AUTHOR));
@@ -142,7 +142,7 @@ final class Revisions {
         }
         byte[] content = part.get().getBytes(StandardCharsets.UTF_8);
         if (!Files.exists(file) || !Arrays.equals(Files.readAllBytes(file), content)) {
-            AtomicFile.replace(file, content);
+            OwnFile.shared(file).write(content);
         }
     }
 

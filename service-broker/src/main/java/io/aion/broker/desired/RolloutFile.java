@@ -1,5 +1,6 @@
 package io.aion.broker.desired;
 
+import io.aion.spring.OwnFile;
 import io.aion.broker.desired.rollout.RolloutState;
 import io.aion.services.ProgramPins;
 import java.io.IOException;
@@ -65,7 +66,7 @@ final class RolloutFile {
         try {
             if (unwritten) {
                 byte[] content = JsonMapper.shared().writeValueAsBytes(state);
-                AtomicFile.replace(file, content);
+                OwnFile.shared(file).write(content);
                 seen = content;
                 unwritten = false;
             } else {

@@ -1,5 +1,6 @@
 package io.aion.broker.desired;
 
+import io.aion.spring.OwnFile;
 import io.aion.services.split.Worker;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -85,8 +86,7 @@ final class WorkerList {
         Stream.concat(others.stream(), changed.stream()).forEach(worker -> byName.put(worker.name(), worker));
         Collection<Worker> next = byName.values();
         if (!Set.copyOf(next).equals(Set.copyOf(workers))) {
-            AtomicFile.replace(
-                    file, JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsBytes(next));
+            OwnFile.shared(file).write(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsBytes(next));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.aion.broker.desired;
 
+import io.aion.spring.OwnFile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -112,7 +113,7 @@ class HarmfulFileTest {
     }
 
     private void write(String content) throws IOException {
-        AtomicFile.replace(folder.resolve("services.yml"), bytes(content));
+        OwnFile.shared(folder.resolve("services.yml")).write(bytes(content));
     }
 
     private static byte[] bytes(String text) {
