@@ -3,6 +3,7 @@ package io.aion.broker;
 import io.aion.broker.api.ShownInstances;
 import io.aion.broker.api.original.OriginalServer;
 import io.aion.broker.desired.DesiredFile;
+import io.aion.broker.desired.FleetStore;
 import io.aion.broker.desired.OriginalWorkers;
 import io.aion.broker.desired.ProgramApply;
 import io.aion.broker.leadership.Leadership;
@@ -16,8 +17,8 @@ class OriginalToolsConfiguration {
 
     /** Also while the port is closed: a {@code targetNode} that names such a worker keeps its meaning. */
     @Bean
-    OriginalWorkers originalWorkers(DesiredFile file) {
-        return new OriginalWorkers(file);
+    OriginalWorkers originalWorkers(DesiredFile file, FleetStore store) {
+        return new OriginalWorkers(file, store);
     }
 
     /** Not declared as the server, so that Spring loads no class of gRPC while the port is closed. */

@@ -22,6 +22,7 @@ import io.aion.broker.dead.Drain;
 import io.aion.broker.dead.QueueEmptier;
 import io.aion.broker.desired.DesiredFile;
 import io.aion.broker.desired.DesiredSettings;
+import io.aion.broker.desired.FleetStore;
 import io.aion.broker.desired.ProgramApply;
 import io.aion.broker.desired.ProgramSweeper;
 import io.aion.broker.desired.ServicesDir;
@@ -139,24 +140,26 @@ public class ServiceBrokerConfiguration {
     }
 
     @Bean
-    DesiredSettings desiredSettings(ServiceBrokerProperties properties, AionHome home, ServicesDir servicesDir) {
+    DesiredSettings desiredSettings(ServiceBrokerProperties properties, AionHome home) {
         return new DesiredSettings(
-                home.config(),
-                properties.fileLimit().toBytes(),
-                properties.revisions(),
-                properties.resync(),
-                new Programs(home.root(), servicesDir.folder()));
+                home.config(), properties.fileLimit().toBytes(), properties.revisions(), properties.resync());
+    }
+
+    @Bean
+    FleetStore fleetStore(AionHome home, ServicesDir servicesDir) {
+        return new FleetStore(home.config(), new Programs(home.root(), servicesDir.folder()));
     }
 
     @Bean(initMethod = "start")
-    ProgramSweeper programSweeper(DesiredFile file, DesiredSettings settings, Leadership leadership, Clock clock) {
-        return new ProgramSweeper(file, settings, leadership::acts, clock);
+    ProgramSweeper programSweeper(DesiredFile file, FleetStore store, Leadership leadership, Clock clock) {
+        return new ProgramSweeper(file, store, leadership::acts, clock);
     }
 
     @Bean
     DesiredFile desiredFile(
             ServiceBrokerProperties properties,
             DesiredSettings settings,
+            FleetStore fleet,
             TopologyOwner topology,
             Leadership leadership,
             ObjectProvider<KubernetesSupport> kubernetes,
@@ -166,6 +169,7 @@ public class ServiceBrokerConfiguration {
         DesiredFile file = DesiredFile.open(
                 configMap.isEmpty() ? settings.file() : kubernetes.getObject().services(configMap),
                 settings,
+                fleet,
                 services -> warnings(services, properties, topology),
                 leadership::acts,
                 clock);
@@ -179,8 +183,8 @@ public class ServiceBrokerConfiguration {
     }
 
     @Bean
-    Workers workers(DesiredFile file, ServiceBrokerProperties properties, Clock clock) {
-        return new Workers(file, properties.rolloutStep(), clock, System::nanoTime);
+    Workers workers(DesiredFile file, FleetStore store, ServiceBrokerProperties properties, Clock clock) {
+        return new Workers(file, store, properties.rolloutStep(), clock, System::nanoTime);
     }
 
     @Bean

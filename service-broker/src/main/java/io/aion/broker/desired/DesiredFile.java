@@ -1,8 +1,5 @@
 package io.aion.broker.desired;
 
-import io.aion.broker.desired.programs.Programs;
-import io.aion.broker.desired.rollout.RolloutState;
-import io.aion.broker.desired.rollout.RolloutState.Release;
 import io.aion.services.Fault;
 import io.aion.services.ProgramPins;
 import io.aion.services.ServicesFile;
@@ -15,18 +12,14 @@ import java.nio.file.Files;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,33 +32,33 @@ public final class DesiredFile implements Desired, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(DesiredFile.class);
     private final ServicesSource source;
     private final long limit;
-    private final Programs programs;
+    private final FleetFacts fleet;
     private final Revisions revisions;
     private final Function<ServicesFile, List<Fault>> warnings;
     private final BooleanSupplier acts;
     private final SourceReader reader;
     private final List<Consumer<ServicesFile>> listeners = new CopyOnWriteArrayList<>();
-    private final WorkerList workers;
-    private final RolloutFile rollouts;
     private volatile SplitFile split = SplitFile.wrong(List.of());
     private volatile byte[] good = new byte[0];
     private volatile List<Fault> faults = List.of();
     private boolean takenBack;
+    private boolean sawTakeBack;
+    private List<Worker> splitFor = List.of();
+    private String revision = "";
 
     private DesiredFile(
             ServicesSource source,
             DesiredSettings settings,
+            FleetFacts fleet,
             Function<ServicesFile, List<Fault>> warnings,
             BooleanSupplier acts,
             Clock clock) {
         this.source = source;
         this.limit = settings.limit();
         this.reader = new SourceReader(source, limit);
-        this.programs = settings.programs();
+        this.fleet = fleet;
         this.warnings = warnings;
         this.acts = acts;
-        this.workers = new WorkerList(settings.folder());
-        this.rollouts = new RolloutFile(settings.folder());
         this.revisions = new Revisions(settings.folder().resolve("revisions"), settings.revisions(), clock);
     }
 
@@ -79,13 +72,15 @@ public final class DesiredFile implements Desired, AutoCloseable {
     public static DesiredFile open(
             ServicesSource source,
             DesiredSettings settings,
+            FleetFacts fleet,
             Function<ServicesFile, List<Fault>> warnings,
             BooleanSupplier acts,
             Clock clock)
             throws IOException {
         Files.createDirectories(settings.folder());
-        DesiredFile file = new DesiredFile(source, settings, warnings, acts, clock);
-        file.workers.read();
+        DesiredFile file = new DesiredFile(source, settings, fleet, warnings, acts, clock);
+        fleet.read();
+        file.splitFor = fleet.workers();
         file.recall();
         file.look();
         file.faults = FileFaults.withoutEndsEverything(file.faults);
@@ -106,6 +101,28 @@ public final class DesiredFile implements Desired, AutoCloseable {
     @Override
     public void onChange(Consumer<ServicesFile> listener) {
         listeners.add(listener);
+    }
+
+    /** The last valid file, after a change of the workers or a take-back has had its effect on it. */
+    public synchronized FileInEffect inEffect() {
+        followFleet();
+        return new FileInEffect(new String(good, StandardCharsets.UTF_8), revision, split, takenBack);
+    }
+
+    /** Splits the file anew if the workers have changed, and goes back to the earlier one if a roll-out has taken it back. */
+    public synchronized void followFleet() {
+        followWorkers();
+        followRollout();
+    }
+
+    /** The part of each worker in the last valid file. */
+    public Map<String, DevicePart> parts() {
+        return split.workers();
+    }
+
+    /** What a text means that an AION has accepted before, for the workers of today. */
+    public SplitFile parseAccepted(byte[] content) {
+        return ServicesText.parseAccepted(content, source.name(), fleet);
     }
 
     /** The text of the last good file; empty until there is one. */
@@ -140,6 +157,7 @@ public final class DesiredFile implements Desired, AutoCloseable {
     public synchronized void keep() {
         if (good.length > 0 && acts.getAsBoolean()) {
             revisions.keep(good, split.ownText(), source.place());
+            revision = revisions.newest();
         }
     }
 
@@ -184,7 +202,7 @@ public final class DesiredFile implements Desired, AutoCloseable {
         if (applied.changed() || Applied.anyError(faults)) {
             source.replace(content);
             // Whoever applies it again wants a new roll-out.
-            rollouts.takenBack(content).ifPresent(state -> rollouts.set(state.atOnce(state.earlier())));
+            fleet.tryAgain(content);
             revisions.by(author, this::look);
         }
         if (!isKept()) {
@@ -212,89 +230,40 @@ public final class DesiredFile implements Desired, AutoCloseable {
     }
 
     private void recall() throws IOException {
-        for (Revision revision : revisions.list()) {
-            byte[] content = revisions.content(revision.id()).orElse(new byte[0]);
+        for (Revision kept : revisions.list()) {
+            byte[] content = revisions.content(kept.id()).orElse(new byte[0]);
             SplitFile recalled = parseAccepted(content);
             if (recalled.own().isPresent()) {
                 split = recalled;
                 good = content;
+                revision = kept.id();
                 return;
             }
         }
     }
 
-    List<Worker> workers() {
-        return workers.of(false);
-    }
-
-    List<Worker> originalWorkers() {
-        return workers.of(true);
-    }
-
-    synchronized void setOriginalWorkers(Collection<Worker> next) throws IOException {
-        workers.writeOriginal(next);
-        followWorkers();
-    }
-
-    /** The part of each worker in the last good file. */
-    Map<String, DevicePart> parts() {
-        return split.workers();
-    }
-
-    SplitFile split() {
-        return split;
-    }
-
-    /** No file takes effect meanwhile. The methods for roll-outs need that. */
-    synchronized <T> T locked(Supplier<T> work) {
-        return work.get();
-    }
-
-    /** The last good file. */
-    Release release() {
-        return new Release(TextVersion.of(good), revisions.newest(), new String(good, StandardCharsets.UTF_8));
-    }
-
-    @Nullable
-    RolloutState rollout() {
-        return rollouts.state();
-    }
-
-    /** Stores the state. If that takes the last good file back, the earlier one is in effect when this returns. */
-    void setRollout(RolloutState next) {
-        rollouts.set(next);
-        followRollout();
-    }
-
-    /** Whether the file as it lies there is one that a roll-out has taken back. */
-    boolean isTakenBack() {
-        return takenBack;
-    }
-
     /** A file that was taken back counts as one with an error: AION does not overwrite what the user wrote. */
     private void followRollout() {
-        if (rollouts.follow()) {
-            rollouts.takenBack(good).ifPresent(state -> {
-                byte[] earlier = state.earlier().bytes();
-                SplitFile parsed = parseAccepted(earlier);
-                if (parsed.own().isPresent()) {
-                    revisions.by(Author.ROLLOUT, () -> use(parsed, earlier));
-                }
-            });
-            reader.last().ifPresent(this::take);
+        if (sawTakeBack == fleet.hasTakenBack()) {
+            return;
         }
-    }
-
-    /** Writes the list of workers, and splits the file anew if that has changed. */
-    synchronized void setWorkers(Collection<Worker> next, Set<String> joined) throws IOException {
-        workers.write(next, joined);
-        followWorkers();
+        sawTakeBack = !sawTakeBack;
+        fleet.takeBackOf(good).ifPresent(takeBack -> {
+            byte[] earlier = takeBack.earlier().getBytes(StandardCharsets.UTF_8);
+            SplitFile parsed = parseAccepted(earlier);
+            if (parsed.own().isPresent()) {
+                revisions.by(Author.ROLLOUT, () -> use(parsed, earlier));
+            }
+        });
+        reader.last().ifPresent(this::take);
     }
 
     private void followWorkers() {
-        if (!workers.read()) {
+        List<Worker> workers = fleet.workers();
+        if (workers.equals(splitFor)) {
             return;
         }
+        splitFor = workers;
         SplitFile again = parseAccepted(good);
         if (known() && again.own().isPresent()) {
             pinAndUse(again, good);
@@ -303,12 +272,8 @@ public final class DesiredFile implements Desired, AutoCloseable {
         reader.last().ifPresent(this::take);
     }
 
-    SplitFile parseAccepted(byte[] content) {
-        return ServicesText.parseAccepted(content, source.name(), workers);
-    }
-
     private SplitFile parse(byte[] content) {
-        return ServicesText.parse(content, source.name(), limit, workers, ProgramPins.sameFile(content, good));
+        return ServicesText.parse(content, source.name(), limit, fleet, ProgramPins.sameFile(content, good));
     }
 
     /** Reads the file if it is another one than last time. */
@@ -316,17 +281,17 @@ public final class DesiredFile implements Desired, AutoCloseable {
         if (!isKept()) {
             keep();
         }
-        followWorkers();
-        followRollout();
+        fleet.read();
+        followFleet();
         reader.read(good.length > 0, this::take, found -> faults = found);
     }
 
     private void take(byte[] content) {
         String path = source.place();
-        Optional<RolloutState> stopped = rollouts.takenBack(content);
+        Optional<FleetFacts.TakeBack> stopped = fleet.takeBackOf(content);
         takenBack = stopped.isPresent();
         if (stopped.isPresent()) {
-            faults = FileFaults.takenBack(source.name(), stopped.get());
+            faults = FileFaults.takenBack(source.name(), stopped.get().why());
             return;
         }
         SplitFile parsed = parse(content);
@@ -345,8 +310,8 @@ public final class DesiredFile implements Desired, AutoCloseable {
     }
 
     private void pinAndUse(SplitFile parsed, byte[] content) {
-        PinnedFile next = new PinnedFile(content, parsed)
-                .completed(new PinnedFile(good, split), programs, source.name(), this::parseAccepted);
+        ParsedFile next = fleet.pinned(
+                new ParsedFile(content, parsed), new ParsedFile(good, split), source.name(), this::parseAccepted);
         use(next.split(), next.text());
     }
 

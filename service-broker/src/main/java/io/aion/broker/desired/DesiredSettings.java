@@ -1,6 +1,5 @@
 package io.aion.broker.desired;
 
-import io.aion.broker.desired.programs.Programs;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -11,14 +10,8 @@ import java.time.Duration;
  * @param limit largest file, in bytes
  * @param revisions how many earlier files are kept in the folder {@code revisions} beside it
  * @param poll how often the file is looked at where the operating system says nothing of a change
- * @param programs the folders that travel to workers
  */
-public record DesiredSettings(Path folder, long limit, int revisions, Duration poll, Programs programs) {
-
-    /** For a folder in AION's home that also has the programs. */
-    public DesiredSettings(Path folder, long limit, int revisions, Duration poll) {
-        this(folder, limit, revisions, poll, new Programs(folder.resolve("..").normalize(), folder));
-    }
+public record DesiredSettings(Path folder, long limit, int revisions, Duration poll) {
 
     /** The file in that folder. */
     public ServicesSource file() {

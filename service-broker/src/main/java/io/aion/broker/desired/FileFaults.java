@@ -1,7 +1,5 @@
 package io.aion.broker.desired;
 
-import io.aion.broker.desired.rollout.Rollout;
-import io.aion.broker.desired.rollout.RolloutState;
 import io.aion.services.Fault;
 import io.aion.services.Fault.Severity;
 import io.aion.services.ServicesFile;
@@ -50,12 +48,10 @@ final class FileFaults {
         return error(name, place + " does not exist", advice);
     }
 
-    static List<Fault> takenBack(String name, RolloutState state) {
-        String why =
-                state.rollout() instanceof Rollout rollout && !rollout.why().isEmpty() ? ": " + rollout.why() : "";
+    static List<Fault> takenBack(String name, String why) {
         return error(
                 name,
-                "the roll-out of this file was taken back" + why,
+                "the roll-out of this file was taken back" + (why.isEmpty() ? "" : ": " + why),
                 "correct it and apply it again, or keep the earlier one with: aionctl rollback");
     }
 

@@ -41,11 +41,13 @@ public final class OriginalWorkers {
     private record Connected(String address, Connection connection, String sent, Map<String, Boolean> started) {}
 
     private final DesiredFile file;
+    private final WorkerList workers;
     private final Map<String, Connected> connected = new HashMap<>();
     private String logged = "";
 
-    public OriginalWorkers(DesiredFile file) {
+    public OriginalWorkers(DesiredFile file, FleetStore store) {
         this.file = file;
+        workers = store.workerList();
     }
 
     /** What these workers call this device. */
@@ -71,14 +73,14 @@ public final class OriginalWorkers {
 
     private Optional<String> list(String name, String address) {
         Optional<Worker> worker = Worker.ofOriginal(name, masterName());
-        List<Worker> listed = new ArrayList<>(file.originalWorkers());
+        List<Worker> listed = new ArrayList<>(workers.of(true));
         if (worker.isEmpty()) {
             return Optional.of("NODE_NAME is not the name of a node");
         }
         if (name.equals(masterName())) {
             return Optional.of("'" + name + "' is the master, which runs its microservices itself; delete this worker");
         }
-        if (file.workers().stream().anyMatch(other -> other.name().equals(name) && !other.removed())) {
+        if (workers.of(false).stream().anyMatch(other -> other.name().equals(name) && !other.removed())) {
             return Optional.of("a worker '" + name + "' has joined with its key, and keeps that name");
         }
         if (connected.get(name) instanceof Connected other && !other.address().equals(address)) {
@@ -95,7 +97,8 @@ public final class OriginalWorkers {
     /** @return why that has failed */
     private Optional<String> write(List<Worker> listed) {
         try {
-            file.setOriginalWorkers(listed);
+            workers.writeOriginal(listed);
+            file.followFleet();
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of("the master can't write its list of workers: " + e);
@@ -123,7 +126,7 @@ public final class OriginalWorkers {
 
     /** Sends each connected worker its part if it lacks that, and forgets those that are away and have nothing to run. */
     public synchronized void deliver() {
-        List<Worker> listed = file.originalWorkers();
+        List<Worker> listed = workers.of(true);
         for (String name : List.copyOf(connected.keySet())) {
             if (listed.stream().noneMatch(worker -> worker.name().equals(name))
                     && connected.remove(name) instanceof Connected replaced) {
@@ -154,7 +157,7 @@ public final class OriginalWorkers {
 
     /** All that are listed. */
     public synchronized List<WorkerStatus> status() {
-        return file.originalWorkers().stream()
+        return workers.of(true).stream()
                 .map(worker -> {
                     DevicePart part = file.parts().get(worker.name());
                     int count = part == null ? 0 : part.file().microservices().size();

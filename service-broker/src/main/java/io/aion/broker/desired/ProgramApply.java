@@ -19,10 +19,12 @@ public final class ProgramApply {
 
     private final DesiredFile file;
     private final DesiredSettings settings;
+    private final FleetStore store;
 
-    public ProgramApply(DesiredFile file, DesiredSettings settings) {
+    public ProgramApply(DesiredFile file, DesiredSettings settings, FleetStore store) {
         this.file = file;
         this.settings = settings;
+        this.store = store;
     }
 
     /**
@@ -43,13 +45,13 @@ public final class ProgramApply {
     }
 
     private PinnedText pin(byte[] text, Unpinned unpinned) {
-        if (file.workers().isEmpty()
+        if (store.workerList().of(false).isEmpty()
                 || text.length > settings.limit()
                 || DevicePart.masterOf(text).isPresent()) {
             return new PinnedText(text, Map.of());
         }
         byte[] content = ServicesText.utf8(text, settings.limit());
-        return settings.programs()
+        return store.programs()
                 .pin(
                         unpinned == Unpinned.LEAVE ? content : ProgramPins.without(content),
                         Programs.folders(file.parseAccepted(content)),

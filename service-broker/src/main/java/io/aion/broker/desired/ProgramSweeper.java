@@ -24,15 +24,15 @@ public final class ProgramSweeper implements AutoCloseable {
     private static final Duration SPARED = Duration.ofDays(1);
 
     private final DesiredFile file;
-    private final DesiredSettings settings;
+    private final FleetStore store;
     private final BooleanSupplier acts;
     private final Clock clock;
     private final Thread thread = Thread.ofVirtual().name("program-sweeper").unstarted(this::run);
 
     /** @param acts whether it is for this broker to do */
-    public ProgramSweeper(DesiredFile file, DesiredSettings settings, BooleanSupplier acts, Clock clock) {
+    public ProgramSweeper(DesiredFile file, FleetStore store, BooleanSupplier acts, Clock clock) {
         this.file = file;
-        this.settings = settings;
+        this.store = store;
         this.acts = acts;
         this.clock = clock;
     }
@@ -67,14 +67,14 @@ public final class ProgramSweeper implements AutoCloseable {
                     .ifPresent(text -> ids.addAll(ProgramPins.of(text).values()));
         }
         // A roll-out can go back to a file that is older than all revisions.
-        Path rollout = settings.folder().resolve("rollout.json");
+        Path rollout = store.rollouts().path();
         if (Files.exists(rollout)) {
             ProgramPins.ID
                     .matcher(Files.readString(rollout, StandardCharsets.ISO_8859_1))
                     .results()
                     .forEach(id -> ids.add(id.group()));
         }
-        settings.programs().sweep(ids, clock.instant().minus(SPARED));
+        store.programs().sweep(ids, clock.instant().minus(SPARED));
     }
 
     @Override

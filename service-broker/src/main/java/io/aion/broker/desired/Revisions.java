@@ -125,7 +125,8 @@ final class Revisions {
         // First: other services must never see the revision without it, also after a kill.
         keepPart(id, ownPart);
         OwnFile.shared(folder.resolve(id)).write(content);
-        OwnFile.shared(folder.resolve(id + AUTHOR)).write((author.via() + "\n" + author.name()).getBytes(StandardCharsets.UTF_8));
+        OwnFile.shared(folder.resolve(id + AUTHOR))
+                .write((author.via() + "\n" + author.name()).getBytes(StandardCharsets.UTF_8));
         List<Revision> now = list();
         for (Revision old : now.subList(Math.min(kept, now.size()), now.size())) {
             Files.deleteIfExists(folder.resolve(old.id() + AUTHOR));

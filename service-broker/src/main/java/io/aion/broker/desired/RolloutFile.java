@@ -1,13 +1,14 @@
 package io.aion.broker.desired;
 
-import io.aion.spring.OwnFile;
 import io.aion.broker.desired.rollout.RolloutState;
 import io.aion.services.ProgramPins;
+import io.aion.spring.OwnFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -15,7 +16,7 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Keeps the state of the newest roll-out on disk. {@link DesiredFile}'s lock guards all but {@link #state}. */
+/** Keeps the state of the newest roll-out on disk. */
 final class RolloutFile {
 
     private static final Logger log = LoggerFactory.getLogger(RolloutFile.class);
@@ -24,11 +25,14 @@ final class RolloutFile {
     private volatile @Nullable RolloutState state;
     private byte[] seen = {};
     private boolean unwritten;
-    private boolean wasTakenBack;
     private String fault = "";
 
     RolloutFile(Path folder) {
         file = folder.resolve("rollout.json");
+    }
+
+    Path path() {
+        return file;
     }
 
     @Nullable
@@ -47,22 +51,24 @@ final class RolloutFile {
                                 .containsAll(ProgramPins.of(content).entrySet()));
     }
 
-    /** Takes effect also if the disk is full: that must not keep a harmful change in place. */
-    void set(RolloutState next) {
+    /**
+     * Takes effect also if the disk is full: that must not keep a harmful change in place.
+     *
+     * @param expected the state that the next one was made from
+     * @return false, and nothing has changed, if another state has come since
+     */
+    synchronized boolean replace(@Nullable RolloutState expected, RolloutState next) {
+        if (!Objects.equals(state, expected)) {
+            return false;
+        }
         state = next;
         unwritten = true;
         synchronize();
+        return true;
     }
 
-    /** Reads what another broker may have written. @return whether a file has been taken back, or no longer is, since the last call */
-    boolean follow() {
-        synchronize();
-        boolean before = wasTakenBack;
-        wasTakenBack = state != null && state.takenBack();
-        return before != wasTakenBack;
-    }
-
-    private void synchronize() {
+    /** Writes a state that the disk had no room for, or else reads what another service broker may have written. */
+    synchronized void synchronize() {
         try {
             if (unwritten) {
                 byte[] content = JsonMapper.shared().writeValueAsBytes(state);

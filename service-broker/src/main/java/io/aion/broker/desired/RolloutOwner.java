@@ -4,6 +4,8 @@ import io.aion.broker.desired.rollout.ActivityHistory;
 import io.aion.broker.desired.rollout.AffectedWorker;
 import io.aion.broker.desired.rollout.Baseline;
 import io.aion.broker.desired.rollout.ComparedWorker;
+import io.aion.broker.desired.rollout.PartChanges;
+import io.aion.broker.desired.rollout.ReleasePlan;
 import io.aion.broker.desired.rollout.Rollout;
 import io.aion.broker.desired.rollout.Rollout.State;
 import io.aion.broker.desired.rollout.RolloutPlan;
@@ -26,14 +28,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Carries out what {@link RolloutPlan} decides, and says which part each worker is to run now. It stores each move before a worker learns of it.
- * {@link Workers} guards it, and also locks the file for {@link #view} and {@link #steer}.
+ * {@link Workers} guards it.
  */
 final class RolloutOwner {
 
@@ -43,6 +44,7 @@ final class RolloutOwner {
     private static final int VERDICTS_IN_A_SLOT = 5;
 
     private final DesiredFile file;
+    private final FleetStore store;
     private final boolean staged;
     private final long slotNanos;
     private final Clock clock;
@@ -50,8 +52,10 @@ final class RolloutOwner {
     private final Map<String, ActivityHistory> histories = new HashMap<>();
     private Map<String, WorkerReport> connected = Map.of();
 
-    /** The file that {@link #changes} was made from. */
+    /** The file and the state that {@link #changes} was made from. */
     private SplitFile split = SplitFile.wrong(List.of());
+
+    private @Nullable RolloutState planned;
 
     private Map<String, PartChanges.Entry> changes = Map.of();
     private StepVerdict verdict = StepVerdict.NONE;
@@ -63,8 +67,9 @@ final class RolloutOwner {
     private record Watch(List<String> devices, Phase phase, long since) {}
 
     /** @param step shortest time of a step; zero for no roll-outs */
-    RolloutOwner(DesiredFile file, Duration step, Clock clock, LongSupplier nanos) {
+    RolloutOwner(DesiredFile file, FleetStore store, Duration step, Clock clock, LongSupplier nanos) {
         this.file = file;
+        this.store = store;
         staged = step.isPositive();
         slotNanos = Math.max(1, step.toNanos() / ActivityHistory.STEP);
         this.clock = clock;
@@ -76,17 +81,11 @@ final class RolloutOwner {
         connected = reports;
         long slot = slot();
         reports.forEach((name, report) -> history(name).add(slot, report.file().version(), report.health()));
+        followFile();
         boolean due = watch == null || nanos.getAsLong() - judgedAt >= slotNanos / VERDICTS_IN_A_SLOT;
-        file.locked(() -> {
-            followFile();
-            if (file.rollout() instanceof RolloutState state
-                    && state.rollout() instanceof Rollout now
-                    && now.active()
-                    && (due || watch == null)) {
-                advance(state, now);
-            }
-            return true;
-        });
+        if (due && planned instanceof RolloutState state && state.rollout() instanceof Rollout now && now.active()) {
+            advance(state, now);
+        }
     }
 
     /** Null while the master has no valid file. */
@@ -100,14 +99,14 @@ final class RolloutOwner {
     /** Whether a change for this worker is held back. */
     boolean waits(String worker) {
         return changes.containsKey(worker)
-                && file.rollout() instanceof RolloutState state
+                && planned instanceof RolloutState state
                 && state.rollout() instanceof Rollout now
                 && now.active()
                 && !now.reaches(worker);
     }
 
     RolloutView view() {
-        if (!(file.rollout() instanceof RolloutState state && state.rollout() instanceof Rollout now)) {
+        if (!(planned instanceof RolloutState state && state.rollout() instanceof Rollout now)) {
             return RolloutView.NONE;
         }
         long left = now.state() == State.RUNNING && watch != null && watch.phase() == Phase.WATCHING
@@ -124,7 +123,7 @@ final class RolloutOwner {
 
     /** See {@link Workers#steer}. */
     void steer(State wanted) {
-        if (!(file.rollout() instanceof RolloutState state && state.rollout() instanceof Rollout now)) {
+        if (!(planned instanceof RolloutState state && state.rollout() instanceof Rollout now)) {
             throw Problem.conflict("there is no roll-out; one begins when 'aionctl apply' changes a worker's part");
         }
         boolean ends = wanted == State.DONE || wanted == State.UNDONE;
@@ -135,7 +134,7 @@ final class RolloutOwner {
                     now.takenBack()
                             ? "the roll-out was taken back already"
                             : "the roll-out is done; 'aionctl rollback' takes all devices back");
-        } else if (!file.isTakenBack()) {
+        } else if (!file.inEffect().replacesTakenBack()) {
             throw Problem.conflict("services.yml no longer holds the change; apply it again");
         } else {
             set(
@@ -145,70 +144,51 @@ final class RolloutOwner {
         }
     }
 
+    /** An apply can store a state at any time. If one comes between, the plan is made again. */
     private void followFile() {
+        RolloutState state;
+        do {
+            state = store.rollouts().state();
+        } while (!follow(state, file.inEffect()));
+    }
+
+    private boolean follow(@Nullable RolloutState state, FileInEffect inEffect) {
         // Spares comparing all parts at each report.
         @SuppressWarnings("ReferenceEquality")
-        boolean same = file.split() == split;
-        if (same || !file.known()) {
-            return;
+        boolean same = inEffect.split() == split && state == planned;
+        if (same || inEffect.split().own().isEmpty()) {
+            return true;
         }
-        Map<String, DevicePart> last = split.workers();
-        split = file.split();
-        Map<String, DevicePart> next = split.workers();
-        histories.keySet().retainAll(next.keySet());
-        Release release = file.release();
-        RolloutState state = file.rollout();
-        if (state == null) {
-            if (!next.isEmpty()) {
-                set(RolloutState.of(release));
+        Map<String, DevicePart> parts = inEffect.split().workers();
+        if (state != null || !parts.isEmpty()) {
+            Release release = new Release(
+                    TextVersion.of(inEffect.text().getBytes(StandardCharsets.UTF_8)),
+                    inEffect.revision(),
+                    inEffect.text());
+            ReleasePlan plan = plan(release, parts);
+            RolloutState next =
+                    state == null ? RolloutState.of(release) : plan.next(state, release, verdict, clock.instant());
+            if (!next.equals(state) && !store(state, next)) {
+                return false;
             }
-        } else if (release.version().equals(state.inEffect().version())) {
-            changes = state.active() ? changesFrom(state.earlier()) : Map.of();
-        } else if (state.rollout() instanceof Rollout now
-                && now.active()
-                && release.version().equals(state.earlier().version())) {
-            set(state.with(now.ended(State.UNDONE, verdict, "", clock.instant())));
-        } else if (state.active() && texts(last).equals(texts(next))) {
-            set(state.with(release));
-        } else {
-            begin(state, release);
+            planned = next;
+            changes = plan.changes(next);
         }
+        split = inEffect.split();
+        histories.keySet().retainAll(parts.keySet());
+        return true;
     }
 
-    /** Parts also hold the lines of the master's file, which an edit for the master alone may move. */
-    private static Map<String, String> texts(Map<String, DevicePart> parts) {
-        return parts.entrySet().stream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, one -> one.getValue().text()));
-    }
-
-    private void begin(RolloutState state, Release release) {
-        changes = staged && !state.hasAccepted(release) ? changesFrom(state.base()) : Map.of();
-        verdict = StepVerdict.NONE;
-        watch = null;
-        if (changes.isEmpty()) {
-            set(state.atOnce(release));
-            return;
-        }
-        // A worker that has just been taken back has no baseline of its own yet.
-        Map<String, Map<String, Baseline>> baselines =
-                new TreeMap<>(state.base().equals(state.earlier()) ? state.baselines() : Map.of());
-        Map<String, DevicePart> earlier =
-                file.parseAccepted(state.base().bytes()).workers();
-        histories.forEach((name, history) -> {
-            boolean runsEarlier = earlier.get(name) instanceof DevicePart part
-                    && history.version().equals(TextVersion.of(part.text().getBytes(StandardCharsets.UTF_8)));
-            if (runsEarlier && (history.isLongEnough() || !baselines.containsKey(name))) {
-                baselines.put(name, history.baselines());
-            }
-        });
-        boolean together =
-                changes.values().stream().anyMatch(one -> one.change().cannotWait());
-        set(state.rollingOut(release, Rollout.begin(changes.size(), together, clock.instant()), baselines));
-    }
-
-    private Map<String, PartChanges.Entry> changesFrom(Release earlier) {
-        return PartChanges.between(file.parseAccepted(earlier.bytes()).workers(), split.workers(), file.workers());
+    /** Splits each release only once: that takes long for a hundred workers. */
+    private ReleasePlan plan(Release inEffect, Map<String, DevicePart> parts) {
+        Map<String, Map<String, DevicePart>> byVersion = new HashMap<>(Map.of(inEffect.version(), parts));
+        return new ReleasePlan(
+                release -> byVersion.computeIfAbsent(
+                        release.version(),
+                        _ -> file.parseAccepted(release.bytes()).workers()),
+                store.workerList().of(false),
+                histories,
+                staged);
     }
 
     private void advance(RolloutState state, Rollout now) {
@@ -245,7 +225,6 @@ final class RolloutOwner {
         if (!next.equals(now)) {
             watch = null;
             set(state.with(next));
-            followFile();
         }
     }
 
@@ -268,6 +247,14 @@ final class RolloutOwner {
     }
 
     private void set(RolloutState next) {
+        store(planned, next);
+        followFile();
+    }
+
+    private boolean store(@Nullable RolloutState from, RolloutState next) {
+        if (!store.rollouts().replace(from, next)) {
+            return false;
+        }
         if (next.rollout() instanceof Rollout now && !now.step().devices().isEmpty()) {
             String summary = RolloutWords.summary(now, Phase.DELIVERING);
             if (now.state() == State.STOPPED) {
@@ -275,8 +262,11 @@ final class RolloutOwner {
             } else {
                 log.info(summary);
             }
+        } else {
+            verdict = StepVerdict.NONE;
+            watch = null;
         }
-        file.setRollout(next);
+        return true;
     }
 
     private long slot() {

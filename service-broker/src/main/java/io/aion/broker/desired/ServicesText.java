@@ -40,7 +40,7 @@ final class ServicesText {
      * @param inEffect whether it is the file in effect. A worker that has joined since may lack a value; that holds up only this
      *     worker. In a new file it is an error
      */
-    static SplitFile parse(byte[] content, String name, long limit, WorkerList workers, boolean inEffect) {
+    static SplitFile parse(byte[] content, String name, long limit, FleetFacts fleet, boolean inEffect) {
         if (content.length > limit) {
             return SplitFile.wrong(List.of(new Fault(
                     Severity.ERROR,
@@ -51,7 +51,7 @@ final class ServicesText {
                     "raise aion.service-broker.file-limit, or use several devices")));
         }
         SplitFile split = ServicesSplitter.split(
-                content, name, workers.all(), workers.joined(), () -> ServicesParser.parse(content, name));
+                content, name, fleet.workers(), fleet.joined(), () -> ServicesParser.parse(content, name));
         if (split.own().isEmpty() || !Applied.anyError(split.faults())) {
             return split;
         }
@@ -61,7 +61,7 @@ final class ServicesText {
     }
 
     /** The same for a revision, which an AION has accepted before. */
-    static SplitFile parseAccepted(byte[] content, String name, WorkerList workers) {
-        return ServicesSplitter.splitAccepted(content, name, workers.all(), workers.joined());
+    static SplitFile parseAccepted(byte[] content, String name, FleetFacts fleet) {
+        return ServicesSplitter.splitAccepted(content, name, fleet.workers(), fleet.joined());
     }
 }

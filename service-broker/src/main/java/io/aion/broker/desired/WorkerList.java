@@ -1,7 +1,7 @@
 package io.aion.broker.desired;
 
-import io.aion.spring.OwnFile;
 import io.aion.services.split.Worker;
+import io.aion.spring.OwnFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -49,28 +49,26 @@ final class WorkerList {
         return joined;
     }
 
-    /** Reads the file, which another broker may have written. @return whether the list has changed */
-    synchronized boolean read() {
+    /** Reads the file, which another broker may have written. */
+    synchronized void read() {
         try {
             byte[] content = Files.readAllBytes(file);
             if (Arrays.equals(content, seen)) {
-                return false;
+                return;
             }
             workers = List.of(JsonMapper.shared().readValue(content, Worker[].class));
             seen = content;
-            return true;
         } catch (NoSuchFileException e) {
-            return false;
+            log.trace("no workers so far");
         } catch (IOException | JacksonException e) {
             if (!unreadable.equals(e.toString())) {
                 unreadable = e.toString();
                 log.error("{} can't be read; each worker is listed again when it connects: {}", file, unreadable);
             }
-            return false;
         }
     }
 
-    /** The next {@link #read} puts these in effect. Workers of the original stay, unless one of these has the name. */
+    /** Stores these, and puts them in effect. Workers of the original stay, unless one of these has the name. */
     synchronized void write(Collection<Worker> next, Set<String> joinedNow) throws IOException {
         joined = Set.copyOf(joinedNow);
         write(next, of(true));
@@ -86,7 +84,9 @@ final class WorkerList {
         Stream.concat(others.stream(), changed.stream()).forEach(worker -> byName.put(worker.name(), worker));
         Collection<Worker> next = byName.values();
         if (!Set.copyOf(next).equals(Set.copyOf(workers))) {
-            OwnFile.shared(file).write(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsBytes(next));
+            OwnFile.shared(file)
+                    .write(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsBytes(next));
+            read();
         }
     }
 }

@@ -33,6 +33,7 @@ public final class Workers {
     private static final Duration ROSTER_VALID = Duration.ofSeconds(15);
 
     private final DesiredFile file;
+    private final WorkerList workers;
     private final Clock clock;
     private final LongSupplier nanos;
     private final RolloutOwner rollouts;
@@ -60,10 +61,11 @@ public final class Workers {
      * @param clock dates a roll-out, and a change by hand
      * @param nanos measures times, as {@link System#nanoTime()} does
      */
-    public Workers(DesiredFile file, Duration step, Clock clock, LongSupplier nanos) {
+    public Workers(DesiredFile file, FleetStore store, Duration step, Clock clock, LongSupplier nanos) {
         this.nanos = nanos;
-        rollouts = new RolloutOwner(file, step, clock, nanos);
+        rollouts = new RolloutOwner(file, store, step, clock, nanos);
         this.file = file;
+        workers = store.workerList();
         this.clock = clock;
     }
 
@@ -78,7 +80,7 @@ public final class Workers {
         list(now);
         followRollout();
         Map<String, Assignment> assignments = new TreeMap<>();
-        for (Worker worker : file.workers()) {
+        for (Worker worker : workers.of(false)) {
             History history = history(worker.name());
             WorkerReport report = now.connected().get(worker.name());
             if (report != null) {
@@ -102,7 +104,7 @@ public final class Workers {
     /** All workers, by name. */
     public synchronized List<WorkerStatus> status() {
         followRollout();
-        return file.workers().stream()
+        return workers.of(false).stream()
                 .filter(worker -> !worker.removed() || file.parts().containsKey(worker.name()))
                 .map(worker -> {
                     History history = history(worker.name());
@@ -127,10 +129,8 @@ public final class Workers {
 
     /** How the newest roll-out stands. */
     public synchronized RolloutView rollout() {
-        return file.locked(() -> {
-            followRollout();
-            return rollouts.view();
-        });
+        followRollout();
+        return rollouts.view();
     }
 
     /**
@@ -140,11 +140,9 @@ public final class Workers {
      * @throws io.aion.spring.Problem if the roll-out is in no state for that
      */
     public synchronized RolloutView steer(Rollout.State wanted) {
-        return file.locked(() -> {
-            followRollout();
-            rollouts.steer(wanted);
-            return rollout();
-        });
+        followRollout();
+        rollouts.steer(wanted);
+        return rollout();
     }
 
     private void followRollout() {
@@ -153,7 +151,7 @@ public final class Workers {
 
     private void list(Roster now) {
         Map<String, Worker> next = new TreeMap<>();
-        for (Worker known : file.workers()) {
+        for (Worker known : workers.of(false)) {
             if (!known.removed() && known.publicKey().equals(now.joined().get(known.name()))) {
                 next.put(known.name(), known);
             } else if (!known.removed() || file.parts().containsKey(known.name())) {
@@ -168,7 +166,8 @@ public final class Workers {
             }
         });
         try {
-            file.setWorkers(next.values(), now.joined().keySet());
+            workers.write(next.values(), now.joined().keySet());
+            file.followFleet();
             unwritten = false;
         } catch (IOException e) {
             if (!unwritten) {

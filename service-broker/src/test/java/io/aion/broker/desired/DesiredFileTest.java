@@ -42,8 +42,13 @@ class DesiredFileTest {
 
     private DesiredFile open(List<Fault> warnings) throws IOException {
         DesiredSettings settings = new DesiredSettings(folder, 10_000, 20, Duration.ofMillis(500));
-        DesiredFile file =
-                DesiredFile.open(settings.file(), settings, services -> warnings, () -> true, Clock.systemUTC());
+        DesiredFile file = DesiredFile.open(
+                settings.file(),
+                settings,
+                new FleetStore(settings.folder()),
+                services -> warnings,
+                () -> true,
+                Clock.systemUTC());
         file.onChange(heard::add);
         open.add(file);
         return file;

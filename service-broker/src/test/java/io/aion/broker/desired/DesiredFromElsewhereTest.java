@@ -62,7 +62,13 @@ class DesiredFromElsewhereTest {
 
     private DesiredFile open() throws IOException {
         DesiredSettings settings = new DesiredSettings(folder, 100, 20, Duration.ofMinutes(10));
-        return DesiredFile.open(new Told(), settings, services -> List.of(), () -> acts, Clock.systemUTC());
+        return DesiredFile.open(
+                new Told(),
+                settings,
+                new FleetStore(settings.folder()),
+                services -> List.of(),
+                () -> acts,
+                Clock.systemUTC());
     }
 
     private void tell(ServicesSource.Look now) {

@@ -1,9 +1,9 @@
 package io.aion.broker.desired;
 
-import io.aion.spring.OwnFile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.aion.spring.OwnFile;
 import io.aion.spring.ServicesView;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -109,7 +109,13 @@ class HarmfulFileTest {
 
     private DesiredFile open() throws IOException {
         DesiredSettings settings = new DesiredSettings(folder, 10_000, 20, Duration.ofMillis(500));
-        return DesiredFile.open(settings.file(), settings, services -> List.of(), () -> true, Clock.systemUTC());
+        return DesiredFile.open(
+                settings.file(),
+                settings,
+                new FleetStore(settings.folder()),
+                services -> List.of(),
+                () -> true,
+                Clock.systemUTC());
     }
 
     private void write(String content) throws IOException {

@@ -38,8 +38,13 @@ class LinkedFileTest {
 
     private DesiredFile open() throws IOException {
         DesiredSettings settings = new DesiredSettings(folder, 10_000, 20, Duration.ofMillis(500));
-        DesiredFile file =
-                DesiredFile.open(settings.file(), settings, services -> List.of(), () -> true, Clock.systemUTC());
+        DesiredFile file = DesiredFile.open(
+                settings.file(),
+                settings,
+                new FleetStore(settings.folder()),
+                services -> List.of(),
+                () -> true,
+                Clock.systemUTC());
         open.add(file);
         return file;
     }

@@ -39,6 +39,7 @@ class ProgramApplyTest {
     private Path home;
 
     private DesiredSettings settings;
+    private FleetStore fleet;
     private DesiredFile file;
 
     @BeforeEach
@@ -67,7 +68,7 @@ class ProgramApplyTest {
         assertThat(apply(FILE).changed()).isFalse();
 
         write("config/press/run", "two");
-        Applied plan = new ProgramApply(file, settings).compare(bytes(FILE), false);
+        Applied plan = new ProgramApply(file, settings, fleet).compare(bytes(FILE), false);
         assertThat(home.resolve("programs/manifests").toFile().list()).hasSize(2);
         // The text in effect has the old pins, as that of `aionctl get file` has.
         Applied applied = apply(new String(file.text(), StandardCharsets.UTF_8));
@@ -152,7 +153,7 @@ class ProgramApplyTest {
         Files.createSymbolicLink(home.resolve("config/press/loop"), Path.of("."));
         Files.createSymbolicLink(home.resolve("config/press/lost"), Path.of("nothing"));
 
-        Applied refused = new ProgramApply(file, settings).apply(bytes(FILE), false, _ -> true, Author.UNKNOWN);
+        Applied refused = new ProgramApply(file, settings, fleet).apply(bytes(FILE), false, _ -> true, Author.UNKNOWN);
 
         assertThat(refused.faults())
                 .map(Fault::toString)
@@ -190,9 +191,9 @@ class ProgramApplyTest {
             apply(FILE);
         }
 
-        new ProgramSweeper(file, settings, () -> true, Clock.systemUTC()).sweep();
+        new ProgramSweeper(file, fleet, () -> true, Clock.systemUTC()).sweep();
         assertThat(store.manifest(oldest)).isPresent();
-        new ProgramSweeper(file, settings, () -> true, Clock.offset(Clock.systemUTC(), Duration.ofDays(2))).sweep();
+        new ProgramSweeper(file, fleet, () -> true, Clock.offset(Clock.systemUTC(), Duration.ofDays(2))).sweep();
 
         assertThat(store.manifest(oldest)).isEmpty();
         assertThat(home.resolve("programs/versions")).isEmptyDirectory();
@@ -205,7 +206,8 @@ class ProgramApplyTest {
     }
 
     private void open() throws IOException {
-        file = DesiredFile.open(settings.file(), settings, _ -> List.of(), () -> true, Clock.systemUTC());
+        fleet = new FleetStore(settings.folder());
+        file = DesiredFile.open(settings.file(), settings, fleet, _ -> List.of(), () -> true, Clock.systemUTC());
     }
 
     private void restartWith(String text) throws IOException {
@@ -216,21 +218,23 @@ class ProgramApplyTest {
 
     private void join(String... names) throws IOException {
         MasterAddress master = new MasterAddress("office", "127.0.0.1", 11_012);
-        file.setWorkers(
-                Stream.of(names)
-                        .map(name -> new Worker(name, "a2V5", master, Set.of(), false))
-                        .toList(),
-                Set.of(names));
+        fleet.workerList()
+                .write(
+                        Stream.of(names)
+                                .map(name -> new Worker(name, "a2V5", master, Set.of(), false))
+                                .toList(),
+                        Set.of(names));
+        file.followFleet();
     }
 
     private Applied apply(String text) throws CannotApply {
-        Applied applied = new ProgramApply(file, settings).apply(bytes(text), false, _ -> true, Author.UNKNOWN);
+        Applied applied = new ProgramApply(file, settings, fleet).apply(bytes(text), false, _ -> true, Author.UNKNOWN);
         assertThat(applied.wrong()).as(applied.faults().toString()).isFalse();
         return applied;
     }
 
     private void rollback(byte[] revision) throws CannotApply {
-        assertThat(new ProgramApply(file, settings)
+        assertThat(new ProgramApply(file, settings, fleet)
                         .apply(revision, true, _ -> true, Author.UNKNOWN)
                         .changed())
                 .isTrue();

@@ -26,8 +26,11 @@ class RolloutFileTest {
                 .ended(Rollout.State.STOPPED, StepVerdict.NONE, "harm", Instant.EPOCH);
         RolloutFile file = new RolloutFile(folder);
 
-        file.set(RolloutState.of(new Release("1", "1", "microservices: {}\n"))
-                .rollingOut(new Release("2", "2", new String(pinned, StandardCharsets.UTF_8)), stopped, Map.of()));
+        file.replace(
+                null,
+                RolloutState.of(new Release("1", "1", "microservices: {}\n"))
+                        .rollingOut(
+                                new Release("2", "2", new String(pinned, StandardCharsets.UTF_8)), stopped, Map.of()));
 
         assertThat(file.takenBack(written)).isPresent();
         assertThat(file.takenBack(ProgramPins.with(written, Map.of("./a", one))))

@@ -47,8 +47,9 @@ class WorkerPartsTest {
     @BeforeEach
     void open() throws IOException {
         DesiredSettings settings = new DesiredSettings(folder, 1 << 20, 5, Duration.ofHours(1));
-        file = DesiredFile.open(settings.file(), settings, _ -> List.of(), () -> true, Clock.systemUTC());
-        workers = new Workers(file, Duration.ofMinutes(1), Clock.systemUTC(), System::nanoTime);
+        FleetStore store = new FleetStore(folder);
+        file = DesiredFile.open(settings.file(), settings, store, _ -> List.of(), () -> true, Clock.systemUTC());
+        workers = new Workers(file, store, Duration.ofMinutes(1), Clock.systemUTC(), System::nanoTime);
     }
 
     @AfterEach

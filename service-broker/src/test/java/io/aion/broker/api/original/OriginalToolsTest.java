@@ -14,6 +14,7 @@ import io.aion.broker.desired.Applied;
 import io.aion.broker.desired.CannotApply;
 import io.aion.broker.desired.DesiredFile;
 import io.aion.broker.desired.DesiredSettings;
+import io.aion.broker.desired.FleetStore;
 import io.aion.broker.desired.OriginalWorkers;
 import io.aion.broker.desired.ProgramApply;
 import io.aion.services.Fault;
@@ -103,12 +104,13 @@ class OriginalToolsTest {
 
     private void open() throws IOException {
         DesiredSettings settings = new DesiredSettings(folder.resolve("config"), 1 << 20, 5, Duration.ofHours(1));
-        file = DesiredFile.open(settings.file(), settings, _ -> List.of(), () -> true, Clock.systemUTC());
-        workers = new OriginalWorkers(file);
+        FleetStore store = new FleetStore(settings.folder());
+        file = DesiredFile.open(settings.file(), settings, store, _ -> List.of(), () -> true, Clock.systemUTC());
+        workers = new OriginalWorkers(file, store);
         server = new OriginalServer(
                 new InetSocketAddress("127.0.0.1", 0),
                 file,
-                new ProgramApply(file, settings),
+                new ProgramApply(file, settings, store),
                 workers,
                 List::of,
                 acts::get);

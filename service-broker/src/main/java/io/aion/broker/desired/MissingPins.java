@@ -17,9 +17,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 
-/** A file with the pins of its workers' programs, and what it means. */
-@SuppressWarnings("ArrayRecordComponent") // never compared
-record PinnedFile(byte[] text, SplitFile split) {
+/** Pins the programs of a file that has reached the master without {@link ProgramApply}. */
+final class MissingPins {
+
+    private MissingPins() {}
 
     /**
      * Completes a file that no apply has pinned: one that was changed on the disk, or whose worker has joined since. A worker whose
@@ -27,24 +28,27 @@ record PinnedFile(byte[] text, SplitFile split) {
      *
      * @param inEffect its programs stay if it is the same file, so that a restart sends no code that somebody is working on
      */
-    PinnedFile completed(PinnedFile inEffect, Programs programs, String name, Function<byte[], SplitFile> parse) {
+    static ParsedFile complete(
+            ParsedFile file, ParsedFile inEffect, Programs programs, String name, Function<byte[], SplitFile> parse) {
+        byte[] text = file.text();
+        SplitFile split = file.split();
         Map<String, Microservice> folders = Programs.folders(split);
-        Map<String, String> earlier = ProgramPins.of(inEffect.text);
+        Map<String, String> earlier = ProgramPins.of(inEffect.text());
         Map<String, String> pins = ProgramPins.of(text);
-        if (ProgramPins.sameFile(text, inEffect.text)) {
+        if (ProgramPins.sameFile(text, inEffect.text())) {
             earlier.keySet().retainAll(folders.keySet());
             earlier.forEach(pins::putIfAbsent);
-            folders.keySet().removeAll(Programs.folders(inEffect.split).keySet());
+            folders.keySet().removeAll(Programs.folders(inEffect.split()).keySet());
         }
         byte[] kept = pins.equals(ProgramPins.of(text)) ? text : ProgramPins.with(text, pins);
         PinnedText pinned = programs.pin(kept, folders, name, Unpinned.STORE, earlier.keySet());
         SplitFile next = Arrays.equals(pinned.text(), text) ? split : parse.apply(pinned.text());
         if (next.own().isEmpty()) {
-            return this; // the pins would make it too long
+            return file; // the pins would make it too long
         }
         Map<String, DevicePart> parts = new LinkedHashMap<>(next.workers());
         parts.replaceAll((_, part) -> held(part, pinned.faults()));
-        return new PinnedFile(pinned.text(), new SplitFile(next.own(), next.ownText(), parts, next.faults()));
+        return new ParsedFile(pinned.text(), new SplitFile(next.own(), next.ownText(), parts, next.faults()));
     }
 
     private static DevicePart held(DevicePart part, Map<String, Fault> faults) {

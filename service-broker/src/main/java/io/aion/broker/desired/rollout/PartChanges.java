@@ -1,6 +1,6 @@
-package io.aion.broker.desired;
+package io.aion.broker.desired.rollout;
 
-import io.aion.broker.desired.rollout.PartChange;
+import io.aion.broker.desired.TextVersion;
 import io.aion.services.split.DevicePart;
 import io.aion.services.split.Worker;
 import java.nio.charset.StandardCharsets;
@@ -9,17 +9,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The workers whose part differs between two files. A first part is no such change: there is nothing that it could harm. */
-final class PartChanges {
+public final class PartChanges {
 
     /**
+     * One such worker.
+     *
      * @param earlier the part that the worker keeps until its turn
      * @param version of the new part
      */
-    record Entry(DevicePart earlier, String version, PartChange change) {}
+    public record Entry(DevicePart earlier, String version, PartChange change) {}
 
     private PartChanges() {}
 
-    static Map<String, Entry> between(
+    /** By the name of the worker. */
+    public static Map<String, Entry> between(
             Map<String, DevicePart> earlier, Map<String, DevicePart> next, List<Worker> workers) {
         Map<String, Entry> all = new TreeMap<>();
         for (Worker worker : workers) {
