@@ -1,11 +1,11 @@
 package io.aion.broker.api;
 
 import io.aion.broker.desired.DesiredFile;
-import io.aion.broker.desired.OriginalWorkers;
 import io.aion.broker.desired.ServicesDir;
 import io.aion.broker.desired.TextVersion;
-import io.aion.broker.desired.WorkerStatus;
-import io.aion.broker.desired.Workers;
+import io.aion.broker.fleet.OriginalWorkers;
+import io.aion.broker.fleet.WorkerStatus;
+import io.aion.broker.fleet.Workers;
 import io.aion.services.split.DevicePart;
 import io.aion.spring.AionHome;
 import io.aion.spring.SecretFiles;

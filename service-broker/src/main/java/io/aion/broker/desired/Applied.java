@@ -105,7 +105,7 @@ public record Applied(
         return new Applied(changed, faults, changes, workers, pipelineBefore, pipelineAfter, endsEverything, use);
     }
 
-    Applied withFaults(List<Fault> all) {
+    public Applied withFaults(List<Fault> all) {
         return new Applied(changed, all, changes, workers, pipelineBefore, pipelineAfter, endsEverything, servicesDir);
     }
 
@@ -114,7 +114,7 @@ public record Applied(
         return anyError(faults);
     }
 
-    static boolean anyError(List<Fault> faults) {
+    public static boolean anyError(List<Fault> faults) {
         return faults.stream().anyMatch(fault -> fault.severity() == Fault.Severity.ERROR);
     }
 }

@@ -12,7 +12,7 @@ import java.util.Set;
  */
 public record Author(String name, String via) {
 
-    static final Author UNKNOWN = new Author("", "");
+    public static final Author UNKNOWN = new Author("", "");
     static final Author FILE = new Author("", "file");
     static final Author ROLLOUT = new Author("", "rollout");
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What a text would mean. */
-final class ServicesText {
+public final class ServicesText {
 
     private ServicesText() {}
 
@@ -29,7 +29,7 @@ final class ServicesText {
     }
 
     /** What is kept and shown is UTF-8. A file over the limit was not read whole, and half of it must not become right. */
-    static byte[] utf8(byte[] content, long limit) {
+    public static byte[] utf8(byte[] content, long limit) {
         return content.length > limit ? content : TextEncoding.toUtf8(content);
     }
 

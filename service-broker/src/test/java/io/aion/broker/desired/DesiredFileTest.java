@@ -4,6 +4,7 @@ import static io.aion.testing.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aion.broker.fleet.FleetStore;
 import io.aion.services.Fault;
 import io.aion.services.ServicesFile;
 import io.aion.spring.ServicesView;

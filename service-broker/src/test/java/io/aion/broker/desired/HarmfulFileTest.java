@@ -3,6 +3,7 @@ package io.aion.broker.desired;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.aion.broker.fleet.FleetStore;
 import io.aion.spring.OwnFile;
 import io.aion.spring.ServicesView;
 import java.io.IOException;

@@ -1,0 +1,74 @@
+package io.aion.broker.fleet;
+
+import io.aion.broker.desired.Applied;
+import io.aion.broker.desired.Author;
+import io.aion.broker.desired.CannotApply;
+import io.aion.broker.desired.DesiredFile;
+import io.aion.broker.desired.DesiredSettings;
+import io.aion.broker.desired.ServicesText;
+import io.aion.broker.fleet.programs.Programs;
+import io.aion.broker.fleet.programs.Programs.PinnedText;
+import io.aion.broker.fleet.programs.Programs.Unpinned;
+import io.aion.services.Fault;
+import io.aion.services.ProgramPins;
+import io.aion.services.split.DevicePart;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Applies a file together with its workers' programs. It reads and stores them before it asks {@link DesiredFile}, whose lock the
+ * workers' reports need.
+ */
+public final class ProgramApply {
+
+    private final DesiredFile file;
+    private final DesiredSettings settings;
+    private final FleetStore store;
+
+    public ProgramApply(DesiredFile file, DesiredSettings settings, FleetStore store) {
+        this.file = file;
+        this.settings = settings;
+        this.store = store;
+    }
+
+    /**
+     * What {@link #apply} would change.
+     *
+     * @param rollback whether the text is a revision, whose programs count and not today's folders
+     */
+    public Applied compare(byte[] text, boolean rollback) {
+        PinnedText pinned = pin(text, rollback ? Unpinned.LEAVE : Unpinned.PLAN);
+        return with(file.compare(pinned.text()), pinned);
+    }
+
+    /** As {@link DesiredFile#apply(byte[], Predicate, Author)}. A folder that can't travel is an error of the file. */
+    public Applied apply(byte[] text, boolean rollback, Predicate<byte[]> expected, Author author) throws CannotApply {
+        PinnedText pinned = pin(text, rollback ? Unpinned.LEAVE : Unpinned.STORE);
+        boolean wrong = Applied.anyError(List.copyOf(pinned.faults().values()));
+        return with(wrong ? file.compare(pinned.text()) : file.apply(pinned.text(), expected, author), pinned);
+    }
+
+    private PinnedText pin(byte[] text, Unpinned unpinned) {
+        if (store.workerList().of(false).isEmpty()
+                || text.length > settings.limit()
+                || DevicePart.masterOf(text).isPresent()) {
+            return new PinnedText(text, Map.of());
+        }
+        byte[] content = ServicesText.utf8(text, settings.limit());
+        return store.programs()
+                .pin(
+                        unpinned == Unpinned.LEAVE ? content : ProgramPins.without(content),
+                        Programs.folders(file.parseAccepted(content)),
+                        "services.yml",
+                        unpinned,
+                        ProgramPins.of(file.text()).keySet());
+    }
+
+    private static Applied with(Applied applied, PinnedText pinned) {
+        List<Fault> all = Stream.concat(applied.faults().stream(), pinned.faults().values().stream())
+                .toList();
+        return Applied.anyError(all) ? new Applied(false, all) : applied.withFaults(all);
+    }
+}

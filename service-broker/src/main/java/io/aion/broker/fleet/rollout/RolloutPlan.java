@@ -1,0 +1,161 @@
+package io.aion.broker.fleet.rollout;
+
+import io.aion.broker.fleet.rollout.Rollout.State;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The next move of an active roll-out. */
+public final class RolloutPlan {
+
+    private static final String TOO_FEW = "too few kanban to judge";
+
+    /** Workers count and report at different moments. A fault that hits them all shows on the others within so many slots. */
+    private static final int CONFIRMED_AFTER = 2;
+
+    /** What the current step waits for. Its time begins anew whenever this, or its devices, change. */
+    public enum Phase {
+        /** No affected worker is connected. The fault may be the master's, so nothing is concluded. */
+        ALL_AWAY,
+        /** The part is on its way to a worker of the step. */
+        DELIVERING,
+        /** The step has no workers yet, or they refuse the part or left before they had it. */
+        UNDELIVERED,
+        /** A worker of the step runs the change, and reports. */
+        WATCHING,
+        /** All that have taken the change are away since, or give no figures. */
+        SILENT
+    }
+
+    private RolloutPlan() {}
+
+    /** Of the current step. */
+    public static Phase phase(Rollout rollout, List<AffectedWorker> workers) {
+        List<AffectedWorker> members = workers.stream()
+                .filter(worker -> rollout.step().devices().contains(worker.name()))
+                .toList();
+        if (workers.stream().noneMatch(AffectedWorker::connected)) {
+            return Phase.ALL_AWAY;
+        }
+        if (members.stream().anyMatch(worker -> worker.changed() && worker.connected())) {
+            return Phase.WATCHING;
+        }
+        if (members.stream().anyMatch(AffectedWorker::changed)) {
+            return Phase.SILENT;
+        }
+        return members.stream().anyMatch(AffectedWorker::willing) ? Phase.DELIVERING : Phase.UNDELIVERED;
+    }
+
+    /**
+     * The roll-out as it is to be now; an equal one if nothing is due.
+     *
+     * @param workers all whose part it changes
+     * @param slots of {@link ActivityHistory} that the step has spent in its phase
+     * @param worseSlots for how many the verdict has been worse
+     */
+    public static Rollout next(
+            Rollout rollout,
+            List<AffectedWorker> workers,
+            StepVerdict verdict,
+            long slots,
+            long worseSlots,
+            Instant now) {
+        if (verdict.worse()) {
+            return worseSlots < CONFIRMED_AFTER
+                    ? rollout
+                    : rollout.ended(
+                            State.STOPPED,
+                            verdict,
+                            verdict.evidence().getFirst().text(),
+                            now);
+        }
+        if (rollout.state() == State.PAUSED) {
+            return rollout;
+        }
+        if (workers.isEmpty()) {
+            return rollout.ended(State.DONE, verdict, "", now);
+        }
+        if (rollout.step().devices().isEmpty()) {
+            return add(rollout, workers, rollout.step().size());
+        }
+        boolean shortest = slots >= ActivityHistory.STEP;
+        boolean longest = slots >= ActivityHistory.LONGEST_STEP;
+        return switch (phase(rollout, workers)) {
+            case ALL_AWAY, DELIVERING -> rollout;
+            case WATCHING ->
+                (shortest && verdict.enough()) || longest
+                        ? pass(rollout, workers, verdict, verdict.enough() ? "" : TOO_FEW, now)
+                        : rollout;
+            case UNDELIVERED -> shortest ? replace(rollout, workers, verdict, now) : rollout;
+            case SILENT -> {
+                String why = RolloutWords.names(rollout.step().devices())
+                        + " took the change, and went away or gives no figures";
+                if (!longest) {
+                    yield rollout;
+                }
+                // Stopping at the last step would spare no device.
+                yield rollout.atLastStep()
+                        ? pass(rollout, workers, verdict, why, now)
+                        : rollout.ended(State.STOPPED, verdict, why, now);
+            }
+        };
+    }
+
+    /** The first step must be judged on some device. A later one may find none. */
+    private static Rollout replace(Rollout rollout, List<AffectedWorker> workers, StepVerdict verdict, Instant now) {
+        Rollout more = rollout.atLastStep()
+                ? rollout
+                : add(rollout, workers, rollout.step().size());
+        return more.equals(rollout) && rollout.current() > 0
+                ? pass(rollout, workers, verdict, "no device took it", now)
+                : more;
+    }
+
+    private static Rollout pass(
+            Rollout rollout, List<AffectedWorker> workers, StepVerdict verdict, String note, Instant now) {
+        Rollout noted =
+                note.isEmpty() ? rollout : rollout.withStep(rollout.step().devices(), note);
+        if (rollout.atLastStep()) {
+            return noted.ended(State.DONE, verdict, "", now);
+        }
+        Rollout next = noted.atNextStep();
+        Rollout begun = add(next, workers, next.step().size());
+        return begun.step().devices().isEmpty() ? pass(begun, workers, verdict, "no device was there", now) : begun;
+    }
+
+    /**
+     * Prefers devices that give a clear verdict, and those with microservices that no changed device has. One that has refused
+     * this part before comes last: its disk may have room by now.
+     */
+    private static Rollout add(Rollout rollout, List<AffectedWorker> workers, int count) {
+        Set<String> reached = new HashSet<>();
+        rollout.steps().forEach(step -> reached.addAll(step.devices()));
+        List<String> devices = new ArrayList<>(rollout.step().devices());
+        Set<Set<String>> tried = new HashSet<>();
+        workers.stream().filter(one -> reached.contains(one.name())).forEach(one -> tried.add(one.microservices()));
+        Comparator<AffectedWorker> best = Comparator.comparing((AffectedWorker one) -> !one.willing())
+                .thenComparing(AffectedWorker::troubled)
+                .thenComparing(one -> tried.contains(one.microservices()))
+                .thenComparing(AffectedWorker::idle)
+                .thenComparing(AffectedWorker::name);
+        if (rollout.atLastStep()) {
+            left(workers, reached).forEach(one -> devices.add(one.name()));
+        }
+        for (int i = 0; i < count && !rollout.atLastStep(); i++) {
+            left(workers, reached).filter(AffectedWorker::connected).min(best).ifPresent(one -> {
+                devices.add(one.name());
+                reached.add(one.name());
+                tried.add(one.microservices());
+            });
+        }
+        return rollout.withStep(devices, rollout.step().note());
+    }
+
+    private static Stream<AffectedWorker> left(List<AffectedWorker> workers, Set<String> reached) {
+        return workers.stream().filter(one -> !reached.contains(one.name()));
+    }
+}
