@@ -25,6 +25,9 @@ final class Settings {
     /** URI of a MongoDB that is already there: {@code mongodb://host:port}. */
     static final String MONGO = "AION_TEST_MONGO";
 
+    /** Path of a {@code mongod}, which tests with {@link OnMongoDb} start in place of any other store. */
+    static final String MONGOD = "AION_TEST_MONGOD";
+
     /** URI of a MariaDB that is already there: {@code mariadb://host:port}, with a database, user and password {@code test}. */
     static final String MARIADB = "AION_TEST_MARIADB";
 

@@ -9,14 +9,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
  * A server that speaks MongoDB's protocol. {@link #get()} is shared by all tests of this JVM, each with its own
  * {@linkplain #newDatabase() database}; {@link #own()} belongs to one test, which may kill it.
  *
- * <p>Order: named by {@code AION_TEST_MONGO}; a container ({@code ferretdb:1} if it is here, else {@code mongo:8.0}); a
- * {@code mongod} on the path; the embedded store of this project, where it is built already.
+ * <p>Order: the server that {@code AION_TEST_MONGO} names; the program that {@code AION_TEST_MONGOD} names; a container
+ * ({@code ferretdb:1} if it is here, else {@code mongo:8.0}); a {@code mongod} on the path; the embedded store of this project, where it
+ * is built already.
  */
 public final class TestMongo implements AutoCloseable {
 
@@ -40,6 +42,7 @@ public final class TestMongo implements AutoCloseable {
                 own,
                 TestMongo::connect,
                 List.of(
+                        new Choice.Named<>("program", TestMongo::ofNamedProgram),
                         new Choice.Named<>("image", () -> StoreServer.image(KIND, Engine.container(IMAGES))),
                         new Choice.Named<>("package", TestMongo::ofPath),
                         new Choice.Named<>("store", TestMongo::embeddedStore)));
@@ -57,6 +60,16 @@ public final class TestMongo implements AutoCloseable {
     /** A new one for a test that kills it. The caller closes it. A named server is never used for this. */
     public static TestMongo own() {
         return new TestMongo(true);
+    }
+
+    /** The address of the shared MongoDB if {@code AION_TEST_MONGOD} is set, else the given one. */
+    public static String insteadOf(String url) {
+        return Settings.get(Settings.MONGOD).isPresent() ? get().url() : url;
+    }
+
+    /** For a test that starts its store by itself: the command for MongoDB, if {@code AION_TEST_MONGOD} is set. The folder must exist. */
+    public static Optional<List<String>> command(int port, Path folder) {
+        return Settings.get(Settings.MONGOD).map(program -> command(program, port, folder));
     }
 
     /** {@code mongodb://host:port}. */
@@ -90,19 +103,24 @@ public final class TestMongo implements AutoCloseable {
         return server.toString();
     }
 
+    private static Server ofNamedProgram() throws NotOpen {
+        return of(Settings.get(Settings.MONGOD).orElseThrow(() -> new NotOpen(Settings.MONGOD + " is not set")));
+    }
+
     private static Server ofPath() throws NotOpen {
-        Path program = ServerProcess.program("mongod").orElseThrow(() -> new NotOpen("mongod is not on the path"));
+        return of(ServerProcess.program("mongod")
+                .orElseThrow(() -> new NotOpen("mongod is not on the path"))
+                .toString());
+    }
+
+    private static Server of(String program) {
         Path folder = ServerProcess.newFolder("mongo");
         int port = FreePorts.next();
-        List<String> command = List.of(
-                program.toString(),
-                "--dbpath",
-                folder.toString(),
-                "--port",
-                String.valueOf(port),
-                "--bind_ip",
-                "127.0.0.1");
-        return StoreServer.process(KIND, folder, port, command);
+        return StoreServer.process(KIND, folder, port, command(program, port, folder));
+    }
+
+    private static List<String> command(String program, int port, Path folder) {
+        return List.of(program, "--dbpath=" + folder, "--port=" + port, "--bind_ip=127.0.0.1", "--nounixsocket");
     }
 
     private static Server embeddedStore() throws NotOpen {

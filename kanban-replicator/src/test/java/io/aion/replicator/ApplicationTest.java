@@ -5,8 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
+import io.aion.testing.OnMongoDb;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestBroker;
+import io.aion.testing.TestMongo;
 import io.aion.testing.TestVirtualHost;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -25,6 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The whole service, asked over HTTP. */
 @OnRabbitMq
+@OnMongoDb
 class ApplicationTest {
 
     @TempDir
@@ -49,7 +52,7 @@ class ApplicationTest {
                         "--management.server.port=0",
                         "--aion.home=" + home,
                         "--aion.rabbitmq.url=" + host.amqp(),
-                        "--aion.mongodb.url=" + Stores.newDatabase(embedded.url()));
+                        "--aion.mongodb.url=" + Stores.newDatabase(TestMongo.insteadOf(embedded.url())));
         await().atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertThat(
                                 get("/api/kanban").body().path("kanban").size())

@@ -5,11 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.aion.replicator.store.StoredKanban;
 import io.aion.testing.FreePorts;
+import io.aion.testing.OnMongoDb;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.Seeds;
 import io.aion.testing.TestBroker;
+import io.aion.testing.TestMongo;
 import io.aion.testing.TestVirtualHost;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,8 +26,9 @@ import org.bson.Document;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code kill -9} of the store while kanban come: none is missing afterwards. */
+/** {@code kill -9} of the store while kanban come: none is missing afterwards, and the store counts them right. */
 @OnRabbitMq
+@OnMongoDb
 class StoreKillTest {
 
     private static final int KILLS = Integer.getInteger("aion.kills", 3);
@@ -40,12 +44,18 @@ class StoreKillTest {
 
     private void noKanbanIsMissing(Random random) throws Exception {
         int port = FreePorts.next();
-        Process store = startStore(port, 0);
+        Process store = startStore(port);
         try (TestVirtualHost host = TestBroker.get().newVirtualHost();
                 LogStream stream = new LogStream(host)) {
             stream.make(Map.of());
             int sent = 0;
             try (Running running = Running.start(host.amqp(), "mongodb://127.0.0.1:" + port + "/log")) {
+                // On a busy machine the kills could otherwise all come before the first write.
+                stream.publish(sent, sent += AT_ONCE);
+                await().atMost(Duration.ofSeconds(120))
+                        .ignoreExceptions()
+                        .until(() ->
+                                running.store().find(new Document(), 1).kanban().size() == 1);
                 for (int kill = 1; kill <= KILLS; kill++) {
                     long end = System.nanoTime()
                             + Duration.ofMillis(500 + random.nextInt(1_000)).toNanos();
@@ -54,7 +64,7 @@ class StoreKillTest {
                     }
                     store.destroyForcibly().waitFor();
                     stream.publish(sent, sent += AT_ONCE);
-                    store = startStore(port, kill);
+                    store = startStore(port);
                 }
                 int all = sent;
                 await().atMost(Duration.ofSeconds(120)).ignoreExceptions().until(() -> {
@@ -79,27 +89,34 @@ class StoreKillTest {
         }
     }
 
-    private Process startStore(int port, int round) throws IOException {
-        Path ready = folder.resolve("ready" + round);
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx96m",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        "io.aion.store.EmbeddedStoreMain",
-                        "--port",
-                        String.valueOf(port),
-                        "--data",
-                        folder.resolve("data").toString(),
-                        "--ready-file",
-                        ready.toString())
+    private Process startStore(int port) throws IOException {
+        Path data = Files.createDirectories(folder.resolve("data"));
+        List<String> embedded = List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx96m",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "io.aion.store.EmbeddedStoreMain",
+                "--port",
+                String.valueOf(port),
+                "--data",
+                data.toString());
+        Process process = new ProcessBuilder(TestMongo.command(port, data).orElse(embedded))
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("output").toFile())
                 .start();
-        await().atMost(Duration.ofSeconds(60)).until(() -> Files.exists(ready) || !process.isAlive());
-        assertThat(ready)
+        await().atMost(Duration.ofSeconds(120)).until(() -> listens(port) || !process.isAlive());
+        assertThat(process.isAlive())
                 .as("output: %s", Files.readString(folder.resolve("output")))
-                .exists();
+                .isTrue();
         return process;
+    }
+
+    private static boolean listens(int port) {
+        try (Socket _ = new Socket("127.0.0.1", port)) {
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
     }
 }

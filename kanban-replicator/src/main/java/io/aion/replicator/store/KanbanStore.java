@@ -55,6 +55,7 @@ public final class KanbanStore implements AutoCloseable {
     private final MongoCollection<Document> kanban;
     private final MongoCollection<Document> position;
     private final ErasedKanban erased;
+    private final CollectionStats stats = new CollectionStats(KANBAN);
 
     public KanbanStore(StoreSettings settings) {
         ConnectionString url = new ConnectionString(settings.url());
@@ -68,7 +69,7 @@ public final class KanbanStore implements AutoCloseable {
                 .applyToSocketSettings(socket -> socket.connectTimeout(millis, TimeUnit.MILLISECONDS)
                         .readTimeout(
                                 (int) settings.queryTimeout().plusMillis(millis).toMillis(), TimeUnit.MILLISECONDS))
-                .applyToConnectionPoolSettings(pool -> pool.maxSize(CONNECTIONS))
+                .applyToConnectionPoolSettings(pool -> pool.maxSize(CONNECTIONS).addConnectionPoolListener(stats))
                 .build());
         this.database = client.getDatabase(name);
         // A majority of replicas has the kanban before the position is written, so a new primary rolls back neither.
@@ -252,8 +253,8 @@ public final class KanbanStore implements AutoCloseable {
 
     /** How many kanban there are, and how many bytes their documents have. */
     public Extent extent() {
-        Document stats = database.runCommand(new Document("collStats", KANBAN));
-        return new Extent(number(stats, "count"), number(stats, "size"));
+        Document read = stats.read(database);
+        return new Extent(number(read, "count"), number(read, "size"));
     }
 
     private static long number(Document document, String field) {

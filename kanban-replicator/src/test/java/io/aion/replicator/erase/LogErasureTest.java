@@ -13,6 +13,7 @@ import io.aion.spring.erase.Span;
 import io.aion.spring.erase.Wanted;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
+import io.aion.testing.OnMongoDb;
 import io.aion.testing.TestMongo;
 import java.time.Clock;
 import java.time.Instant;
@@ -27,6 +28,7 @@ import org.bson.Document;
 import org.junit.jupiter.api.Test;
 
 /** On the embedded store, and on FerretDB or MongoDB where there is one. */
+@OnMongoDb
 class LogErasureTest {
 
     private static final String ODD = "Jane \"$JJ\" *O'Neil";

@@ -16,6 +16,8 @@ import io.aion.spring.ApiToken;
 import io.aion.spring.DataLinks;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
+import io.aion.testing.OnMongoDb;
+import io.aion.testing.TestMongo;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
@@ -25,6 +27,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@OnMongoDb
 class FileLinksTest {
 
     @TempDir
@@ -50,7 +53,7 @@ class FileLinksTest {
 
     private static List<String> links(String dataPath, List<String> files) {
         try (EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inMemory());
-                KanbanStore store = Stores.open(Stores.newDatabase(embedded.url()))) {
+                KanbanStore store = Stores.open(Stores.newDatabase(TestMongo.insteadOf(embedded.url())))) {
             AMQP.BasicProperties properties =
                     TrailHeaders.write(Entries.trail("k", "k", "camera.front", 1), KanbanCodec.JSON);
             byte[] body = KanbanCodec.toJson(Kanban.empty().withFiles(dataPath, files));

@@ -18,6 +18,8 @@ import io.aion.spring.ApiToken;
 import io.aion.spring.DataLinks;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
+import io.aion.testing.OnMongoDb;
+import io.aion.testing.TestMongo;
 import io.aion.topology.Names;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@OnMongoDb
 class KanbanLogTest {
 
     @TempDir
@@ -44,7 +47,7 @@ class KanbanLogTest {
     @BeforeEach
     void open() {
         embedded = EmbeddedStore.open(StoreOptions.inMemory());
-        store = Stores.open(Stores.newDatabase(embedded.url()));
+        store = Stores.open(Stores.newDatabase(TestMongo.insteadOf(embedded.url())));
         store.prepare();
         log = new KanbanLog(store, Clock.systemUTC());
     }

@@ -20,6 +20,8 @@ import io.aion.replicator.store.KanbanDocument;
 import io.aion.replicator.store.KanbanStore;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
+import io.aion.testing.OnMongoDb;
+import io.aion.testing.TestMongo;
 import io.aion.time.SteadyClock;
 import io.aion.topology.Names;
 import java.time.Clock;
@@ -32,10 +34,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** What waits for "reader", which gets the kanban of "camera" with any key but "blurred". Times are seconds. */
+@OnMongoDb
 class WaitingKanbanTest {
 
     private final EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inMemory());
-    private final KanbanStore store = Stores.open(Stores.newDatabase(embedded.url()));
+    private final KanbanStore store = Stores.open(Stores.newDatabase(TestMongo.insteadOf(embedded.url())));
     private final List<Document> entries = new ArrayList<>();
 
     @AfterEach

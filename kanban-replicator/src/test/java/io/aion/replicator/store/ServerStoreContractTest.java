@@ -1,10 +1,12 @@
 package io.aion.replicator.store;
 
+import io.aion.testing.OnMongoDb;
 import io.aion.testing.TestMongo;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 
 /** The same on FerretDB or MongoDB, where one is to be had; the embedded store is always. */
+@OnMongoDb
 class ServerStoreContractTest extends StoreContract {
 
     @BeforeAll

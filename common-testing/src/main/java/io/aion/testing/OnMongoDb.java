@@ -1,0 +1,16 @@
+package io.aion.testing;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * Marks tests that {@code make test-mongodb} runs once more on a real MongoDB. They get it from {@link TestMongo}, where
+ * {@code AION_TEST_MONGOD} names the program.
+ */
+@Target({ElementType.TYPE, ElementType.METHOD})
+@Retention(RetentionPolicy.RUNTIME)
+@Tag("mongodb")
+public @interface OnMongoDb {}
