@@ -45,6 +45,10 @@ class AddressVariablesTest {
                 command: [run]
                 readyMade: {model: {folder: m}}
                 nextService: {default: [{name: last}]}
+              watched:
+                command: [run]
+                readyMade: {modbus: {host: plc, read: {a: "40001"}}}
+                nextService: {offline: [{name: last}]}
               last:
                 command: [run]
                 readyMade: {model: {folder: m}}
@@ -101,6 +105,12 @@ class AddressVariablesTest {
         assertThat(environment("last", 1, "")).containsEntry("AION_LAST_SERVICE", "true");
         assertThat(environment("first", 1, "")).doesNotContainKey("AION_LAST_SERVICE");
         assertThat(environment("camera", 1, "")).doesNotContainKey("AION_LAST_SERVICE");
+    }
+
+    @Test
+    void aMachineSendsOfflineOnlyWhereNextServiceHasThatEntry() {
+        assertThat(environment("watched", 1, "")).containsEntry("AION_SEND_OFFLINE", "true");
+        assertThat(environment("first", 1, "")).doesNotContainKey("AION_SEND_OFFLINE");
     }
 
     private Map<String, String> environment(String name, int number, String collector) {

@@ -106,6 +106,11 @@ public record Variables(Map<String, String> all, Set<String> hidden, List<String
             // anew.
             all.put("AION_LAST_SERVICE", "true");
         }
+        if (service.readyMade().isPresent()
+                && !service.nextService().getOrDefault("offline", List.of()).isEmpty()) {
+            // Without that entry, the kanban of a machine that is away would go to the targets of 'default'.
+            all.put("AION_SEND_OFFLINE", "true");
+        }
         SecretFiles files = new SecretFiles(around.secretsFolder());
         List<String> used = new ArrayList<>();
         for (Map.Entry<String, String> own : service.env().entrySet()) {
