@@ -11,12 +11,15 @@ import time
 import uuid
 from collections.abc import Mapping
 from dataclasses import replace
+from decimal import Decimal
 from pathlib import Path
 from typing import IO, Any, NamedTuple
 
 import aion
 from aion.codec import encode
 from aion.payloads import MEMBER
+
+LARGE = 1e12  # from here on, a double begins to lose the thousandths of an amount
 
 
 class Content(NamedTuple):
@@ -70,7 +73,7 @@ def as_fields(parsed: Any) -> dict[str, Any]:
 
 
 def parse_json(text: bytes | str) -> Any:
-    """NaN and what is beyond a double, such as 1e999, stay texts. Raises ValueError, also for a name with two values."""
+    """NaN, 1e999 and a large number with more digits than a double stay texts. Raises ValueError, also for a name with two values."""
     try:
         return json.loads(text, parse_constant=str, parse_float=_float, object_pairs_hook=_object)
     except RecursionError:
@@ -78,7 +81,15 @@ def parse_json(text: bytes | str) -> Any:
 
 
 def _float(digits: str) -> float | str:
-    return number if math.isfinite(number := float(digits)) else digits
+    number = float(digits)
+    if abs(number) < LARGE:
+        return number
+    if not math.isfinite(number):
+        return digits
+    exact = Decimal(digits)
+    # A program that prints a double may write more digits than the double needs.
+    printed = (repr(number), f"{number:.{len(exact.as_tuple().digits) - 1}e}")
+    return number if exact in map(Decimal, printed) else digits
 
 
 def _object(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
