@@ -19,6 +19,8 @@ import pika
 import pytest
 from aion import ids
 
+pytest.register_assert_rewrite("tests.contract")
+
 PATIENCE = 180.0  # seconds for what has to come; a machine may be busy
 # Above the ports of the Java tests, which run at the same time, and below those that the system gives to outgoing connections. Each is
 # handed out once, and test processes that run together share none.
@@ -77,7 +79,7 @@ class Proxy:
 
     def __init__(self, port, host="127.0.0.1"):
         self._target = (host, port)
-        self._listener = socket.create_server(("127.0.0.1", 0))
+        self._listener = socket.create_server(("127.0.0.1", free_port()))  # Linux would take a port of its own choice back in `refusing`
         self._sockets = []
         self.port = self._listener.getsockname()[1]
         self.away = False
@@ -88,7 +90,17 @@ class Proxy:
         """The same, but the server does not get it."""
         self.cuts = 0
         self.refused = 0
-        threading.Thread(target=self._accept, daemon=True).start()
+        self._accepting = self._start_accepting()
+
+    @contextlib.contextmanager
+    def refusing(self):
+        """Meanwhile nothing listens on its port."""
+        self._end(self._listener)
+        self._accepting.join()
+        self.cut()
+        yield
+        self._listener.listen()
+        self._accepting = self._start_accepting()
 
     def cut(self):
         sockets, self._sockets = self._sockets, []
@@ -101,6 +113,11 @@ class Proxy:
         self._end(self._listener)
         self._listener.close()
         self.cut()
+
+    def _start_accepting(self):
+        thread = threading.Thread(target=self._accept, daemon=True)
+        thread.start()
+        return thread
 
     def _accept(self):
         with contextlib.suppress(OSError):

@@ -17,7 +17,8 @@ import pytest
 import smtp as connections
 from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import AuthResult
-from conftest import PATIENCE, Proxy, every, free_port
+from conftest import PATIENCE, Proxy, free_port
+from tests.contract import Contract, Counterpart
 
 
 class Mailbox:
@@ -64,15 +65,14 @@ def smtp(**options):
         controller.stop()
 
 
-def test_cuts_lose_nothing_and_keep_order_and_ids(device):
-    with smtp() as (mails, settings, proxy):
-        proxy.cut_after = every(5, b"\r\n.\r\n")
-        device.start("mail", settings | {"subject": "{$id}"})
-        sent = [device.put({}) for _ in range(20)]
-        device.handled(sent[-1])
-    got = [one.mail["Subject"] for one in mails]
-    assert [id for n, id in enumerate(got) if id not in got[n - 1 : n]] == sent
-    assert len(got) > len({one.mail["Message-ID"] for one in mails}) == len(sent)
+class TestContract(Contract):
+    @pytest.fixture
+    def counterpart(self):
+        def arrived():
+            return [json.loads(one.mail.get_content()) | {"id": one.mail["Message-ID"][1:37]} for one in mails]
+
+        with smtp() as (mails, settings, proxy):
+            yield Counterpart("mail", settings | {"subject": "{n}"}, proxy, arrived)
 
 
 def test_text_stays_text(device):

@@ -15,7 +15,8 @@ from types import SimpleNamespace
 from urllib.parse import urlsplit
 
 import pytest
-from conftest import PATIENCE, Proxy, every, free_port, installed, until
+from conftest import PATIENCE, Proxy, free_port, installed, until
+from tests.contract import FIELDS, Contract, Counterpart
 
 
 @pytest.fixture
@@ -44,13 +45,13 @@ def site():
         server.shutdown()
 
 
-def test_cuts_lose_nothing_and_keep_order_and_ids(device, site):
-    site.proxy.cut_after = every(10, b"POST /")
-    device.start("webhook", {"url": site.url})
-    sent = [(device.put({"n": n}), {"n": n}) for n in range(50)]
-    device.handled(sent[-1][0])
-    got = [(request.headers["Idempotency-Key"], request.body) for request in site.requests]
-    assert [one for n, one in enumerate(got) if one not in got[n - 1 : n]] == sent and len(got) > len(sent)
+class TestContract(Contract):
+    @pytest.fixture
+    def counterpart(self, site):
+        def arrived():
+            return [request.body | {"id": request.headers["Idempotency-Key"]} for request in site.requests]
+
+        return Counterpart("webhook", {"url": site.url, "json": FIELDS}, site.proxy, arrived)
 
 
 def test_a_kanban_waits_beyond_five_attempts_with_growing_pauses_and_one_sentence(device, site):

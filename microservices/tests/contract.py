@@ -1,0 +1,99 @@
+"""What every ready-made promises that delivers kanban. One joins in its own test file:
+
+    class TestContract(Contract):
+        @pytest.fixture
+        def counterpart(self, server):
+            return Counterpart("name", settings, server.proxy, server.records)
+
+The machines do not join: they write at most once, and give up what is old.
+"""
+
+import json
+from collections.abc import Callable
+from typing import NamedTuple
+
+from conftest import Proxy, until
+
+FIELDS = {"n": "{n}", "text": "{text}", "whole": "{whole}", "fraction": "{fraction}"}
+"""Of each kanban, as the settings `json` and `columns` name them."""
+TEXTS = ["'); DROP TABLE t; -- \\' %s ?", 'a\r\nBcc: "b"\r\n.\r\n', "{n} ${secret:a} $(HOME) %2F+&=#", "007", "true", " 温度 <b>😀 ", "\ufeffe\u0301"]
+WHOLE = [0, 340123450000000017, 2**53 + 1, -(2**63), 2**63 - 1, -1, 2**31]
+FRACTIONS = [20.6, 0.1 + 0.2, 1e-7, -1234567.890625, 21.3, 1.7976931348623157e308, 0.5]
+LONG = 3_000  # bytes of a text by which a proxy knows the packets that carry kanban, in any protocol and under TLS
+CUTS = 12
+MAX_RESIDENT = 45  # MiB
+
+
+class Counterpart(NamedTuple):
+    """The adapter of one ready-made."""
+
+    name: str
+    settings: dict
+    """They deliver FIELDS through `proxy`."""
+    proxy: Proxy
+    arrived: Callable[[], list[dict]]
+    """All that it has got so far, in order and with repeats. Each has FIELDS, and `id` if the protocol carries the kanban's."""
+    exactly_once: bool = False
+
+
+def reading(n, text=""):
+    """Each field differs from that of the reading before."""
+    return {"n": n, "text": f"{n} {text}", "whole": n, "fraction": n + 0.5}
+
+
+def assert_delivered(counterpart, sent):
+    """`sent` has the fields of each kanban by its id. A repeat must equal the first, and none may overtake."""
+    last = list(sent.values())[-1]
+    until(lambda: any(one["n"] == last["n"] for one in counterpart.arrived()), "the last kanban")
+    arrived, wanted = counterpart.arrived(), {fields["n"]: (id, fields) for id, fields in sent.items()}
+    order = [one["n"] for one in arrived]
+    assert (order if counterpart.exactly_once else list(dict.fromkeys(order))) == list(wanted)
+    for one in arrived:
+        id, fields = wanted[one["n"]]
+        assert {name: one[name] for name in FIELDS} == fields and one.get("id", id) == id
+
+
+def put_all(device, readings):
+    return {device.put(fields): fields for fields in readings}
+
+
+def warnings(device):
+    return [line["message"] for line in map(json.loads, device.log.splitlines()) if line["level"].upper().startswith("WARN")]
+
+
+class Contract:
+    def test_cuts_lose_nothing_and_keep_order_and_ids(self, device, counterpart):
+        proxy, packets, sent = counterpart.proxy, [], {}
+        # In turn, a packet is lost on its way, and the answer to one is lost.
+        proxy.lose = lambda data: len(data) > LONG and (packets.append(1) or len(packets) % 10 == 0)
+        proxy.cut_after = lambda data: len(data) > LONG and len(packets) % 10 == 5
+        device.start(counterpart.name, counterpart.settings)
+        while proxy.cuts < CUTS:
+            assert len(sent) < 100 * CUTS, "the proxy sees no packet that carries a kanban"
+            sent |= put_all(device, [reading(len(sent) + n, "x" * LONG) for n in range(30)])
+            device.handled(list(sent)[-1])
+        assert_delivered(counterpart, sent)
+        assert device.count("dead") == 0 and device.resident_mib <= MAX_RESIDENT
+
+    def test_kanban_outlast_an_outage_and_a_kill_with_one_sentence(self, device, counterpart):
+        sent = put_all(device, map(reading, range(10)))
+        with counterpart.proxy.refusing():
+            device.start(counterpart.name, counterpart.settings)
+            device.reports_outage("127.0.0.1")  # after a second, and so after several attempts
+            device.kill()
+            assert len(warnings(device)) == 1
+            device.start(counterpart.name, counterpart.settings)
+            until(lambda: len(warnings(device)) == 2, "the sentence of the second process")
+        device.handled(list(sent)[-1])
+        assert_delivered(counterpart, sent)
+        assert len(set(warnings(device))) == 1 and device.count("dead") == 0
+
+    def test_values_stay_what_they_were_and_a_bad_kanban_goes_to_dead_alone(self, device, counterpart):
+        readings = [dict(zip(FIELDS, (n, *values), strict=True)) for n, values in enumerate(zip(TEXTS, WHOLE, FRACTIONS, strict=True))]
+        sent, bad = put_all(device, readings[:4]), device.put({"none": "of the fields"})
+        sent |= put_all(device, readings[4:])
+        device.start(counterpart.name, counterpart.settings)
+        device.handled(list(sent)[-1])
+        assert_delivered(counterpart, sent)
+        id, reason = device.dead()
+        assert id == bad and "no field" in reason and device.count("dead") == 0
