@@ -81,7 +81,8 @@ def cut_in_turn(proxy: Proxy, waiting: int) -> None:
 
     def each(first: int) -> Callable[[bytes], bool]:
         messages = itertools.count(first)
-        return lambda data: TOPIC.encode() in data and proxy.cuts < CUTS and next(messages) % (2 * step) == 0
+        # One packet may carry several messages.
+        return lambda data: proxy.cuts < CUTS and 0 in [next(messages) % (2 * step) for _ in range(data.count(TOPIC.encode()))]
 
     proxy.lose, proxy.cut_after = each(1), each(step)
 
@@ -144,7 +145,7 @@ def report(ids: list[str], arrivals: list[tuple[int, str]], times: dict[str, lis
     numbers = [number for number, _ in arrivals]
     faults = {
         "lost": len(set(range(len(ids))) - set(numbers)),
-        "out of order": sum(later < earlier for earlier, later in itertools.pairwise(numbers)),
+        "out of order": sum(later < earlier for earlier, later in itertools.pairwise(dict.fromkeys(numbers))),
         "with another id than AION has confirmed": sum(id != ids[number] for number, id in arrivals),
     }
     for name, count in (faults | {"repeated": len(numbers) - len(set(numbers))}).items():

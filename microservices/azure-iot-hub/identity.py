@@ -7,11 +7,11 @@ import time
 from collections.abc import Callable
 from urllib.parse import quote
 
+from options import Options
 from paho.mqtt.client import MQTTMessage
 from readymade import tls
 from readymade.mqtt_connection import BrokerRefusal, Connection
 from readymade.retry import TryLater
-from readymade.settings import Settings
 
 API_VERSION = "2021-04-12"
 KEEP_ALIVE = 60  # seconds; the hub allows up to 1,177
@@ -25,7 +25,7 @@ log = logging.getLogger("readymade")
 class Identity:
     """The device that the connection string names. The schema has checked the form of that string."""
 
-    def __init__(self, settings: Settings) -> None:
+    def __init__(self, settings: Options) -> None:
         parts = dict(part.split("=", 1) for part in settings["connectionString"].strip().split(";") if part)
         self.device = parts["DeviceId"]
         self._host = parts["HostName"]

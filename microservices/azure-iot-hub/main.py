@@ -9,14 +9,16 @@ import aion
 import twin
 from identity import Identity
 from methods import CALLS, Methods
+from options import Options
 from paho.mqtt.client import MQTTMessage
 from readymade import template
+from readymade.batches import Batch
 from readymade.mqtt_bridge import MqttBridge
-from readymade.mqtt_connection import Connection
+from readymade.mqtt_connection import MAX_WINDOW, Connection, Message
 from readymade.repeats import Repeats
 from readymade.retry import TryLater
 from readymade.service import Service
-from readymade.settings import Settings, load
+from readymade.settings import load
 from topics import name_and_request, properties_of, property_bag
 
 MAX_MESSAGE = 256 * 1024  # bytes of body and properties
@@ -33,7 +35,7 @@ def message_id(work: aion.Work) -> str:
 class IotHub(MqttBridge):
     """The hub allows a device one connection, so all of it runs in one process."""
 
-    def __init__(self, service: Service, settings: Settings) -> None:
+    def __init__(self, service: Service, settings: Options) -> None:
         super().__init__(service, "the IoT hub")
         self._settings = settings
         self._identity = Identity(settings)
@@ -44,17 +46,40 @@ class IotHub(MqttBridge):
         self._desired_changed = threading.Event()
         self._desired_version: int | None = None
 
-    def deliver(self, work: aion.Work) -> None:
-        """Returns when the hub has the kanban: as reported properties, as the answer of a method, or as a message."""
-        if work.kanban.connection_key == "reported":
-            patch = {name: field for name, field in work.kanban.metadata.items() if name != "azure"}
-            self._twin.report(self.connected(), template.as_text(patch).encode())
-        elif request := self._methods.request_of(work):
-            self._methods.answer(self.connected(), request, work)
-        else:
-            self._send(work)
+    def deliver(self, batch: Batch) -> None:
+        """Messages go together. Reported properties and the answer of a method go alone, after all kanban before them."""
+        messages: dict[aion.Work, Message] = {}
+        for work in batch:
+            try:
+                if work.kanban.connection_key == "reported":
+                    self._send(batch, messages)
+                    patch = {name: field for name, field in work.kanban.metadata.items() if name != "azure"}
+                    self._twin.report(self.connected(), template.as_text(patch).encode())
+                    batch.delivered(work)
+                elif request := self._methods.request_of(work):
+                    self._send(batch, messages)
+                    self._methods.answer(self.connected(), request, work)
+                    batch.delivered(work)
+                else:
+                    messages[work] = self._message(work)
+            except aion.GiveUp as refusal:
+                batch.give_up(work, str(refusal))
+        self._send(batch, messages)
 
-    def _send(self, work: aion.Work) -> None:
+    def _send(self, batch: Batch, messages: dict[aion.Work, Message]) -> None:
+        """Empties `messages`."""
+        if not messages:
+            return
+        connection = self.connected()
+        try:
+            connection.publish_all(messages.items(), lambda work, _reason: batch.delivered(work))
+        except TryLater:
+            # MQTT 3.1.1 has no refusal: the hub closes the connection, or stays silent.
+            lasting = "if that lasts, it throttles, or its daily quota is used up until 00:00 UTC"
+            raise TryLater(f"{connection.broker} has not confirmed a message; {lasting}") from None
+        messages.clear()
+
+    def _message(self, work: aion.Work) -> Message:
         body = template.json_body(self._settings.get("json"), work)
         properties = {name: template.fill(text, work) for name, text in self._settings.get("properties", {}).items()}
         # The hub routes by the body only if it has this type and encoding.
@@ -67,13 +92,7 @@ class IotHub(MqttBridge):
             raise aion.GiveUp(f"its message has {size} bytes, but an IoT hub takes at most {MAX_MESSAGE}")
         if len(topic) > MAX_TOPIC:
             raise aion.GiveUp(f"its properties make a topic of {len(topic)} bytes, but MQTT allows {MAX_TOPIC}")
-        connection = self.connected()
-        try:
-            connection.publish(topic, body, 1, False)
-        except TryLater:
-            # MQTT 3.1.1 has no refusal: the hub closes the connection, or stays silent.
-            lasting = "if that lasts, it throttles, or its daily quota is used up until 00:00 UTC"
-            raise TryLater(f"{connection.broker} has not confirmed a message; {lasting}") from None
+        return Message(topic, body, 1, False)
 
     def connect(self) -> Connection:
         return self._identity.connect(self.on_message, clean=not self._settings["messages"])
@@ -122,9 +141,9 @@ class IotHub(MqttBridge):
 
 
 def main() -> None:
-    settings, service = load(__file__), Service()
+    settings, service = load(__file__, Options), Service()
     hub = IotHub(service, settings)
-    service.run(hub.deliver, hub.stay_connected)
+    service.run_batches(hub.deliver, hub.stay_connected, MAX_WINDOW)
 
 
 if __name__ == "__main__":

@@ -7,8 +7,9 @@ import time
 import pika
 import pytest
 from aion import ids
-from conftest import PATIENCE, until
+from conftest import PATIENCE, Proxy, until
 from test_stand_in import DEVICE, HOST, KEY, WITH_KEY, Hub
+from tests.contract import FIELDS, Contract, Counterpart
 
 
 @pytest.fixture
@@ -36,21 +37,23 @@ def take_call(device):
     return json.loads(body)["metadata"], reply
 
 
-def test_fifty_cuts_lose_nothing_and_keep_order_and_ids_in_both_directions(device, hub, start):
+class TestContract(Contract):
+    @pytest.fixture
+    def counterpart(self, hub, certificate):
+        def arrived():
+            return [body | {"id": properties["$.mid"]} for properties, body in hub.events.queue.copy()]
+
+        with Proxy(hub.port) as proxy:
+            settings = {"connectionString": WITH_KEY, "url": f"mqtts://{HOST}:{proxy.port}", "ca": certificate[0].read_text(), "json": FIELDS}
+            yield Counterpart("azure-iot-hub", settings, proxy, arrived)
+
+
+def test_cuts_lose_no_message_for_the_device_and_repeat_none(device, hub, start):
     hub.cut_every = 7
-    for n in range(160):
+    for n in range(80):
         hub.send(json.dumps({"n": n}), f"%24.mid=m-{n}")
-    sent = [(device.put({"n": n}), n) for n in range(160)]
     start(messages=True)
-    got = []
-    while sent[-1] not in got:
-        properties, body = hub.events.get(timeout=PATIENCE)
-        got.append((properties["$.mid"], body["n"]))
-    assert [one for n, one in enumerate(got) if one not in got[n - 1 : n]] == sent
-    hub.send('{"n": 160}')
-    assert [device.take()["metadata"]["n"] for _ in range(161)] == list(range(161))
-    assert hub.cuts >= 50 and device.count("dead") == 0
-    assert device.resident_mib <= 45
+    assert [device.take()["metadata"]["n"] for _ in range(80)] == list(range(80)) and hub.cuts >= 10
 
 
 def test_properties_stay_text_and_what_is_too_large_goes_to_dead(device, hub, start):

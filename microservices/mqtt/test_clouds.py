@@ -136,17 +136,26 @@ def test_aws_takes_nobody_on_port_443_without_alpn(device, pem, tmp_path):
         assert device.count("out") == 0
 
 
-def test_a_message_over_whose_topic_aws_disconnects_goes_to_dead(device, pem):
-    def refuse_topics(client, _connect):
-        client.sendall(b"\x20\x03\x00\x00\x00")  # CONNACK
-        if client.recv(65_536):
-            client.sendall(b"\xe0\x02\x90\x00")  # DISCONNECT: topic name invalid
-            client.recv(1)
+def test_a_message_over_whose_topic_aws_disconnects_goes_to_dead_alone(device, pem):
+    taken = []
 
-    with front(CLOUDS["AWS IoT Core"], pem, refuse_topics) as port:
-        settings = recipe("AWS IoT Core", pem, port) | {"publish": "plant/{line}"}
+    def refuse_a_topic(client, _connect):
+        client.sendall(b"\x20\x03\x00\x00\x00")  # CONNACK
+        packets = client.makefile("rb")
+        while head := packets.read(2):
+            packet = packets.read(head[1])
+            if packet[2:3] == b"x":
+                client.sendall(b"\xe0\x02\x90\x00")  # DISCONNECT: topic name invalid
+                packets.read()
+            else:
+                taken.append(packet[2:3].decode())
+                client.sendall(b"\x40\x02" + packet[3:5])
+
+    with front(CLOUDS["AWS IoT Core"], pem, refuse_a_topic) as port:
+        settings = recipe("AWS IoT Core", pem, port) | {"publish": "{line}"}
         del settings["subscribe"]
+        sent = {line: device.put({"line": line}) for line in "abcdexfghi"}
         device.start("mqtt", settings)
-        sent = device.put({"line": "x" * 300})
+        device.handled(sent["i"])
         id, reason = device.dead()
-        assert id == sent and "Topic name invalid" in reason
+        assert id == sent["x"] and "Topic name invalid" in reason and "".join(taken) == "abcdefghi" and device.count("dead") == 0

@@ -3,16 +3,20 @@
 import getpass
 import json
 import queue
+import select
+import socket
 import subprocess
 from pathlib import Path
 from types import SimpleNamespace
 from urllib.parse import urlsplit
 
 import pytest
-from conftest import PATIENCE, Proxy, every, free_port, installed, listens, server, until
+from conftest import PATIENCE, Proxy, free_port, installed, listens, server, until
 from paho.mqtt import client as paho
 from paho.mqtt.packettypes import PacketTypes
 from paho.mqtt.properties import Properties
+from paho.mqtt.publish import single
+from tests.contract import FIELDS, Contract, Counterpart
 
 
 @pytest.fixture
@@ -51,6 +55,7 @@ protocol websockets
             web=f"ws://127.0.0.1:{web}",
             proxy=proxy,
             next=lambda: got.get(timeout=PATIENCE),
+            waiting=lambda: got.queue.copy(),
             publish=lambda topic, payload, **options: client.publish(topic, payload, 1, **options).wait_for_publish(PATIENCE),
         )
         client.disconnect()
@@ -65,19 +70,35 @@ def subscribed(device, broker, topics="in/#", url=None, **settings):
         pass
 
 
-@pytest.mark.parametrize("version", ["5", "3.1.1"])
-def test_cuts_lose_no_kanban_and_keep_order_and_ids(device, broker, version):
-    broker.proxy.cut_after = every(4 if version == "5" else 40, b"out/n")
-    device.start("mqtt", {"url": broker.url, "version": version, "publish": "out/n", "json": {"id": "{$id}", "n": "{n}"}})
-    sent = [{"id": device.put({"n": n}), "n": n} for n in range(160)]
-    got = []
-    while sent[-1] not in got:
-        message = broker.next()
-        got.append(json.loads(message.payload))
-        assert version != "5" or message.properties.UserProperty == [("aion-id", got[-1]["id"])]
-    assert [one for n, one in enumerate(got) if one not in got[n - 1 : n]] == sent
-    assert len(got) > len(sent) and device.count("dead") == 0
-    assert version != "5" or broker.proxy.cuts >= 50
+class TestContract(Contract):
+    @pytest.fixture(params=["5", "3.1.1"])
+    def counterpart(self, request, broker):
+        def record(message):
+            return json.loads(message.payload) | ({"id": dict(message.properties.UserProperty)["aion-id"]} if request.param == "5" else {})
+
+        settings = {"url": broker.url, "version": request.param, "publish": "out/n", "json": FIELDS}
+        return Counterpart("mqtt", settings, broker.proxy, lambda: [record(message) for message in broker.waiting()])
+
+
+def test_it_keeps_the_brokers_window_and_takes_answers_in_any_order(device):
+    """Mosquitto confirms each message at once and in order, so this broker is written by hand."""
+    sent, windows = [device.put({"n": n}) for n in range(60)], []
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        device.start("mqtt", {"url": f"mqtt://127.0.0.1:{listener.getsockname()[1]}", "publish": "out", "text": "{n}"})
+        with listener.accept()[0] as client:
+            client.recv(65_536)
+            client.sendall(b"\x20\x06\x00\x00\x03\x21\x00\x08")  # CONNACK: Receive Maximum 8
+            while sum(windows) < len(sent):
+                ids = []
+                while not ids or select.select([client], [], [], 0.05)[0]:  # the round trip
+                    packet = client.recv(client.recv(2, socket.MSG_WAITALL)[1], socket.MSG_WAITALL)
+                    ids.append(packet[5:7])
+                    assert packet.endswith(f"{sent[sum(windows) + len(ids) - 1]}{sum(windows) + len(ids) - 1}".encode())
+                windows.append(len(ids))
+                # The message with the id 30 is invalid.
+                client.sendall(b"".join(b"\x40\x03" + id + (b"\x99" if int.from_bytes(id) == 30 else b"\x00") for id in reversed(ids)))
+            device.handled(sent[-1])
+    assert max(windows) == 8 and device.dead()[0] == sent[29] and device.count("dead") == 0
 
 
 def test_a_message_that_comes_again_after_a_cut_begins_no_second_flow(device, broker):
@@ -149,6 +170,7 @@ def test_any_payload_begins_a_flow(device, broker):
         ("21.5", {"body": 21.5}),
         ('{"load": NaN}', {"load": "NaN"}),
         ("温度", {"body": "温度"}),
+        ('{"a": 1, "a": 2}', {"body": '{"a": 1, "a": 2}'}),
         (b"\xff\x00\x80", {"bodyBase64": "/wCA"}),
         ('{"aion-payloads": 1}', {"body": {"aion-payloads": 1}}),
     ]:
@@ -156,9 +178,41 @@ def test_any_payload_begins_a_flow(device, broker):
         assert device.take()["metadata"] == fields | {"mqtt": {"topic": "in/a", "retained": False}}
 
 
+@pytest.mark.parametrize("version", ["5", "3.1.1"])
+def test_a_retained_message_begins_one_flow_and_a_lost_session_has_a_sentence(device, broker, version):
+    def restart_and_take(**more):
+        device.stop()
+        device.start("mqtt", {"url": broker.url, "subscribe": ["in/#", "out/#"], "version": version, **more})
+        return device.take()["metadata"]["body"]
+
+    subscribed(device, broker, version=version)
+    broker.publish("out/a", "of the new filter", retain=True)
+    assert restart_and_take() == "of the new filter" and "has not kept" not in device.log
+    assert restart_and_take(clientId="other") == "hello" and device.log.count("has not kept the session") == 1
+
+
+def test_it_subscribes_in_a_session_whose_beginning_it_has_missed(device, broker):
+    subscribed(device, broker, version="3.1.1", clientId="press")
+    device.stop()
+    single("in/x", hostname="127.0.0.1", port=broker.proxy.port, client_id="press")  # ends the session
+    broker.proxy.cut_after = lambda _data: not broker.proxy.cuts
+    device.start("mqtt", {"url": broker.url, "subscribe": ["in/#"], "version": "3.1.1", "clientId": "press"})
+    assert device.take()["metadata"]["body"] == "hello"
+
+
+def test_named_levels_of_a_topic_become_fields(device, broker):
+    broker.publish("in/hello", "hello", retain=True)
+    device.start("mqtt", {"url": broker.url, "subscribe": ["$share/all/in/{line}/+/{機械}/#", "in/{greeting}"]})
+    assert device.take()["metadata"]["mqtt"]["levels"] == {"greeting": "hello"}
+    broker.publish("in/007/hall//load/max", '{"line": 1}')
+    facts = {"topic": "in/007/hall//load/max", "retained": False, "levels": {"line": "007", "機械": ""}}
+    assert device.take()["metadata"] == {"line": 1, "mqtt": facts}
+
+
 def test_a_filter_that_left_the_settings_brings_nothing_more(device, broker):
     subscribed(device, broker, "in/old/#")
     device.stop()
+    (device.data / ".subscriptions").write_text('["in/old/#"]')  # as earlier versions wrote it
     subscribed(device, broker, "in/new/#")
     broker.publish("in/old/a", "old")
     broker.publish("in/new/a", "new")

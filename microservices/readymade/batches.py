@@ -86,7 +86,7 @@ class Batches:
             batch._fail(TryLater("the process stops"))  # the client gives them back to the queue
             return
         try:
-            self._backoff.until_done(lambda: self._deliver(batch) if batch else None)
+            self._backoff.until_done(lambda: self._attempt(batch))
         except Exception as error:  # noqa: BLE001  The client judges it, as it does for any handler.
             if len(batch) > 1:
                 for half in batch._halves():
@@ -96,3 +96,13 @@ class Batches:
         else:
             for work in batch:
                 batch.delivered(work)
+
+    def _attempt(self, batch: Batch) -> None:
+        if not (size := len(batch)):
+            return
+        try:
+            self._deliver(batch)
+        except TryLater:
+            if len(batch) < size:
+                self._backoff.succeeded()  # on a link that is often cut, the pauses must not grow while kanban get through
+            raise

@@ -8,8 +8,9 @@ import queue
 import socket
 import ssl
 import threading
-from collections.abc import Callable
-from typing import Any, NamedTuple
+from collections import deque
+from collections.abc import Callable, Iterable, Mapping
+from typing import Any, NamedTuple, TypeVar
 from urllib.parse import urlsplit
 
 from paho.mqtt import client as paho
@@ -20,11 +21,12 @@ from paho.mqtt.reasoncodes import ReasonCode
 from paho.mqtt.subscribeoptions import SubscribeOptions
 
 from readymade.retry import TIMEOUT, TryLater, one_line
-from readymade.settings import Settings
 
 PORTS = {"mqtt": 1883, "mqtts": 8883, "ws": 80, "wss": 443}
 SESSION_SECONDS = 30 * 86_400  # how long a broker keeps messages for a subscriber that is away
 IN_FLIGHT = 100  # messages that are received and not yet confirmed by RabbitMQ
+MAX_WINDOW = 100  # messages that are published and not yet confirmed by the broker
+CONNECTED = 0  # in place of a packet id, which CONNACK lacks
 CERTIFICATE_DATES = (9, 10)  # OpenSSL's codes for a certificate that is not yet valid, or has expired
 CURES = {
     132: "write 'version: 3.1.1'",
@@ -33,11 +35,22 @@ CURES = {
     135: "check 'username', 'password' and the rights on the broker",
     142: "another client has the same 'clientId'",
 }
+Key = TypeVar("Key")
 
 
 def explained(reason: ReasonCode) -> str:
     """The broker's reason, with the cure if there is one."""
     return f"{reason} ({CURES[reason.value]})" if reason.value in CURES else str(reason)
+
+
+class Message(NamedTuple):
+    """What is to be published. MQTT 5 carries `id` as the user property aion-id."""
+
+    topic: str
+    payload: bytes
+    qos: int
+    retain: bool
+    id: str = ""
 
 
 class Will(NamedTuple):
@@ -92,7 +105,7 @@ class Connection:
 
     def __init__(
         self,
-        settings: Settings,
+        settings: Mapping[str, Any],
         tls: ssl.SSLContext | None,
         on_message: Callable[["Connection", paho.MQTTMessage], None],
         *,
@@ -108,7 +121,9 @@ class Connection:
         self._why = ""
         self._refusal: ReasonCode | None = None
         self._v5 = settings["version"] == "5"
-        self._answers: queue.SimpleQueue[Any] = queue.SimpleQueue()
+        self._answers: queue.SimpleQueue[tuple[int, Any] | None] = queue.SimpleQueue()
+        self._early: dict[int, Any] = {}  # answers by their packet ids; some clouds confirm out of order
+        self._window = 1
         self._one_request = threading.Lock()
         client = self._client = _Client(
             CallbackAPIVersion.VERSION2,
@@ -119,6 +134,7 @@ class Connection:
             reconnect_on_failure=False,
             manual_ack=True,
         )
+        client.max_inflight_messages = 0  # `publish_all` keeps the broker's limit, which paho does not read
         client.ws_set_options(path=url.path or "/mqtt")
         if tls:
             client.tls_set_context(tls)
@@ -126,9 +142,9 @@ class Connection:
             client.username_pw_set(settings["username"], settings.get("password"))
         if will:
             client.will_set(will.topic, will.payload, qos=1, retain=will.retain)
-        client.on_connect = lambda _client, _data, flags, reason, properties: self._answers.put((flags, reason, properties))
-        client.on_publish = lambda _client, _data, _id, reason, _properties: self._answers.put(reason)
-        client.on_subscribe = client.on_unsubscribe = lambda _client, _data, _id, reasons, _properties: self._answers.put(reasons)
+        client.on_connect = lambda _client, _data, flags, reason, properties: self._answers.put((CONNECTED, (flags, reason, properties)))
+        client.on_publish = lambda _client, _data, id, reason, _properties: self._answers.put((id, reason))
+        client.on_subscribe = client.on_unsubscribe = lambda _client, _data, id, reasons, _properties: self._answers.put((id, reasons))
         client.on_message = lambda _client, _data, message: on_message(self, message)
         client.on_disconnect = self._disconnected
         client.on_end = self._end
@@ -138,9 +154,11 @@ class Connection:
         except (OSError, ValueError) as error:
             cure = "; check this device's clock" if getattr(error, "verify_code", 0) in CERTIFICATE_DATES else ""
             raise Unreachable(f"{self.broker} can't be reached: {one_line(error)}{cure}") from None
-        flags, reason, properties = self._ask(client.loop_start)
+        client.loop_start()
+        flags, reason, properties = self._answer(CONNECTED)
         if reason.is_failure:
             raise BrokerRefusal(f"{self.broker} refuses the connection", reason)
+        self._max_window = min(getattr(properties, "ReceiveMaximum", MAX_WINDOW), MAX_WINDOW)
         self.session_present: bool = flags.session_present
         self.max_packet: int = getattr(properties, "MaximumPacketSize", 0)
         """Bytes, as the broker has announced them; 0 if it has not."""
@@ -153,25 +171,51 @@ class Connection:
         properties.ReceiveMaximum = IN_FLIGHT
         return {"clean_start": clean, "properties": properties}
 
-    def publish(self, topic: str, payload: bytes, qos: int, retain: bool, id: str = "") -> ReasonCode:
-        """Returns the broker's answer. MQTT 5 carries `id` as the user property aion-id."""
-        properties = None
-        if self._v5 and id:
-            properties = Properties(PacketTypes.PUBLISH)
-            properties.UserProperty = ("aion-id", id)
-        reason: ReasonCode = self._ask(lambda: self._client.publish(topic, payload, qos, retain, properties))
+    def publish(self, topic: str, payload: bytes, qos: int, retain: bool) -> ReasonCode:
+        """Returns the broker's answer."""
+        reason: ReasonCode = self._ask(lambda: self._send(Message(topic, payload, qos, retain)))
         return reason
+
+    def publish_all(self, messages: Iterable[tuple[Key, Message]], answered: Callable[[Key, ReasonCode], None]) -> None:
+        """Keeps several under way, and hands each answer to `answered`, in order. If that raises, no more are sent.
+
+        The window begins with one message and doubles with each round trip. So a link that is often cut still gets messages through.
+        """
+        waiting = deque(messages)
+        under_way: deque[tuple[Key, int]] = deque()
+        with self._one_request:
+            try:
+                while waiting or under_way:
+                    while waiting and len(under_way) < self._window:
+                        key, message = waiting.popleft()
+                        under_way.append((key, self._send(message)))
+                    key, id = under_way.popleft()
+                    answered(key, self._answer(id))
+                    self._window = min(self._window + 1, self._max_window)
+            except TryLater:
+                self._window = 1
+                with contextlib.suppress(TryLater):  # else a later packet with the same id would get the answer
+                    for _, id in under_way:
+                        self._answer(id)
+                raise
+
+    def _send(self, message: Message) -> int:
+        properties = None
+        if self._v5 and message.id:
+            properties = Properties(PacketTypes.PUBLISH)
+            properties.UserProperty = ("aion-id", message.id)
+        return self._client.publish(message.topic, message.payload, message.qos, message.retain, properties).mid
 
     def subscribe(self, topics: str, qos: int) -> ReasonCode:
         """Returns the broker's answer to this filter."""
         # In MQTT 5: not its own messages, and retained ones only for a subscription that is new.
         options = SubscribeOptions(qos, noLocal=not topics.startswith("$share/"), retainHandling=SubscribeOptions.RETAIN_SEND_IF_NEW_SUB)
-        reasons: list[ReasonCode] = self._ask(lambda: self._client.subscribe((topics, options) if self._v5 else (topics, qos)))
+        reasons: list[ReasonCode] = self._ask(lambda: self._client.subscribe((topics, options) if self._v5 else (topics, qos))[1])
         return reasons[0]
 
     def unsubscribe(self, topics: str) -> None:
         """Removes this filter from the session."""
-        self._ask(lambda: self._client.unsubscribe(topics))
+        self._ask(lambda: self._client.unsubscribe(topics)[1])
 
     def round_trip(self) -> None:
         """Returns when the broker has read all that was sent before, also with QoS 0."""
@@ -203,19 +247,24 @@ class Connection:
             return BrokerRefusal(sentence, self._refusal)
         return TryLater(f"{sentence}: {self._why}" if self._why else sentence)
 
-    def _ask(self, request: Callable[[], object]) -> Any:
+    def _ask(self, request: Callable[[], int | None]) -> Any:
+        """`request` sends a packet, and returns its id."""
         with self._one_request:
             if self.ended.is_set():
                 raise self.lost()
-            request()
+            return self._answer(request())
+
+    def _answer(self, id: int | None) -> Any:
+        while id not in self._early:
             try:
-                answer = self._answers.get(timeout=TIMEOUT)
+                answer = self._answers.get(timeout=0 if self.ended.is_set() else TIMEOUT)
             except queue.Empty:
-                self._end(f"no answer for {TIMEOUT:.0f} s")
+                self._end("" if self.ended.is_set() else f"no answer for {TIMEOUT:.0f} s")
                 answer = None
             if answer is None:
                 raise self.lost()
-            return answer
+            self._early[answer[0]] = answer[1]
+        return self._early.pop(id)
 
     def _disconnected(self, _client: object, _data: object, flags: paho.DisconnectFlags, reason: ReasonCode, _properties: object) -> None:
         if flags.is_disconnect_packet_from_server:

@@ -1,7 +1,9 @@
 """What becomes of each kanban of a batch. The tests of `sql` show the same through RabbitMQ."""
 
 import asyncio
+import itertools
 import threading
+import time
 
 import aion
 from aion.testing import hand_over
@@ -36,6 +38,18 @@ def test_a_bad_kanban_is_given_up_alone_and_the_others_keep_their_order():
     assert outcomes(transaction, 30) == [""] * 13 + ["unlucky"] + [""] * 16
     assert [n for numbers in committed for n in numbers] == [n for n in range(30) if n != 13]
     assert max(map(len, committed)) == 8
+
+
+def test_pauses_do_not_grow_while_kanban_get_through():
+    def one_for_each_connection(batch):
+        batch.delivered(next(iter(batch)))
+        pauses.append(time.monotonic())
+        if batch:
+            raise TryLater("cut")
+
+    pauses = []
+    assert outcomes(one_for_each_connection, 12, size=16) == [""] * 12
+    assert min(later - earlier for earlier, later in itertools.pairwise(pauses[7:])) < 3
 
 
 def test_after_a_cut_only_those_come_again_that_are_not_settled():

@@ -1,0 +1,16 @@
+"""The types of settings.json."""
+
+from typing import NotRequired, TypedDict
+
+
+class Options(TypedDict):
+    connectionString: str
+    json: NotRequired[dict[str, str]]
+    properties: NotRequired[dict[str, str]]
+    messages: bool
+    methods: NotRequired[list[str]]
+    desired: bool
+    url: NotRequired[str]
+    ca: NotRequired[str]
+    certificate: NotRequired[str]
+    privateKey: NotRequired[str]

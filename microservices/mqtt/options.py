@@ -1,0 +1,31 @@
+"""The types of settings.json."""
+
+from typing import NotRequired, TypedDict
+
+
+class State(TypedDict):
+    topic: str
+    online: str
+    offline: str
+    retain: bool
+
+
+class Options(TypedDict):
+    url: str
+    publish: NotRequired[str]
+    subscribe: NotRequired[list[str]]
+    json: NotRequired[dict[str, str]]
+    text: NotRequired[str]
+    qos: int
+    retain: bool
+    version: str
+    clientId: NotRequired[str]
+    username: NotRequired[str]
+    password: NotRequired[str]
+    ca: NotRequired[str]
+    certificate: NotRequired[str]
+    privateKey: NotRequired[str]
+    alpn: NotRequired[str]
+    keepAlive: int
+    maxBytes: NotRequired[int]
+    will: NotRequired[State]
