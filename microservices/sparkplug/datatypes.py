@@ -1,6 +1,7 @@
 """Sparkplug's types, and which values fit them. No I/O."""
 
 import math
+import struct
 from datetime import UTC, datetime
 from typing import Any
 
@@ -35,6 +36,8 @@ def fitted(type: str, field: Any) -> Value:
     if type in LARGEST:
         if not (is_number and abs(field) <= LARGEST[type]):
             raise ValueError(f"a number that fits a {type}")
+        if isinstance(field, int) and field != (struct.unpack("f", struct.pack("f", field))[0] if type == "Float" else float(field)):
+            raise ValueError(f"a number whose digits a {type} keeps; choose the type Int64 or String")
         return float(field)
     allowed = INTEGERS[type]
     if not (is_number and allowed.start <= field < allowed.stop and field == int(field)):
@@ -43,11 +46,11 @@ def fitted(type: str, field: Any) -> Value:
     return int(field)
 
 
-def commanded(type: str, value: Value) -> Value:
-    """The value of a command, as `payload.decode` returns it. Raises ValueError like `fitted`."""
+def commanded(type: str, sent_as: str, value: Value) -> Value:
+    """The value of a command for a metric of this type. `sent_as` is the type that the host names, if any. Raises ValueError like `fitted`."""
     if value is None:
         raise ValueError(f"a value of the type {type}")
-    if type in _SIGNED and isinstance(value, int) and value >= (half := _SIGNED[type].stop):
+    if (signed := _SIGNED.get(sent_as or type)) and isinstance(value, int) and value >= (half := signed.stop):
         # Hosts write the two's complement in the width of the type, or in that of the field.
         value = next((value - modulus for modulus in (2 * half, 2**32, 2**64) if -half <= value - modulus < 0), value)
     return fitted(type, value)

@@ -1,20 +1,23 @@
 """A Sparkplug B edge node: publishes the fields of each kanban as metrics, and begins a flow with each command."""
 
 import contextlib
+import itertools
 import json
 import logging
 import threading
 
 import aion
 from metrics import Metrics
+from options import Options
 from paho.mqtt.client import MQTTMessage
 from payload import Metric, decode
 from readymade import template, tls
+from readymade.batches import Batch
 from readymade.mqtt_bridge import MqttBridge
-from readymade.mqtt_connection import Connection, Unreachable
+from readymade.mqtt_connection import MAX_WINDOW, Connection, Unreachable
 from readymade.retry import TryLater, one_line
 from readymade.service import Service
-from readymade.settings import Settings, load
+from readymade.settings import load
 from session import NAMESPACE, NODE, REBIRTH, Session, Values, now, topic
 
 MAX_DEVICES = 1_000  # each keeps its values in memory, and has a birth in each session
@@ -26,16 +29,17 @@ log = logging.getLogger("readymade")
 class EdgeNode(MqttBridge):
     """Keeps the current values from one session to the next."""
 
-    def __init__(self, service: Service, settings: Settings) -> None:
+    def __init__(self, service: Service, settings: Options) -> None:
         super().__init__(service, "the MQTT broker")
+        self._settings = settings
         # Every Sparkplug broker speaks MQTT 3.1.1.
-        self._settings: Settings = {"clientId": f"aion-{settings['group']}-{settings['node']}", "version": "3.1.1"} | settings
+        self._link = {"clientId": f"aion-{settings['group']}-{settings['node']}", "version": "3.1.1", **settings}
         self._tls = tls.client_context(settings) if settings["url"].startswith(("mqtts:", "wss:")) else None
         self._metrics = Metrics(settings["metrics"])
         self._values: Values = {NODE: {} if "device" in settings else self._metrics.without_values(now())}
         self._publishing = threading.Lock()
         self._session: Session
-        self._attempted = ""
+        self._senders: dict[str, str] = {}  # of the last kanban of each device
         self._state_topic = f"{NAMESPACE}/STATE/{settings['primaryHost']}" if "primaryHost" in settings else ""
         self._host_online_since = 0.0
         # It outlasts the process: the will of the last one may reach the host after the birth of this one.
@@ -45,37 +49,65 @@ class EdgeNode(MqttBridge):
         except (OSError, ValueError):
             self._bd_seq = 0
 
-    def deliver(self, work: aion.Work) -> None:
-        """Returns when the broker has the metrics that this kanban changes."""
-        device = self._device(work)
-        offline = device != NODE and work.kanban.connection_key == "offline"
-        metrics = [] if offline else self._metrics.of_kanban(work)
+    def deliver(self, batch: Batch) -> None:
+        """Returns when the broker has the metrics that these kanban change."""
         connection, session = self.connected(), self._session
         if session.connection is not connection:
             raise connection.lost()
-        with self._publishing:
-            if not session.advance(self._values):
-                raise session.host_offline()
-            if offline:
-                self._values.pop(device, None)
-                session.device_death(device)
-            else:
-                self._publish(session, device, metrics, work.id)
-            session.confirm()
+        while batch:
+            with self._publishing:
+                self._deliver_window(session, batch)
 
-    def _publish(self, session: Session, device: str, metrics: list[Metric], id: str) -> None:
-        repeated, self._attempted = self._attempted == id, id
-        if device not in self._values:
-            if len(self._values) > MAX_DEVICES:
-                raise aion.GiveUp(f"'{device}' would be one more than {MAX_DEVICES} devices; check the setting 'device'")
+    def _deliver_window(self, session: Session, batch: Batch) -> None:
+        if not session.advance(self._values):
+            raise session.host_offline()
+        confirmed, sent, refused = (dict(self._values), dict(self._senders)), [], []
+        try:
+            for work in itertools.islice(batch, session.window):
+                try:
+                    self._take(session, work)
+                    sent.append(work)
+                except aion.GiveUp as refusal:
+                    refused.append((work, str(refusal)))
+            session.confirm()
+        except TryLater:
+            # The next births have what the broker has confirmed, and these kanban follow them again.
+            self._values, self._senders = confirmed
+            raise
+        for work in sent:
+            batch.delivered(work)
+        for work, reason in refused:
+            batch.give_up(work, reason)
+
+    def _take(self, session: Session, work: aion.Work) -> None:
+        if work.kanban.connection_key != "offline":
+            self._publish(session, self._device(work), self._metrics.of_kanban(work), work.sender)
+        elif "device" not in self._settings:
+            self._publish(session, NODE, self._metrics.of_offline(work), work.sender)  # the node's death would be the end of all its machines
+        else:
+            for device in self._offline_devices(work):
+                self._values.pop(device, None)
+                self._senders.pop(device, None)
+                session.device_death(device)
+
+    def _publish(self, session: Session, device: str, metrics: list[Metric], sender: str) -> None:
+        if device not in self._values and len(self._values) > MAX_DEVICES:
+            raise aion.GiveUp(f"'{device}' would be one more than {MAX_DEVICES} devices; check the setting 'device'")
+        self._senders[device] = sender
+        if (current := self._values.get(device)) is None:
             self._values[device] = self._metrics.without_values(metrics[0].timestamp) | {one.name: one for one in metrics}
-            session.advance(self._values)  # its birth has these values
-            return
-        current = self._values[device]
-        # After a cut, `current` has values that may never have arrived.
-        if changed := [one for one in metrics if repeated or one.value != current[one.name].value]:
-            current |= {one.name: one for one in changed}
+            if not session.advance(self._values):  # its birth has these values
+                raise session.host_offline()
+        elif changed := [one for one in metrics if one.value != current[one.name].value]:
+            self._values[device] = current | {one.name: one for one in changed}
             session.data(device, changed)
+
+    def _offline_devices(self, work: aion.Work) -> list[str]:
+        """A machine that is away can't say which device it is. Then they are those whose last kanban came from the same sender."""
+        names = [found[1] for found in template.PLACEHOLDER.finditer(self._settings["device"]) if not found[2]]
+        if all(template.value(f"{{{name}?}}", work) is not None for name in names):
+            return [self._device(work)]
+        return [device for device, sender in self._senders.items() if sender == work.sender]
 
     def _device(self, work: aion.Work) -> str:
         if "device" not in self._settings:
@@ -92,12 +124,12 @@ class EdgeNode(MqttBridge):
             self._bd_seq_file.write_text(str(bd_seq))
         self._bd_seq = (bd_seq + 1) % 256
         try:
-            self._session = Session(settings, bd_seq, lambda will: Connection(settings, self._tls, self.on_message, clean=True, will=will))
+            self._session = Session(settings, bd_seq, lambda will: Connection(self._link, self._tls, self.on_message, clean=True, will=will))
         except Unreachable:
             self._bd_seq = bd_seq  # it counts CONNECT packets
             raise
         connection = self._session.connection
-        for topics in filter(None, (topic(settings, "CMD"), "device" in settings and topic(settings, "CMD", "+"), self._state_topic)):
+        for topics in filter(None, (topic(settings, "CMD"), topic(settings, "CMD", "+") if "device" in settings else "", self._state_topic)):
             if connection.subscribe(topics, 1).is_failure:
                 connection.close()
                 raise TryLater(f"{connection.broker} refuses the subscription to '{topics}'; check the rights on the broker")
@@ -145,9 +177,9 @@ class EdgeNode(MqttBridge):
         except ValueError as fault:
             raise ValueError(f"it is not a Sparkplug B payload, as {fault}") from None
         device = "".join(message.topic.split("/")[4:])
-        if device == NODE and (REBIRTH, True) in written:
+        if device == NODE and any(one.name == REBIRTH and one.value == 1 for one in written):
             self._session.request_rebirth()
-        if not (written := [one for one in written if device != NODE or one[0] != REBIRTH]):
+        if not (written := [one for one in written if device != NODE or one.name != REBIRTH]):
             return
         if not self._values.get(device):
             raise ValueError("the device is not online" if device else "the metrics belong to the devices")
@@ -156,9 +188,9 @@ class EdgeNode(MqttBridge):
 
 
 def main() -> None:
-    settings, service = load(__file__), Service()
+    settings, service = load(__file__, Options), Service()
     node = EdgeNode(service, settings)
-    service.run(node.deliver, node.stay_connected)
+    service.run_batches(node.deliver, node.stay_connected, MAX_WINDOW)
 
 
 if __name__ == "__main__":

@@ -4,18 +4,19 @@ from collections import Counter
 
 import aion
 from datatypes import Value, commanded, fitted
-from payload import Metric
+from options import Declared
+from payload import Metric, Written
 from readymade import template
 from readymade.retry import one_line
-from readymade.settings import Settings
 from session import REBIRTH
 
 
 class Metrics:
     """Ends the process if two have one name."""
 
-    def __init__(self, declared: list[Settings]) -> None:
-        self._declared: dict[str, Settings] = {one["name"]: {"field": one["name"]} | one for one in declared}
+    def __init__(self, declared: list[Declared]) -> None:
+        self._declared = {one["name"]: one for one in declared}
+        self._fields = {one["name"]: one.get("field", one["name"]) for one in declared}
         names = Counter(name.lower() for name in ["bdSeq", REBIRTH, *(one["name"] for one in declared)])
         if twice := [name for name, count in names.items() if count > 1]:
             raise SystemExit(f"these names in 'metrics' occur twice, or are Sparkplug's own: {', '.join(twice)}")
@@ -24,35 +25,45 @@ class Metrics:
         """All of them, as a birth has them before the first kanban."""
         return {name: Metric(name, one["type"], None, timestamp) for name, one in self._declared.items()}
 
+    def of_offline(self, work: aion.Work) -> list[Metric]:
+        """Null for those whose field the kanban has, as a machine's has all its values. If it has none, for all."""
+        metrics, metadata = self.without_values(_timestamp(work)), work.kanban.metadata
+        named = [metrics[name] for name, field in self._fields.items() if field in metadata or field.partition(".")[0] in metadata]
+        return named or list(metrics.values())
+
     def of_kanban(self, work: aion.Work) -> list[Metric]:
         """Those whose field the kanban has. Raises GiveUp if there are none, or if a value does not fit."""
-        timestamp, metrics, faults = round(template.flow_start(work).timestamp() * 1000), [], []
+        timestamp, metrics, faults = _timestamp(work), [], []
         for name, one in self._declared.items():
             try:
-                field = template.value(f"{{{one['field']}}}", work)
+                field = template.value(f"{{{self._fields[name]}}}", work)
                 metrics.append(Metric(name, one["type"], fitted(one["type"], field), timestamp))
             except aion.GiveUp:
                 pass  # the field is missing, so the metric keeps its value
             except ValueError as wanted:
-                faults.append(f"its field '{one['field']}' is not {wanted}")
+                faults.append(f"its field '{self._fields[name]}' is not {wanted}")
         if faults:
             raise aion.GiveUp("; ".join(faults))
         if not metrics:
-            raise aion.GiveUp(f"the metadata has no field of 'metrics': {one_line(', '.join(one['field'] for one in self._declared.values()))}")
+            raise aion.GiveUp(f"the metadata has no field of 'metrics': {one_line(', '.join(self._fields.values()))}")
         return metrics
 
-    def of_command(self, written: list[tuple[str, Value]]) -> dict[str, Value]:
+    def of_command(self, written: list[Written]) -> dict[str, Value]:
         """The fields for a kanban. Raises ValueError with all faults, so no command is half obeyed."""
         fields, faults = {}, []
-        for name, value in written:
+        for name, sent_as, value in written:
             one = self._declared.get(name)
             if one is None or not one["writable"]:
                 faults.append(f"'{name}' is not a metric with 'writable: yes'")
                 continue
             try:
-                fields[one["field"]] = commanded(one["type"], value)
+                fields[self._fields[name]] = commanded(one["type"], sent_as, value)
             except ValueError as wanted:
                 faults.append(f"the value for '{name}' is not {wanted}")
         if faults:
             raise ValueError("; ".join(faults))
         return fields
+
+
+def _timestamp(work: aion.Work) -> int:
+    return round(template.flow_start(work).timestamp() * 1000)

@@ -3,16 +3,19 @@
 Written out here because Google's library needs code that is generated from the schema, for a dozen fields.
 """
 
+import math
 import struct
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from datatypes import DATATYPES, INTEGERS, Value
+from readymade.values import finite
 
 VARINT, FIXED_64, SIZED, FIXED_32 = 0, 1, 2, 5  # wire types
 SENT, METRICS, SEQ = 1, 2, 3  # fields of a payload
 NAME, TIMESTAMP, DATATYPE, IS_NULL = 1, 3, 4, 7  # fields of a metric
 INT, LONG, FLOAT, DOUBLE, BOOLEAN, STRING = range(10, 16)  # fields of its value
+TYPE_NAMES = {number: name for name, number in DATATYPES.items()}
 
 
 class Metric(NamedTuple):
@@ -24,20 +27,29 @@ class Metric(NamedTuple):
     timestamp: int
 
 
-def encode(metrics: Sequence[Metric], sent: int, seq: int | None, with_types: bool) -> bytes:
-    """`sent` is in milliseconds since the epoch. A death has no `seq`, and data have no types."""
-    body = b"".join(_sized(METRICS, _metric(metric, with_types)) for metric in metrics)
+class Written(NamedTuple):
+    """A metric of a command. `type` is empty if the host names none. An integer is unsigned, as on the wire."""
+
+    name: str
+    type: str
+    value: Value
+
+
+def encode(metrics: Sequence[Metric], sent: int, seq: int | None) -> bytes:
+    """`sent` is in milliseconds since the epoch. A death has no `seq`. The metrics go in the order of time, as the specification demands."""
+    body = b"".join(_sized(METRICS, _metric(metric)) for metric in sorted(metrics, key=lambda metric: metric.timestamp))
     return _number(SENT, sent) + body + (b"" if seq is None else _number(SEQ, seq))
 
 
-def decode(payload: bytes) -> list[tuple[str, Value]]:
-    """Name and value of each metric. An integer is unsigned, as on the wire. Raises ValueError."""
-    return [_name_and_value(content) for field, content in _fields(payload) if field == METRICS and isinstance(content, bytes)]
+def decode(payload: bytes) -> list[Written]:
+    """Raises ValueError."""
+    return [_written(content) for field, content in _fields(payload) if field == METRICS and isinstance(content, bytes)]
 
 
-def _metric(metric: Metric, with_type: bool) -> bytes:
-    head = _sized(NAME, metric.name.encode()) + _number(TIMESTAMP, metric.timestamp)
-    return head + (_number(DATATYPE, DATATYPES[metric.type]) if with_type else b"") + _value(metric.type, metric.value)
+def _metric(metric: Metric) -> bytes:
+    # The specification advises against the type in data, but Eclipse Tahu's codec for JavaScript reads null without it.
+    head = _sized(NAME, metric.name.encode()) + _number(TIMESTAMP, metric.timestamp) + _number(DATATYPE, DATATYPES[metric.type])
+    return head + _value(metric.type, metric.value)
 
 
 def _value(type: str, value: Value) -> bytes:
@@ -51,6 +63,9 @@ def _value(type: str, value: Value) -> bytes:
         return _varint(DOUBLE << 3 | FIXED_64) + struct.pack("<d", value)
     if type == "Boolean":
         return _number(BOOLEAN, int(value))
+    if type == "UInt32":
+        # That codec looks for it in the long field, and others in the int field. Of two members of a oneof, protobuf keeps the last.
+        return _number(LONG, int(value)) + _number(INT, int(value))
     # Both fields are unsigned, so a negative number goes as its two's complement.
     return _number(INT, int(value) % 2**32) if INTEGERS[type].stop <= 2**32 else _number(LONG, int(value) % 2**64)
 
@@ -71,8 +86,8 @@ def _varint(number: int) -> bytes:
     return bytes([*groups, number])
 
 
-def _name_and_value(metric: bytes) -> tuple[str, Value]:
-    name = ""
+def _written(metric: bytes) -> Written:
+    name, type, is_null = "", "", False
     value: Value = None
     for field, content in _fields(metric):
         if isinstance(content, bytes):
@@ -84,7 +99,11 @@ def _name_and_value(metric: bytes) -> tuple[str, Value]:
             value = content
         elif field == BOOLEAN:
             value = bool(content)
-    return name, value
+        elif field == DATATYPE and isinstance(content, int):
+            type = TYPE_NAMES.get(content, "")
+        elif field == IS_NULL:
+            is_null = bool(content)
+    return Written(name, type, None if is_null else value)
 
 
 def _fields(message: bytes) -> Iterator[tuple[int, int | float | bytes]]:
@@ -102,7 +121,13 @@ def _fields(message: bytes) -> Iterator[tuple[int, int | float | bytes]]:
         content, at = message[at : at + size], at + size
         if len(content) < size:
             raise ValueError("it ends inside a field")
-        yield field, content if wire_type == SIZED else struct.unpack("<f" if size == 4 else "<d", content)[0]
+        yield field, content if wire_type == SIZED else _float(content)
+
+
+def _float(content: bytes) -> float:
+    """One of 32 bits gets no more digits than it needs, so the 21.3 that an operator has entered stays 21.3."""
+    number: float = struct.unpack("<f" if len(content) == 4 else "<d", content)[0]
+    return finite(number, len(content) == 4) if math.isfinite(number) else number
 
 
 def _read_varint(message: bytes, at: int) -> tuple[int, int]:

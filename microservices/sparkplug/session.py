@@ -5,10 +5,10 @@ import threading
 import time
 from collections.abc import Callable, Sequence
 
+from options import Options
 from payload import Metric, encode
-from readymade.mqtt_connection import Connection, Will
+from readymade.mqtt_connection import MAX_WINDOW, Connection, Will
 from readymade.retry import TryLater
-from readymade.settings import Settings
 
 NAMESPACE = "spBv1.0"
 REBIRTH = "Node Control/Rebirth"
@@ -24,7 +24,7 @@ def now() -> int:
     return time.time_ns() // 1_000_000
 
 
-def topic(settings: Settings, verb: str, device: str = NODE) -> str:
+def topic(settings: Options, verb: str, device: str = NODE) -> str:
     """The topic of BIRTH, DATA, DEATH or CMD."""
     group, node = settings["group"], settings["node"]
     return f"{NAMESPACE}/{group}/D{verb}/{node}/{device}" if device else f"{NAMESPACE}/{group}/N{verb}/{node}"
@@ -33,15 +33,17 @@ def topic(settings: Settings, verb: str, device: str = NODE) -> str:
 class Session:
     """Publishes in the order that the specification demands. Each call raises TryLater when the connection is lost."""
 
-    def __init__(self, settings: Settings, bd_seq: int, connect: Callable[[Will], Connection]) -> None:
+    def __init__(self, settings: Options, bd_seq: int, connect: Callable[[Will], Connection]) -> None:
         self._settings = settings
         self._bd_seq = Metric("bdSeq", "Int64", bd_seq, now())
-        self._death = Will(topic(settings, "DEATH"), encode([self._bd_seq], now(), None, with_types=True), retain=False)
+        self._death = Will(topic(settings, "DEATH"), encode([self._bd_seq], now(), None), retain=False)
         self._seq = 0
         self._born: set[str] = set()
         self._rebirth = threading.Event()
         self.host_online = "primaryHost" not in settings
         self._host_left = False
+        self.window = 1
+        """Kanban for one `confirm`. It doubles with each, so a link that is often cut still gets some through."""
         self.connection = connect(self._death)
 
     def request_rebirth(self) -> None:
@@ -88,6 +90,7 @@ class Session:
         self.connection.round_trip()
         if self._host_left:
             raise self.host_offline()
+        self.window = min(2 * self.window, MAX_WINDOW)
 
     def host_offline(self) -> TryLater:
         """Why no data may be sent."""
@@ -103,6 +106,6 @@ class Session:
         self._born.add(device)
 
     def _publish(self, verb: str, device: str, metrics: Sequence[Metric]) -> None:
-        payload = encode(metrics, now(), self._seq, with_types=verb == "BIRTH")
+        payload = encode(metrics, now(), self._seq)
         self._seq = (self._seq + 1) % 256
         self.connection.publish(topic(self._settings, verb, device), payload, 0, False)

@@ -1,5 +1,6 @@
 """Against Mosquitto, and a host application that checks each message by the rules of Sparkplug 3.0."""
 
+import ctypes
 import getpass
 import json
 import queue
@@ -7,13 +8,15 @@ import time
 from types import SimpleNamespace
 
 import pytest
-from conftest import PATIENCE, Proxy, every, free_port, installed, listens, server
+from conftest import PATIENCE, Proxy, free_port, installed, listens, server
 from google.protobuf import descriptor_pb2, descriptor_pool, message_factory
 from paho.mqtt import client as paho
+from tests.contract import Contract, Counterpart
 
 REBIRTH = "Node Control/Rebirth"
 DATATYPES = {"Int8": 1, "Int16": 2, "Int32": 3, "Int64": 4, "UInt8": 5, "UInt16": 6, "UInt32": 7, "UInt64": 8}
 DATATYPES |= {"Float": 9, "Double": 10, "Boolean": 11, "String": 12, "DateTime": 13}
+MACHINE_AWAY = {"n": None, "machine": {"offline": "the PLC can't be reached"}}
 VALUES = {
     "int": (10, "uint32"),
     "long": (11, "uint64"),
@@ -30,7 +33,9 @@ def payload_class():
     for name, fields in (("Metric", metric), ("Payload", {"timestamp": (1, "uint64"), "seq": (3, "uint64")})):
         message = file.message_type.add(name=name)
         for field, (number, kind) in fields.items():
-            message.field.add(name=field, number=number, type=kinds.Type.Value(f"TYPE_{kind.upper()}"), label=kinds.LABEL_OPTIONAL)
+            one_of = {"oneof_index": 0} if field in VALUES else {}
+            message.field.add(name=field, number=number, type=kinds.Type.Value(f"TYPE_{kind.upper()}"), label=kinds.LABEL_OPTIONAL, **one_of)
+    file.message_type[0].oneof_decl.add(name="value")
     message.field.add(name="metrics", number=2, type=kinds.TYPE_MESSAGE, type_name=".Metric", label=kinds.LABEL_REPEATED)
     pool = descriptor_pool.DescriptorPool()
     pool.Add(file)
@@ -63,6 +68,8 @@ class Host:
         payload, (_, _, verb, _, *device) = Payload.FromString(message.payload), message.topic.split("/")
         values, device = {metric.name: value_of(metric) for metric in payload.metrics}, "".join(device)
         assert payload.timestamp and all(metric.timestamp for metric in payload.metrics) and message.qos == (verb == "NDEATH")
+        times = [metric.timestamp for metric in payload.metrics]
+        assert times == sorted(times) and all(metric.datatype for metric in payload.metrics)
         if verb == "NDEATH":
             assert not payload.HasField("seq") and list(values) == ["bdSeq"]
             self._born = {} if values["bdSeq"] == self._bd_seq else self._born
@@ -73,13 +80,15 @@ class Host:
             assert "" in self._born and payload.HasField("seq") and payload.seq == (self._seq + 1) % 256
         self._seq = payload.seq if payload.HasField("seq") else self._seq
         if verb.endswith("BIRTH"):
-            assert all(metric.datatype for metric in payload.metrics)
             self._born[device] = set(values)
         elif verb.endswith("DATA"):
             assert values and set(values) <= self._born[device]
         elif verb == "DDEATH":
             del self._born[device]
         return SimpleNamespace(verb=verb, device=device, values=values, metrics={metric.name: metric for metric in payload.metrics})
+
+    def has_more(self):
+        return not self._got.empty()
 
     def expect(self, verb, values=None, device=""):
         message = self.next()
@@ -120,21 +129,33 @@ def birth(bd_seq, **values):
     return {"bdSeq": bd_seq, REBIRTH: False, **values}
 
 
-def test_fifty_cuts_lose_no_value_and_keep_order_and_timestamps(device, host, start):
-    host.proxy.lose, host.proxy.cut_after = every(7, b"/NDATA/"), every(7, b"/NDATA/")
-    for n in range(160):
-        device.put({"n": n}, id=f"00000000-{1000 + n:04x}-7000-8000-000000000000")
-    start()
-    got, births = [], []
-    while (159, 1159) not in got:
-        message = host.next()
-        if message.verb == "NDATA":
-            got.append((message.values["n"], message.metrics["n"].timestamp))
-        elif message.verb == "NBIRTH":
-            births.append(message.values["bdSeq"])
-    assert [one for n, one in enumerate(got) if one not in got[n - 1 : n]] == [(n, 1000 + n) for n in range(160)]
-    assert births == sorted(set(births)) and host.proxy.cuts >= 50
-    assert device.resident_mib <= 45
+class TestContract(Contract):
+    @pytest.fixture
+    def counterpart(self, host):
+        data = []
+
+        def arrived():
+            while host.has_more():
+                if (message := host.next()).verb == "NDATA":
+                    data.append(message.values | {"whole": ctypes.c_int64(message.values["whole"]).value})
+            return data
+
+        metrics = [{"name": name, "type": type} for name, type in {"n": "Int32", "text": "String", "whole": "Int64", "fraction": "Double"}.items()]
+        settings = {"url": f"mqtt://127.0.0.1:{host.proxy.port}", "group": "plant", "node": "line", "metrics": metrics}
+        return Counterpart("sparkplug", settings, host.proxy, arrived)
+
+
+def test_a_value_that_has_waited_keeps_its_time_also_in_a_birth(device, host, start):
+    for at, name in ((1000, "m"), (2000, "n")):
+        device.put({name: 1}, id=f"00000000-{at:04x}-7000-8000-000000000000")
+    start({"name": "n"}, {"name": "m"})
+    host.expect("NBIRTH")
+    assert [host.expect("NDATA").metrics[name].timestamp for name in "mn"] == [1000, 2000]
+    device.handled(device.put({"n": 1}))
+    host.proxy.cut()
+    while (message := host.next()).verb != "NBIRTH":
+        pass
+    assert [(name, metric.timestamp) for name, metric in message.metrics.items()][:2] == [("m", 1000), ("n", 2000)]
 
 
 def test_sequence_numbers_wrap_and_begin_anew_with_a_rebirth(device, host, start):
@@ -207,6 +228,26 @@ def test_a_device_is_born_with_its_first_kanban_and_dies_by_the_key_offline(devi
     host.command({"name": "n", "double": 4}, device="p2")
     host.command({"name": "n", "double": 5}, device="p1")
     assert device.take()["metadata"] == {"n": 5, "sparkplug": {"device": "p1"}}
+
+
+@pytest.mark.parametrize("id", ["p1", "{press}"])
+def test_a_device_dies_with_its_machine_and_is_born_again(device, host, start, id):
+    start(device=id)
+    for metadata, key in (({"press": "p1", "n": 1}, ""), (MACHINE_AWAY | {"press": None}, "offline"), ({"press": "p1", "n": 1}, "")):
+        device.put(metadata, connectionKey=key)
+    host.expect("NBIRTH")
+    for verb, values in (("DBIRTH", {"n": 1}), ("DDEATH", {}), ("DBIRTH", {"n": 1})):
+        host.expect(verb, values, "p1")
+
+
+def test_the_nodes_own_metrics_become_null_with_their_machine(device, host, start):
+    start({"name": "n", "field": "n.0"}, {"name": "other"})
+    device.put({"n": [1], "other": 2})
+    device.put(MACHINE_AWAY, connectionKey="offline")
+    device.put({}, connectionKey="offline")
+    host.expect("NBIRTH")
+    for values in ({"n": 1, "other": 2}, {"n": None}, {"other": None}):
+        host.expect("NDATA", values)
 
 
 def test_kanban_wait_while_the_primary_host_is_offline(device, host, start):

@@ -1,0 +1,28 @@
+"""The types of settings.json."""
+
+from typing import NotRequired, TypedDict
+
+
+class Declared(TypedDict):
+    """An entry of `metrics`."""
+
+    name: str
+    field: NotRequired[str]
+    type: str
+    writable: bool
+
+
+class Options(TypedDict):
+    url: str
+    group: str
+    node: str
+    device: NotRequired[str]
+    metrics: list[Declared]
+    primaryHost: NotRequired[str]
+    clientId: NotRequired[str]
+    username: NotRequired[str]
+    password: NotRequired[str]
+    ca: NotRequired[str]
+    certificate: NotRequired[str]
+    privateKey: NotRequired[str]
+    keepAlive: int

@@ -1,0 +1,65 @@
+"""Payloads against a second implementation: Eclipse Tahu's codec for JavaScript."""
+
+import json
+import os
+import subprocess
+from pathlib import Path
+
+import pytest
+from conftest import installed
+from datatypes import commanded, fitted
+from payload import Metric, decode, encode
+
+CODEC = "sparkplug-payload@1.0.3"
+# JSON has texts for the integers of 64 bits.
+SCRIPT = """
+const tahu = require("sparkplug-payload").get("spBv1.0"), given = JSON.parse(process.argv[1]);
+const plain = ({ value }) => (value !== null && typeof value === "object" ? value.toString() : value);
+console.log(JSON.stringify(typeof given === "string"
+  ? tahu.decodePayload(Buffer.from(given, "hex")).metrics.map(plain)
+  : Buffer.from(tahu.encodePayload({ metrics: given })).toString("hex")));
+"""
+VALUES = [("Int8", -128), ("Int16", -300), ("Int32", -1), ("Int64", -(2**53)), ("UInt8", 255), ("UInt16", 65_535), ("UInt32", 2**31 - 1)]
+VALUES += [("UInt64", 2**53), ("Float", 0.5), ("Double", 0.1), ("Boolean", True), ("String", "温度"), ("DateTime", 1_000)]
+
+
+@pytest.fixture(scope="module")
+def tahu():
+    """Decodes a payload in hex to its values, and encodes a list of metrics."""
+    folder = Path(os.environ["AION_READY_MADE_HOME"]) / "tests" / CODEC
+    install = [installed("npm", "npm"), "install", "--silent", "--ignore-scripts", "--no-audit", "--prefix", folder, CODEC]
+    if not (folder / "package-lock.json").exists() and subprocess.run(install, check=False).returncode:
+        pytest.skip(f"left out: npm can't install {CODEC}")
+    return lambda given: json.loads(subprocess.run(["node", "-e", SCRIPT, json.dumps(given)], cwd=folder, capture_output=True, check=True).stdout)
+
+
+def test_tahu_reads_each_type(tahu):
+    values = [*VALUES, ("Double", None)]
+    read = tahu(encode([Metric("m", type, value, 1) for type, value in values], 1, 0).hex())
+    assert read == [str(value) if type in ("Int64", "UInt64", "DateTime") else value for type, value in values]
+
+
+def test_a_command_of_tahu_keeps_the_value_that_the_operator_has_entered(tahu):
+    values = [*VALUES, ("Float", 21.3), ("Float", -0.001), ("UInt32", 2**32 - 1)]
+    written = decode(bytes.fromhex(tahu([{"name": "m", "type": type, "value": value} for type, value in values])))
+    assert [(one.type, commanded(one.type, one.type, one.value)) for one in written] == values
+
+
+def test_a_command_of_another_type_keeps_its_value_or_is_refused(tahu):
+    sent = [("Float", 21.3), ("Int32", -5), ("Int32", 65_530)]
+    single, negative, large = decode(bytes.fromhex(tahu([{"name": "m", "type": type, "value": value} for type, value in sent])))
+    assert (commanded("Double", *single[1:]), commanded("Int64", *negative[1:]), commanded("Double", *negative[1:])) == (21.3, -5, -5)
+    for type, one in (("UInt32", negative), ("Int16", large), ("Int16", single)):
+        with pytest.raises(ValueError, match="a whole number"):
+            commanded(type, *one[1:])
+
+
+def test_a_null_that_carries_a_zero_is_no_zero():
+    assert decode(b"\x12\x07\x0a\x01m\x38\x01\x50\x00") == [("m", "", None)]
+
+
+@pytest.mark.parametrize(("type", "kept"), [("Float", 2**24), ("Double", 2**53)])
+def test_a_whole_number_is_not_rounded(type, kept):
+    assert fitted(type, kept) == kept
+    with pytest.raises(ValueError, match="choose the type Int64"):
+        fitted(type, kept + 1)
