@@ -1,68 +1,46 @@
-"""Begins a flow with each new file in a folder.
+"""Begins a flow with each new file in a folder, or with each of its rows.
 
 It looks again and again instead of asking the system for events, because a network share sends none.
 """
 
-import fnmatch
+import functools
+import logging
 import os
-import shutil
-import sqlite3
-import stat
 import time
-from collections.abc import Iterator
-from datetime import UTC, datetime
+from collections.abc import Callable
 from pathlib import Path
-from typing import NamedTuple
 
-from readymade import incoming, template
+import files
+from files import Version
+from flows import Flows
+from readymade import incoming
+from readymade.encoding import Unreadable, codec_of
 from readymade.retry import Backoff, TryLater, one_line
 from readymade.service import Service
-from readymade.settings import Settings, load
+from readymade.settings import load
+from sent import Sent
+from settings import FolderSettings
 
-UNFINISHED = (".*", "~$*", "*.tmp", "*.part", "*.crdownload", "*.filepart")  # names under which programs write
 LONGEST_LOOK_PAUSE = 1.0  # seconds
-MAX_NAME = 255  # bytes of a file's name
+PATIENCE = 30  # times `settle`, until it tells of a file that is not complete: a minute by default
 
-
-class Version(NamedTuple):
-    """A file as it was at one look. Sorts by age."""
-
-    modified: int
-    """Nanoseconds since the epoch."""
-    name: bytes
-    """Below the folder. Bytes, because a machine may write names in any encoding."""
-    size: int
-
-
-class Sent:
-    """The files that have begun a flow, kept across restarts."""
-
-    def __init__(self, file: Path) -> None:
-        file.parent.mkdir(parents=True, exist_ok=True)
-        self._database = sqlite3.connect(file, isolation_level=None, check_same_thread=False)
-        self._database.execute("CREATE TABLE IF NOT EXISTS sent (modified INTEGER, name BLOB PRIMARY KEY, size INTEGER)")
-        self.versions = {Version(*row) for row in self._database.execute("SELECT modified, name, size FROM sent")}
-
-    def add(self, version: Version) -> None:
-        self.versions.add(version)
-        self._database.execute("REPLACE INTO sent VALUES (?, ?, ?)", version)
-
-    def forget(self, gone: set[Version]) -> None:
-        self.versions -= gone
-        self._database.executemany("DELETE FROM sent WHERE modified = ? AND name = ? AND size = ?", gone)
+log = logging.getLogger("readymade")
 
 
 class Folder:
     """Watches one folder."""
 
-    def __init__(self, service: Service, settings: Settings) -> None:
+    def __init__(self, service: Service, settings: FolderSettings) -> None:
         self._service = service
         self._settings = settings
-        self._root: Path = service.here.data_path / settings["path"]
-        self._settle: float = settings["settle"] / 1000
-        self._first_seen: dict[Version, float] = {}
+        self._root = service.here.data_path / settings["path"]
+        self._settle = settings["settle"] / 1000
+        self._unchanged_since: dict[Version, float] = {}
+        self._waiting_since: dict[bytes, float] = {}
         self._failed: dict[Version, str] = {}
+        self._refused: dict[Version, str] = {}
         self._sent = Sent(service.here.data_path / ".sent.db")
+        self._flows = Flows(service, settings, self._sent)
         if not Path(settings["path"]).is_absolute():
             self._root.mkdir(parents=True, exist_ok=True)
 
@@ -84,65 +62,82 @@ class Folder:
     def _look(self) -> list[str]:
         """Takes the files that have settled, oldest first. Returns what went wrong."""
         errors: list[OSError] = []
-        present, now = set(self._files(errors)), time.monotonic()
-        # A share that is not mounted looks like an empty folder. Its files must not be new when it is back.
-        if present and not errors:
-            self._sent.forget(self._sent.versions - present)
-        waiting = present if self._settings["remove"] else present - self._sent.versions
-        self._first_seen = {version: self._first_seen.get(version, now) for version in waiting}
-        for version in sorted(waiting - self._failed.keys()):
-            if now - self._first_seen[version] >= self._settle and not self._service.stopping.is_set():
-                try:
-                    self._take(version)
-                except OSError as error:
-                    self._failed[version] = f"the file {readable(version.name)!r} can't be copied or removed: {error.strerror}"
-        return [f"the folder can't be read: {one_line(error)}" for error in errors] + list(self._failed.values())
-
-    def _files(self, errors: list[OSError]) -> Iterator[Version]:
-        pattern, copies = self._settings["pattern"].lower(), incoming.received_folder(self._service.here)
-        for folder, inner, names in os.walk(self._root, onerror=errors.append):
-            inner[:] = [name for name in inner if self._settings["subfolders"] and not name.startswith(".") and Path(folder, name) != copies]
-            for name in names:
-                if fnmatch.fnmatchcase(name.lower(), pattern) and not any(fnmatch.fnmatchcase(name.lower(), one) for one in UNFINISHED):
-                    try:
-                        yield from self._version(Path(folder, name))
-                    except OSError as error:
-                        errors.append(error)
-
-    def _version(self, file: Path) -> list[Version]:
-        """Empty if the file is gone, or is a link, a pipe or a device."""
         try:
-            facts = file.lstat()
-        except FileNotFoundError:
-            return []
-        return [Version(facts.st_mtime_ns, os.fsencode(file.relative_to(self._root)), facts.st_size)] if stat.S_ISREG(facts.st_mode) else []
+            self._flows.resume()
+        except OSError as error:
+            errors.append(error)
+        copies = incoming.received_folder(self._service.here)
+        present = set(files.versions(self._root, self._settings["pattern"], self._settings["subfolders"], copies, errors))
+        now = time.monotonic()
+        if present and not errors:
+            self._sent.saw({version.name for version in present})
+        self._refused = {version: reason for version, reason in self._refused.items() if version in present}
+        waiting = {version for version in present - self._refused.keys() if not self._is_sent(version) or self._to_remove(version)}
+        self._unchanged_since = {version: self._unchanged_since.get(version, now) for version in waiting}
+        self._waiting_since = {version.name: self._waiting_since.get(version.name, now) for version in waiting}
+        faults = [f"the folder can't be read: {one_line(error)}" for error in errors]
+        written = functools.cache(files.open_for_writing)
+        for version in sorted(waiting - self._failed.keys()):
+            if self._service.stopping.is_set():
+                break
+            try:
+                unready = self._unready(version, now, written)
+                if not unready:
+                    self._take(version)
+                elif now - self._waiting_since[version.name] >= PATIENCE * self._settle:
+                    faults.append(f"the file {version.readable!r} is not taken, because {unready}")
+            except OSError as error:
+                self._failed[version] = f"the file {version.readable!r} can't be copied or removed: {error.strerror}"
+            except Unreadable as cause:
+                self._refused[version] = f"the file {version.readable!r} is refused: {cause}"
+                log.warning("%s", self._refused[version])
+        return [*faults, *self._failed.values(), *self._refused.values()]
+
+    def _is_sent(self, version: Version) -> bool:
+        note = self._sent.of(version.name)
+        return note is not None and note.version == version and not note.flow
+
+    def _to_remove(self, version: Version) -> bool:
+        # A scanner creates its file before it has the page.
+        return self._settings["remove"] and version.size > 0
+
+    def _unready(self, version: Version, now: float, written: Callable[[], set[Path]]) -> str:
+        """Why the file may not be complete, or an empty text."""
+        if now - self._unchanged_since[version] < self._settle:
+            return "it keeps changing; it must stay as it is for the time of 'settle'"
+        # Without `remove`, the rest of a file comes as a change. But half a row would be a wrong value.
+        file = self._root / os.fsdecode(version.name)
+        harmful = self._settings["remove"] or (self._settings["format"] != "file" and not files.breaks_line(file, version.size))
+        return "a program has it open for writing" if harmful and file.resolve() in written() else ""
 
     def _take(self, version: Version) -> None:
-        """Copies, sends, notes, removes: a crash between two of these steps can repeat a file, but never lose one."""
-        here, file = self._service.here, self._root / os.fsdecode(version.name)
-        if version not in self._sent.versions:
-            name = readable(version.name)
-            with open(os.open(file, os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK), "rb") as content:
-                copy = incoming.store(here, Path(name).name.encode()[-MAX_NAME:].decode(errors="ignore"), content)
-            if self._version(file) != [version]:
-                shutil.rmtree(copy.parent)  # somebody writes it again
-                return
-            modified = template.as_text(datetime.fromtimestamp(version.modified / 1e9, UTC))
-            self._service.begin(incoming.first_kanban(here, {"name": name, "size": version.size, "modified": modified}, copy)).result()
-            self._sent.add(version)
-        if self._settings["remove"] and self._version(file) == [version]:
-            file.unlink()
-            self._sent.forget({version})
+        file, note = self._root / os.fsdecode(version.name), self._sent.of(version.name)
 
+        def unchanged() -> bool:
+            return files.version(self._root, file) == version
 
-def readable(name: bytes) -> str:
-    """The name with \\xNN for each byte that is not UTF-8."""
-    return name.decode(errors="backslashreplace")
+        # With the same time and size, only the content tells a new file from one that was moved or mounted again.
+        if note and note.version != version and note.version._replace(touched=version.touched) == version:
+            digest = files.digest(file)
+            if note.digest in (digest, b""):
+                self._sent.add(note._replace(version=version, digest=digest))
+        if not self._is_sent(version):
+            self._flows.begin(file, version, unchanged)
+        if self._is_sent(version):
+            del self._waiting_since[version.name]
+            if self._to_remove(version) and unchanged():
+                file.unlink()
+                self._sent.forget(version.name)
 
 
 def main() -> None:
+    settings = load(__file__, FolderSettings)
+    try:
+        codec_of(settings.get("encoding", "utf-8"))
+    except Unreadable as fault:
+        raise SystemExit(str(fault)) from None
     service = Service()
-    service.run(source=Folder(service, load(__file__)).watch)
+    service.run(source=Folder(service, settings).watch)
 
 
 if __name__ == "__main__":

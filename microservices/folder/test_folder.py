@@ -1,6 +1,8 @@
 """On a real folder."""
 
+import json
 import os
+import sqlite3
 from pathlib import Path
 
 from conftest import until
@@ -48,6 +50,10 @@ def test_a_folder_that_was_away_repeats_nothing(device, tmp_path):
     assert device.take()["metadata"]["name"] == "b"
     share.rename(tmp_path / "away")
     device.logs("the folder can't be read")
+    write(share / "below the mount point")
+    assert device.take()["metadata"]["name"] == "below the mount point"
+    (tmp_path / "away" / "a").chmod(0o600)
+    share.rename(tmp_path / "covered")
     (tmp_path / "away").rename(share)
     write(share / "c")
     assert device.take()["metadata"]["name"] == "c"
@@ -73,3 +79,79 @@ def test_a_file_stays_while_it_cannot_be_copied(device):
     device.logs("'a' can't be copied")
     (device.data / "received").unlink()
     assert device.take()["metadata"]["name"] == "a"
+
+
+def test_a_file_is_not_removed_while_it_is_empty_or_its_writer_pauses(device):
+    inbox = device.data / "inbox"
+    write(inbox / "scan.pdf", b"")
+    with open(inbox / "lot.csv", "wb", buffering=0) as gauge:
+        gauge.write(b"part,mm\n")
+        device.start("folder", {"path": "inbox", "settle": 100, "remove": True})
+        assert device.take()["metadata"]["name"] == "scan.pdf"
+        device.logs("'lot.csv' is not taken, because a program has it open for writing")
+        gauge.write(b"1,10.01\n")
+    assert device.take()["metadata"]["size"] == 16
+    with open(inbox / "scan.pdf", "r+b") as scanner:
+        scanner.write(b"page")
+    assert device.take()["metadata"]["size"] == 4
+    until(lambda: not list(inbox.iterdir()))
+
+
+def test_notes_of_the_first_release_count_and_other_content_is_new_with_the_same_time_and_size(device):
+    file = device.data / "inbox" / "result"
+    write(file, b"good", 1_000_000_000)
+    write(file.with_name("later"))
+    notes = sqlite3.connect(device.data / ".sent.db", isolation_level=None)
+    notes.execute("CREATE TABLE sent (modified INTEGER, name BLOB PRIMARY KEY, size INTEGER)")
+    notes.execute("INSERT INTO sent VALUES (?, ?, 4)", (10**18, b"result"))
+    notes.close()
+    device.start("folder", {"path": "inbox", "settle": 100})
+    assert device.take()["metadata"]["name"] == "later"
+    write(file, b"poor", 1_000_000_000)
+    assert Path(device.take()["fileList"][0]).read_bytes() == b"poor"
+
+
+def test_rows_of_csv_a_refused_file_and_a_file_that_grows(device):
+    inbox = device.data / "inbox"
+    write(inbox / "bad.csv", b"part;mm\n1;2,5\n2;2,5;3\n", 1_000_000_000)
+    write(inbox / "lot.csv", "測定結果\r\n\r\n部品;mm\r\n007;10,5\r\n".encode("shift_jis"))
+    device.start("folder", {"path": "inbox", "settle": 100, "format": "csv"})
+    assert device.take()["metadata"] == {"部品": "007", "mm": 10.5, "folder": {"name": "lot.csv", "line": 4}}
+    device.logs("the file 'bad.csv' is refused: line 3 has 3 values for 2 columns")
+    with open(inbox / "lot.csv", "ab", buffering=0) as gauge:
+        gauge.write(b"008;1")
+        write(inbox / "bad.csv", b"part;mm\n1;2,5\n")
+        assert device.take()["metadata"]["part"] == 1
+        gauge.write(b"1,25\r\n")
+        assert device.take()["metadata"] == {"部品": "008", "mm": 11.25, "folder": {"name": "lot.csv", "line": 5}}
+    device.stop()
+    assert device.count("out") == 0
+
+
+def test_json_lines_keep_their_values(device):
+    write(device.data / "inbox" / "bad", b'{"a": 1}\n{"a": \n', 1_000_000_000)
+    write(device.data / "inbox" / "good", '{"a": 340123450000000017, "b": NaN, "c": 0.12345678901234567891}\r\n\r\n[1]'.encode("utf-16"))
+    device.start("folder", {"path": "inbox", "settle": 100, "format": "jsonl", "remove": True})
+    assert device.take()["metadata"] == {"a": 340123450000000017, "b": None, "c": "0.12345678901234567891", "folder": {"name": "good", "line": 1}}
+    assert device.take()["metadata"] == {"body": [1], "folder": {"name": "good", "line": 3}}
+    device.logs("the file 'bad' is refused: line 2 is not one value of JSON")
+    until(lambda: os.listdir(device.data / "inbox") == ["bad"])
+
+
+def test_after_a_kill_within_a_file_each_row_comes_and_a_repeated_one_has_its_id(device):
+    # The full queue holds the program within the file.
+    device.channel.queue_declare("narrow", durable=True, arguments={"x-max-length": 300, "x-overflow": "reject-publish"})
+    device.channel.queue_bind("narrow", "after.a", "default.1")
+    device.channel.queue_unbind("out", "after.a", "default.1")
+    file, settings = device.data / "inbox" / "a.csv", {"path": "inbox", "settle": 100, "format": "csv"}
+    write(file, "\n".join(["n", *map(str, range(700))]).encode())
+    device.start("folder", settings)
+    until(lambda: device.count("narrow") == 300)
+    device.kill()
+    file.unlink()
+    device.start("folder", settings)
+    seen = []
+    while len(set(seen)) < 700:
+        _, properties, body = until(lambda: (got := device.channel.basic_get("narrow", auto_ack=True))[0] and got)
+        seen.append((properties.message_id, json.loads(body)["metadata"]["n"]))
+    assert [n for _, n in sorted(set(seen))] == list(range(700)) and 700 < len(seen) <= 900

@@ -1,0 +1,93 @@
+"""What the system tells about the files of a folder."""
+
+import contextlib
+import fnmatch
+import hashlib
+import os
+import stat
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+from typing import IO, NamedTuple
+
+UNFINISHED = (".*", "~$*", "*.tmp", "*.part", "*.crdownload", "*.filepart")  # names under which programs write
+PIECE = 1 << 20  # bytes that are read at a time
+
+
+class Version(NamedTuple):
+    """A file as it was at one look. Sorts by age."""
+
+    modified: int
+    """Nanoseconds since the epoch."""
+    name: bytes
+    """Below the folder. Bytes, because a machine may write names in any encoding."""
+    size: int
+    touched: int
+    """Its ctime, which no writer can keep as it was. It also changes without the content, as by chmod."""
+
+    @property
+    def readable(self) -> str:
+        """The name with \\xNN for each byte that is not UTF-8."""
+        return self.name.decode(errors="backslashreplace")
+
+
+def versions(root: Path, pattern: str, subfolders: bool, left_out: Path, errors: list[OSError]) -> Iterator[Version]:
+    """Of the files with these names. Adds to `errors` what it can't look at."""
+    for folder, inner, names in os.walk(root, onerror=errors.append):
+        inner[:] = [name for name in inner if subfolders and not name.startswith(".") and Path(folder, name) != left_out]
+        for name in names:
+            if fnmatch.fnmatchcase(name.lower(), pattern.lower()) and not any(fnmatch.fnmatchcase(name.lower(), one) for one in UNFINISHED):
+                try:
+                    if found := version(root, Path(folder, name)):
+                        yield found
+                except OSError as error:
+                    errors.append(error)
+
+
+def version(root: Path, file: Path) -> Version | None:
+    """None if the file is gone, or is a link, a pipe or a device."""
+    try:
+        facts = file.lstat()
+    except FileNotFoundError:
+        return None
+    name = os.fsencode(file.relative_to(root))
+    return Version(facts.st_mtime_ns, name, facts.st_size, facts.st_ctime_ns) if stat.S_ISREG(facts.st_mode) else None
+
+
+def opened(file: Path) -> IO[bytes]:
+    """For reading. Neither follows a link nor waits for a pipe that has taken the file's place."""
+    return open(os.open(file, os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK), "rb")
+
+
+def digest(file: Path, size: int = sys.maxsize) -> bytes:
+    """Of its first `size` bytes."""
+    summed = hashlib.sha256()
+    with opened(file) as content:
+        while piece := content.read(min(size, PIECE)):
+            summed.update(piece)
+            size -= len(piece)
+    return summed.digest()
+
+
+def breaks_line(file: Path, position: int) -> bool:
+    """Whether a line ends just before this byte, or with it."""
+    with opened(file) as content:
+        content.seek(max(position - 2, 0))
+        before, after = content.read(min(position, 2)), content.read(2)
+    # In UTF-16, a line's end has a zero beside it.
+    return before.rstrip(b"\0").endswith((b"\r", b"\n")) or after.lstrip(b"\0").startswith((b"\r", b"\n"))
+
+
+def open_for_writing() -> set[Path]:
+    """The files that programs of this user on this machine are writing. Root sees those of all users.
+
+    A lease (F_SETLEASE) would tell the same, but a network share may refuse it also for a file that nobody writes.
+    """
+    found = set()
+    for process in filter(str.isdecimal, os.listdir("/proc")):
+        with contextlib.suppress(OSError), os.scandir(f"/proc/{process}/fd") as links:
+            for link in links:
+                with contextlib.suppress(OSError):
+                    if (target := os.readlink(link)).startswith("/") and link.stat(follow_symlinks=False).st_mode & stat.S_IWUSR:
+                        found.add(Path(target))
+    return found

@@ -1,0 +1,18 @@
+"""The types of settings.json."""
+
+from typing import Literal, NotRequired, TypedDict
+
+
+class FolderSettings(TypedDict):
+    path: str
+    pattern: str
+    subfolders: bool
+    settle: int
+    remove: bool
+    format: Literal["file", "csv", "jsonl"]
+    encoding: NotRequired[str]
+    delimiter: Literal["auto", "comma", "semicolon", "tab", "bar", "space"]
+    decimal: Literal["auto", "point", "comma"]
+    headerLine: NotRequired[int]
+    columns: NotRequired[list[str]]
+    texts: NotRequired[list[str]]
