@@ -55,7 +55,7 @@ export const cycleInEnglish: CycleWords = {
     queue: {
       name: "The queue",
       means: "Kanban take too long to reach the handler.",
-      todo: "Set `fast: yes`. If it has that, RabbitMQ or the program waits for the processor, or kanban come in bursts.",
+      todo: "Set `fast: yes`, or `inMemory: yes` for a cycle below 5 ms. If it has that, RabbitMQ or the program waits for the processor, or kanban come in bursts.",
     },
     handler: { name: "Its own work", means: "The handler takes too long.", todo: "Do less in the handler, or state a longer `cycle`." },
     program: {
@@ -110,7 +110,7 @@ export const cycleInJapanese: CycleWords = {
     queue: {
       name: "キュー",
       means: "かんばんがハンドラーに届くまでに時間がかかっています。",
-      todo: "`fast: yes` を設定してください。設定済みなら、RabbitMQ かプログラムが CPU を待っているか、かんばんがまとめて届いています。",
+      todo: "`fast: yes`（周期が 5 ms 未満なら `inMemory: yes`）を設定してください。設定済みなら、RabbitMQ かプログラムが CPU を待っているか、かんばんがまとめて届いています。",
     },
     handler: { name: "自身の処理", means: "ハンドラーの処理に時間がかかっています。", todo: "ハンドラーの処理を減らすか、`cycle` を長くしてください。" },
     program: {

@@ -51,6 +51,7 @@ microservices:
     gpu: 1
     order: strict
     fast: yes
+    inMemory: yes
     cycle: 2.5ms
     onTime: 99.9%
     renamedFrom: probe

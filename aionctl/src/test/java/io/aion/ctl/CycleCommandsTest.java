@@ -76,7 +76,7 @@ class CycleCommandsTest extends CommandTest {
                   sensor: {cycle: 1ms, nextService: {default: [{name: control}, {name: slow}, {name: quick}]}}
                   control: {cycle: 1ms, onTime: 99.9%}
                   slow: {cycle: 1s}
-                  quick: {cycle: 500us}
+                  quick: {cycle: 500us, inMemory: yes}
                 """);
         aion.on("PUT /api/file?dryRun=false", 200, "{\"changed\":true}").on("GET /api/board/cycles/kept", 200, """
                 [{"source":true,"cycleMs":1.0,"onTime":99.5},{"source":false,"cycleMs":1.0,"onTime":18.0},
@@ -84,7 +84,8 @@ class CycleCommandsTest extends CommandTest {
         assertThat(run("apply", "-f", file()).err().lines().filter(line -> line.contains("warning")))
                 .containsExactly(
                         file() + ":3: warning: 'control' asks for 99.9% on time for 1ms, which this device has not kept"
-                                + " before (the best of a receiver was 18% for 1ms)",
+                                + " before (the best of a receiver was 18% for 1ms); give it 'inMemory: yes' if a"
+                                + " restart of RabbitMQ may lose its waiting kanban",
                         file() + ":5: warning: 'quick' asks for 99% on time for 0.5ms, which this device has not kept"
                                 + " before (it has not yet measured a receiver with so short a cycle)");
     }

@@ -10,7 +10,7 @@ import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
 import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.message.Target;
-import io.aion.messaging.sending.KanbanSender;
+import io.aion.messaging.sending.OutputSender;
 import java.time.Clock;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -19,11 +19,11 @@ import java.util.concurrent.CompletableFuture;
 final class Beginning {
 
     private final InstanceEnvironment environment;
-    private final KanbanSender sender;
+    private final OutputSender sender;
     private final Payloads payloads;
     private final Clock clock;
 
-    Beginning(InstanceEnvironment environment, KanbanSender sender, Payloads payloads, Clock clock) {
+    Beginning(InstanceEnvironment environment, OutputSender sender, Payloads payloads, Clock clock) {
         this.environment = environment;
         this.sender = sender;
         this.payloads = payloads;
@@ -60,7 +60,7 @@ final class Beginning {
     private CompletableFuture<Void> sendNumbered(Kanban kanban) throws InterruptedException {
         Target target = Target.finished(environment.exchange(), kanban, environment.deviceName());
         Trail trail = Trail.first(KanbanId.first(clock), environment.service(), environment.number(), 0);
-        return sender.send(target, kanban, trail);
+        return sender.send(target, sender.sender().encode(kanban), trail).confirmed();
     }
 
     private Kanban numbered(Kanban kanban) {

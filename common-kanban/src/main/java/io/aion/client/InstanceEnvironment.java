@@ -3,6 +3,7 @@ package io.aion.client;
 import io.aion.cache.CacheSettings;
 import io.aion.messaging.BrokerAddress;
 import io.aion.services.Cycle;
+import io.aion.topology.InMemoryKeys;
 import io.aion.topology.Names;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import java.util.Map;
  * @param kanbanUrl {@code AION_KANBAN_URL}: status-kanban over HTTP, for static kanban; empty where it is not set
  * @param cache {@code REDIS_HOST}, {@code REDIS_PORT}, and what of payloads goes there
  * @param cycle {@code AION_CYCLE_MICROS}: the microservice's {@code cycle}; zero where it has none
+ * @param inMemory {@code AION_IN_MEMORY}: for each connection key, whether its kanban go in memory; empty where it is not set
  */
 public record InstanceEnvironment(
         BrokerAddress broker,
@@ -37,9 +39,44 @@ public record InstanceEnvironment(
         Path home,
         String kanbanUrl,
         CacheSettings cache,
-        Duration cycle) {
+        Duration cycle,
+        Map<String, Boolean> inMemory) {
 
     private static final String DEFAULT_HOME = "/var/lib/aion";
+
+    public InstanceEnvironment {
+        inMemory = Map.copyOf(inMemory);
+    }
+
+    /** Without kanban in memory. */
+    public InstanceEnvironment(
+            BrokerAddress broker,
+            String service,
+            int number,
+            int scale,
+            String queue,
+            String exchange,
+            String deviceName,
+            boolean strictOrder,
+            Path home,
+            String kanbanUrl,
+            CacheSettings cache,
+            Duration cycle) {
+        this(
+                broker,
+                service,
+                number,
+                scale,
+                queue,
+                exchange,
+                deviceName,
+                strictOrder,
+                home,
+                kanbanUrl,
+                cache,
+                cycle,
+                Map.of());
+    }
 
     /** Without a cycle. */
     public InstanceEnvironment(
@@ -95,7 +132,9 @@ public record InstanceEnvironment(
                 Path.of(optional(variables, "AION_HOME", DEFAULT_HOME)),
                 optional(variables, "AION_KANBAN_URL", ""),
                 cache(variables),
-                cycle(variables));
+                cycle(variables),
+                InMemoryKeys.read(optional(variables, InMemoryKeys.VARIABLE, "{}"))
+                        .entries());
     }
 
     /** The folder for this instance's files, {@code <home>/Data/<service>_<number>}. */

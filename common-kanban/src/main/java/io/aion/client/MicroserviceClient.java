@@ -6,6 +6,7 @@ import io.aion.cache.Payloads;
 import io.aion.kanban.Kanban;
 import io.aion.messaging.Handler;
 import io.aion.messaging.KanbanRefused;
+import io.aion.messaging.ReaderSettings;
 import io.aion.messaging.ReaderStats;
 import io.aion.messaging.ReceiverSettings;
 import io.aion.messaging.SenderSettings;
@@ -13,6 +14,8 @@ import io.aion.messaging.SenderStats;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.handling.KanbanReceiver;
 import io.aion.messaging.sending.KanbanSender;
+import io.aion.messaging.sending.OutputSender;
+import io.aion.topology.InMemoryKeys;
 import io.aion.topology.Names;
 import java.net.URI;
 import java.time.Clock;
@@ -47,11 +50,15 @@ public final class MicroserviceClient implements AutoCloseable {
 
     private static final ZoneOffset ORIGINAL_OFFSET = ZoneOffset.ofHours(9);
 
+    /** A multiple of the usual cycles, so that the wait of a receipt ends between two kanban. */
+    private static final Duration GATHER_IN_SHORT_CYCLE = Duration.ofMillis(20);
+
     private final InstanceEnvironment environment;
     private final Clock clock;
     private final BrokerConnection sending;
     private final BrokerConnection receiving;
     private final KanbanSender sender;
+    private final OutputSender outputs;
     private final Cache cache;
     private final Payloads payloads;
     private final Beginning beginning;
@@ -74,7 +81,15 @@ public final class MicroserviceClient implements AutoCloseable {
                 sending,
                 settings.withWaitForExchange(true).withStrictOrder(settings.strictOrder() || environment.strictOrder()),
                 clock);
-        beginning = new Beginning(environment, sender, payloads, clock);
+        outputs = environment.inMemory().containsValue(true)
+                ? OutputSender.inMemory(
+                        sender,
+                        KanbanSender.open(
+                                environment.broker(), name + " log", settings.withWaitForExchange(true), clock),
+                        new InMemoryKeys(environment.inMemory()),
+                        new Names.Instance(environment.service(), environment.number()))
+                : OutputSender.persistent(sender);
+        beginning = new Beginning(environment, outputs, payloads, clock);
     }
 
     /**
@@ -120,8 +135,10 @@ public final class MicroserviceClient implements AutoCloseable {
                 .withScale(environment.scale())
                 .withExchange(environment.exchange())
                 .withMarks(environment.dataPath().resolve(".in-hand"));
+        ReaderSettings reader =
+                settings.reader().withDeviceName(environment.deviceName()).withFolder(environment.dataPath());
         return settings.withReader(
-                settings.reader().withDeviceName(environment.deviceName()).withFolder(environment.dataPath()));
+                environment.inMemory().isEmpty() ? reader : reader.withMaxPrefetch(OutputSender.PREFETCH));
     }
 
     /**
@@ -135,14 +152,14 @@ public final class MicroserviceClient implements AutoCloseable {
             throw new IllegalStateException("this client receives already; one queue has one handler");
         }
         receiver = KanbanReceiver.open(
-                receiving,
-                sender,
-                environment.queue(),
-                settings,
-                logged(handler),
-                payloads,
-                clock,
-                environment.hasShortCycle());
+                receiving, outputs, environment.queue(), settings, logged(handler), payloads, clock, gatherReceipts());
+    }
+
+    private Duration gatherReceipts() {
+        if (!environment.inMemory().isEmpty()) {
+            return OutputSender.GATHER;
+        }
+        return environment.hasShortCycle() ? GATHER_IN_SHORT_CYCLE : Duration.ZERO;
     }
 
     /** Whatever the handler logs names the kanban it is about ({@code kanban}, {@code flow}). */
@@ -266,6 +283,7 @@ public final class MicroserviceClient implements AutoCloseable {
                     current.close();
                 }
                 sender.close();
+                outputs.close();
                 payloads.close();
                 cache.close();
                 closeStatics();

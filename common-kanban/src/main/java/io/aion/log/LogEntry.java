@@ -1,14 +1,19 @@
 package io.aion.log;
 
 import com.rabbitmq.client.AMQP;
+import io.aion.kanban.BadKanban;
+import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanId;
+import io.aion.messaging.message.LogBatch;
+import io.aion.messaging.message.TrailHeaders;
 import io.aion.topology.Names;
 import java.util.Arrays;
+import java.util.List;
 
 /**
- * One message of the stream, as it lies there.
+ * One message of the stream, or one kanban of a {@link LogBatch} as if it had been logged by itself.
  *
- * @param offset its place in the stream
+ * @param offset its place in the stream; the kanban of a batch share one
  * @param tag what acknowledges it and all before it on its channel
  * @param exchange where it was published: {@code after.<service>}, or that behind bridges ({@link
  *     io.aion.topology.Traced})
@@ -27,5 +32,26 @@ public record LogEntry(
             return id;
         }
         return KanbanId.derived(Names.LOG + "@" + offset, exchange, Arrays.hashCode(body), 0);
+    }
+
+    /** The kanban of a batch, in order. Any other message stays as it is, and so does a batch that can't be read. */
+    List<LogEntry> unpacked() {
+        if (!Names.isBatch(routingKey)) {
+            return List.of(this);
+        }
+        try {
+            return LogBatch.read(properties, body).stream()
+                    .map(copy -> new LogEntry(
+                            offset,
+                            tag,
+                            TrailHeaders.write(copy.trail(), KanbanCodec.JSON),
+                            exchange,
+                            copy.routingKey(),
+                            copy.body()))
+                    .toList();
+        } catch (BadKanban e) {
+            // The replicator keeps it as a foreign body, so that a person can see what the sender wrote.
+            return List.of(this);
+        }
     }
 }

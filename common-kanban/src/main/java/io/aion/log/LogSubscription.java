@@ -78,7 +78,7 @@ public final class LogSubscription implements AutoCloseable {
     }
 
     /**
-     * The next entries in order; empty when none came for the wait.
+     * The next entries in order; empty when none came for the wait. The kanban of one message always come together.
      *
      * @throws LogUnavailable the connection or the stream is gone
      */
@@ -88,7 +88,7 @@ public final class LogSubscription implements AutoCloseable {
         long until = System.nanoTime() + settings.linger().toNanos();
         long bytes = 0;
         while (entry != null) {
-            batch.add(entry);
+            batch.addAll(entry.unpacked());
             bytes += entry.body().length;
             acknowledge(entry);
             if (batch.size() >= settings.batchKanban() || bytes >= settings.batchBytes()) {

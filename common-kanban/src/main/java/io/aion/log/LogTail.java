@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogTail implements LogHandler {
 
-    /** A follower can join if it is at most so far behind. Its own consumer lags by up to 100 ms, so this allows 5,000 a second. */
-    static final int RECENT_ENTRIES = 512;
+    /** A follower can join if it is at most so far behind. Its own consumer lags by up to 400 ms, so this allows 5,000 a second. */
+    static final int RECENT_ENTRIES = 2_048;
 
     private static final long RECENT_BYTES = 1 << 20;
 
@@ -61,11 +61,14 @@ final class LogTail implements LogHandler {
         List<LogEntry> from = recent.entries.stream()
                 .dropWhile(entry -> entry.offset() != last.offset())
                 .toList();
-        if (from.isEmpty() || !Position.of(from.getFirst()).equals(last)) {
+        int read = (int) from.stream()
+                .takeWhile(entry -> entry.offset() == last.offset())
+                .count();
+        if (read == 0 || !Position.of(from.get(read - 1)).equals(last)) {
             return null;
         }
         TailListener listener = new TailListener(settings);
-        listener.offer(from.subList(1, from.size()));
+        listener.offer(from.subList(read, from.size()));
         listeners.add(listener);
         return listener;
     }
@@ -99,7 +102,7 @@ final class LogTail implements LogHandler {
                 throw new LogUnavailable("the shared consumer of the log was interrupted", null);
             }
             EntryQueue batch = new EntryQueue();
-            while (!backlog.entries.isEmpty() && !isFull(batch)) {
+            while (!backlog.entries.isEmpty() && (!isFull(batch) || continuesMessage(batch))) {
                 batch.add(backlog.remove());
             }
             return detached ? null : List.copyOf(batch.entries);
@@ -131,6 +134,12 @@ final class LogTail implements LogHandler {
                 notifyAll();
             }
             return !detached;
+        }
+
+        /** A position can't point into a message, so the kanban of one stay together. */
+        private boolean continuesMessage(EntryQueue batch) {
+            return backlog.entries.getFirst().offset()
+                    == batch.entries.getLast().offset();
         }
 
         private boolean hasFullBatch() {

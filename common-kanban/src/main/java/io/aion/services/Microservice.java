@@ -33,7 +33,8 @@ import java.util.Optional;
  * @param runtimeClass container runtime on Kubernetes; empty means the node's own
  * @param gpu graphics processors it has for itself on Kubernetes; 0 where none was asked for
  * @param order strict keeps one kanban in flight always
- * @param fast its queues deliver before the disk has a kanban
+ * @param fast its queues deliver before the disk has a kanban; also true with {@code inMemory}
+ * @param inMemory its queues need not write kanban to the disk at all
  * @param cycle the cycle that it must keep; empty where AION measures none
  * @param traced output of a client that names its own queues is routed through AION
  * @param renamedFrom name this microservice had before; empty where it was not renamed
@@ -68,6 +69,7 @@ public record Microservice(
         int gpu,
         Order order,
         boolean fast,
+        boolean inMemory,
         Optional<Cycle> cycle,
         boolean traced,
         String renamedFrom,

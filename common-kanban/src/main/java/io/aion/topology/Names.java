@@ -31,7 +31,9 @@ public final class Names {
     private static final String RECEIPT_PREFIX = "kanban.receipt.";
 
     private static final String PROGRESS_PREFIX = "kanban.progress.";
-    /** The binding key for receipts and progress. */
+    private static final String BATCH_PREFIX = "kanban.batch.";
+
+    /** The binding key for receipts, progress and batches. */
     public static final String NOTICES = "kanban.*.*";
 
     /** Ends the name of a {@link #secondQueue}. */
@@ -133,6 +135,16 @@ public final class Names {
     /** Routing key on {@link #after(String)} of how far an instance is with its kanban. It ends in the log. */
     public static String progressKey(int number) {
         return PROGRESS_PREFIX + number;
+    }
+
+    /** Routing key on {@link #after(String)} of the log's copies of kanban that were sent in memory. It ends in the log. */
+    public static String batchKey(int number) {
+        return BATCH_PREFIX + number;
+    }
+
+    /** Whether a routing key of the log is that of a batch. */
+    public static boolean isBatch(String routingKey) {
+        return routingKey.startsWith(BATCH_PREFIX);
     }
 
     /** Whether a routing key of the log is that of a progress. */

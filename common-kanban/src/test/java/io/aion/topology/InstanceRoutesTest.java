@@ -134,6 +134,7 @@ class InstanceRoutesTest {
                 0,
                 Microservice.Order.NORMAL,
                 false,
+                false,
                 Optional.empty(),
                 false,
                 "",

@@ -32,7 +32,7 @@ enum Purpose {
             "",
             "cycle: 10ms",
             "nextService:",
-            "  # Who receives the kanban of each cycle: [{name: control}]. Give that one 'fast: yes'.",
+            "  # Who receives the kanban of each cycle: [{name: control}]. Give that one 'fast: yes' or 'inMemory: yes'.",
             "  default: []");
 
     private final Language language;

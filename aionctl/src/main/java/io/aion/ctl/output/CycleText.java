@@ -117,8 +117,8 @@ public final class CycleText {
     private static String advice(String code) {
         return switch (code) {
             case "queue" ->
-                "Set 'fast: yes'. If it has that, RabbitMQ or the program waits for the processor, or kanban"
-                        + " come in bursts.";
+                "Set 'fast: yes', or 'inMemory: yes' for a cycle below 5 ms. If it has that, RabbitMQ or the program"
+                        + " waits for the processor, or kanban come in bursts.";
             case "handler" -> "Do less in the handler, or state a longer cycle.";
             case "program" ->
                 "Sleep until a fixed time and not for the length of a cycle, do less in each cycle, or"

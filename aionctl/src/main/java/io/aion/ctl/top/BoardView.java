@@ -91,6 +91,9 @@ public final class BoardView {
                         : "")
                 + (totals.at("repeated").number(0) > 0
                         ? "  repeated " + totals.at("repeated").text()
+                        : "")
+                + (totals.at("unlogged").number(0) > 0
+                        ? "  unlogged " + totals.at("unlogged").text()
                         : "");
     }
 

@@ -18,6 +18,7 @@ import io.aion.messaging.message.Receipt;
 import io.aion.messaging.receiving.KanbanReader;
 import io.aion.messaging.receiving.QueueDelivery;
 import io.aion.messaging.sending.KanbanSender;
+import io.aion.messaging.sending.OutputSender;
 import io.aion.topology.Names;
 import java.time.Clock;
 import java.time.Duration;
@@ -45,7 +46,7 @@ public final class KanbanReceiver implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KanbanReceiver.class);
     private static final Duration AFTER_INTERRUPT = Duration.ofSeconds(2);
 
-    private final KanbanSender sender;
+    private final OutputSender sender;
     private final ReceiverSettings settings;
     private final Handler handler;
     private final Payloads payloads;
@@ -65,21 +66,21 @@ public final class KanbanReceiver implements AutoCloseable {
 
     private KanbanReceiver(
             BrokerConnection connection,
-            KanbanSender sender,
+            OutputSender sender,
             String queue,
             ReceiverSettings settings,
             Handler handler,
             Payloads payloads,
             Clock clock,
-            boolean gatherReceipts) {
+            Duration gatherReceipts) {
         this.sender = sender;
         this.settings = settings;
         this.handler = handler;
         this.payloads = payloads;
         this.clock = clock;
         outputs = new KanbanOutputs(settings);
-        receipts = new ReceiptSender(sender, settings, gatherReceipts);
-        progress = new ProgressSender(sender, settings);
+        receipts = new ReceiptSender(sender.sender(), settings, gatherReceipts);
+        progress = new ProgressSender(sender.sender(), settings);
         marks = new CrashMarks(settings.marks());
         // Dead kanban get their own sender: a full queue "dead" must not block the outputs.
         reader = KanbanReader.open(connection, null, queue, settings.reader(), this::received, clock);
@@ -100,19 +101,20 @@ public final class KanbanReceiver implements AutoCloseable {
             Handler handler,
             Payloads payloads,
             Clock clock) {
-        return open(connection, sender, queue, settings, handler, payloads, clock, false);
+        return open(
+                connection, OutputSender.persistent(sender), queue, settings, handler, payloads, clock, Duration.ZERO);
     }
 
-    /** The same; with {@code gatherReceipts}, a receipt waits up to 20 ms for more kanban. */
+    /** The same for an instance with a short cycle: a receipt waits up to {@code gatherReceipts} for more kanban. */
     public static KanbanReceiver open(
             BrokerConnection connection,
-            KanbanSender sender,
+            OutputSender sender,
             String queue,
             ReceiverSettings settings,
             Handler handler,
             Payloads payloads,
             Clock clock,
-            boolean gatherReceipts) {
+            Duration gatherReceipts) {
         return new KanbanReceiver(connection, sender, queue, settings, handler, payloads, clock, gatherReceipts);
     }
 
@@ -202,8 +204,8 @@ public final class KanbanReceiver implements AutoCloseable {
     private void handle(QueueDelivery kanban) {
         Backoff backoff = new Backoff(settings.firstPause(), settings.longestPause(), 2);
         for (int attempt = 1; !isStopping(); attempt++) {
-            HandlerAttempt work =
-                    new HandlerAttempt(kanban, attempt, outputs, sender, settings.maxOutputs(), progress, payloads);
+            HandlerAttempt work = new HandlerAttempt(
+                    kanban, attempt, outputs, sender.sender(), settings.maxOutputs(), progress, payloads);
             long entered = Micros.now(clock);
             try {
                 handler.handle(work);
@@ -235,7 +237,11 @@ public final class KanbanReceiver implements AutoCloseable {
         try {
             for (HandlerAttempt.Output output : finished) {
                 Trail trail = outputs.trail(kanban.trail(), confirms.size(), entered, left);
-                confirms.add(sender.send(output.target(), output.body(), trail));
+                confirms.add(sender.send(output.target(), output.body(), trail).logged());
+            }
+            if (kanban.repeated()) {
+                // Redelivered kanban come one at a time, so no other one would join its batch.
+                sender.hurry();
             }
         } catch (InterruptedException | IllegalStateException e) {
             KanbanLogLine.about(LOG.atInfo(), kanban.trail())

@@ -9,6 +9,7 @@ import io.aion.messaging.message.Target;
 import io.aion.messaging.receiving.QueueDelivery;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.topology.Names;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,14 +28,12 @@ final class ReceiptSender {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReceiptSender.class);
 
-    /** A multiple of the usual cycles, so that the wait ends between two kanban. */
-    private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-
     private record Handled(QueueDelivery kanban, Trail trail) {}
 
     private final KanbanSender sender;
     private final Target target;
     private final ReceiverSettings settings;
+    private final long gatherNanos;
     /** So many kanban end the wait of a receipt; 1 if it does not wait. */
     private final int enough;
 
@@ -42,11 +41,12 @@ final class ReceiptSender {
     private List<Handled> waiting = new ArrayList<>();
     private boolean underway;
 
-    ReceiptSender(KanbanSender sender, ReceiverSettings settings, boolean gather) {
+    ReceiptSender(KanbanSender sender, ReceiverSettings settings, Duration gather) {
         this.sender = sender;
         this.settings = settings;
+        gatherNanos = gather.toNanos();
         // The rest of the prefetch keeps kanban coming until the receipt is confirmed.
-        enough = gather ? Math.max(1, settings.reader().maxPrefetch() / 4) : 1;
+        enough = gather.isPositive() ? Math.max(1, settings.reader().maxPrefetch() / 4) : 1;
         target = new Target(settings.exchange(), Names.receiptKey(settings.number()));
     }
 
@@ -81,7 +81,7 @@ final class ReceiptSender {
     }
 
     private void gather() {
-        long until = System.nanoTime() + GATHER_NANOS;
+        long until = System.nanoTime() + gatherNanos;
         synchronized (lock) {
             try {
                 // Redelivered kanban come one at a time, so no other one would join.

@@ -27,6 +27,7 @@ public final class TrailHeaders {
     /** No unknown fields. */
     public static final byte[] NOTHING = {};
 
+    private static final int TRANSIENT = 1;
     private static final int PERSISTENT = 2;
     /** An id or name of a foreign sender longer than this is not taken over. */
     private static final int MAX_TEXT = 255;
@@ -54,6 +55,10 @@ public final class TrailHeaders {
 
     /** The same with a value for {@link #UNKNOWN}, which may be empty. */
     public static AMQP.BasicProperties write(Trail trail, String contentType, byte[] unknown) {
+        return write(trail, contentType, unknown, PERSISTENT);
+    }
+
+    private static AMQP.BasicProperties write(Trail trail, String contentType, byte[] unknown, int deliveryMode) {
         Map<String, Object> headers = new HashMap<>(8);
         if (!trail.parents().isEmpty()) {
             headers.put(PARENT, String.join(",", trail.parents()));
@@ -74,7 +79,7 @@ public final class TrailHeaders {
         }
         return new AMQP.BasicProperties.Builder()
                 .contentType(contentType)
-                .deliveryMode(PERSISTENT)
+                .deliveryMode(deliveryMode)
                 .messageId(trail.id())
                 .correlationId(trail.flow())
                 .appId(trail.service().isEmpty() ? null : trail.service())
@@ -90,6 +95,11 @@ public final class TrailHeaders {
                 .appId(service)
                 .headers(Map.of(NUMBER, number, SENT, sent))
                 .build();
+    }
+
+    /** The properties of a message with this trail that RabbitMQ need not write to the disk. */
+    public static AMQP.BasicProperties writeTransient(Trail trail, String contentType) {
+        return write(trail, contentType, NOTHING, TRANSIENT);
     }
 
     /** The trail of a message. A foreign message without an id gets a new one, so two equal bodies are two kanban. */

@@ -117,6 +117,21 @@ public final class KanbanSender implements AutoCloseable {
         return Optional.ofNullable(publish(target, () -> properties(trail, unknown), body, limit.toNanos()));
     }
 
+    /** Sends a kanban as a transient message. Its {@code sent} is set to now, after the wait for room. */
+    Transient sendTransient(Target target, byte[] body, Trail trail) throws InterruptedException {
+        TrailHeaders.check(trail);
+        Trail[] sent = {trail};
+        Supplier<AMQP.BasicProperties> properties = () -> {
+            sent[0] = trail.withSent(Micros.now(clock));
+            return TrailHeaders.writeTransient(sent[0], KanbanCodec.JSON);
+        };
+        CompletableFuture<Void> confirmed = publish(target, properties, body);
+        return new Transient(sent[0], confirmed);
+    }
+
+    /** A transient message that was written, with the trail that it got. */
+    record Transient(Trail trail, CompletableFuture<Void> confirmed) {}
+
     /** Sends a message unchanged and without a check of its size: a dead one, or that of a foreign sender. */
     public CompletableFuture<Void> forward(Target target, AMQP.BasicProperties properties, byte[] body)
             throws InterruptedException {

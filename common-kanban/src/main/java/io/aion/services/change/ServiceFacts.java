@@ -113,6 +113,7 @@ final class ServiceFacts {
         facts.put("gpu", number(service.gpu()));
         facts.put("order", Value.of(service.order() == Order.STRICT ? "strict" : "normal"));
         facts.put("fast", bool(service.fast()));
+        facts.put("inMemory", bool(service.inMemory()));
         service.cycle().ifPresent(cycle -> {
             facts.put("cycle", Value.of(cycle.lengthText()));
             facts.put("onTime", Value.of(cycle.goalText()));

@@ -142,9 +142,10 @@ public final class OptionChecks implements ServicesCheck {
             minInstances(draft, service, faults);
         }
         if (service.fast() && service.withoutKanban()) {
+            String key = service.inMemory() ? "inMemory" : "fast";
             faults.warning(
-                    draft.keyOf(service, "fast"),
-                    "'fast' has no effect with 'withoutKanban: yes', because there is no queue",
+                    draft.keyOf(service, key),
+                    "'" + key + "' has no effect with 'withoutKanban: yes', because there is no queue",
                     "");
         }
         if (service.traced()

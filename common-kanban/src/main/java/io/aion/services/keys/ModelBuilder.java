@@ -96,7 +96,8 @@ public final class ModelBuilder {
                 text(fields, "runtimeClass", ""),
                 (int) whole(fields, "gpu", 0),
                 text(fields, "order", "").equals("strict") ? Order.STRICT : Order.NORMAL,
-                bool(fields, "fast"),
+                bool(fields, "fast") || bool(fields, "inMemory"),
+                bool(fields, "inMemory"),
                 Optional.of(text(fields, "cycle", ""))
                         .filter(length -> !length.isEmpty())
                         .map(length -> Cycle.read(length, goal.isEmpty() ? Cycle.DEFAULT_GOAL : goal)),

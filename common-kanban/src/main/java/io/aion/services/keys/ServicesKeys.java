@@ -358,6 +358,13 @@ public final class ServicesKeys {
                             "lowLatency",
                             "realtime"),
                     Key.of(
+                            "inMemory",
+                            BOOL,
+                            "no",
+                            "for cycles of a few milliseconds: as `fast`, and its kanban stay in memory; a restart of"
+                                    + " RabbitMQ loses those that wait",
+                            "transient"),
+                    Key.of(
                             "cycle",
                             new Text(Cycle.LENGTH),
                             "none",

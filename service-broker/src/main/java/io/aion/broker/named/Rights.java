@@ -32,15 +32,16 @@ public record Rights(String configure, String write, String read) {
 
     /**
      * Of AION's microservices in its own virtual host. The default exchange is among what they may write to, because the
-     * original's clients publish to queues by name; {@code dead} because a receiver parks what it gives up.
+     * original's clients publish to queues by name; {@code dead} because a receiver parks what it gives up;
+     * {@code route.*} for kanban that go in memory.
      *
      * @param named queues that they may consume beside those of their numbers
      */
     public static Rights ofMicroservices(Collection<String> named) {
         return new Rights(
                 "^$",
-                "^(" + prefix(Names.AFTER_PREFIX) + "[^.]+|" + prefix(Names.BEFORE_PREFIX) + "[^.]+|" + Names.DEAD
-                        + "|amq\\.default)$",
+                "^(" + prefix(Names.AFTER_PREFIX) + "[^.]+|" + prefix(Names.ROUTE_PREFIX) + "[^.]+|"
+                        + prefix(Names.BEFORE_PREFIX) + "[^.]+|" + Names.DEAD + "|amq\\.default)$",
                 named.isEmpty() ? READ : READ + "|" + QueueNames.pattern(named));
     }
 

@@ -5,6 +5,7 @@ import io.aion.services.ReadyMade;
 import io.aion.services.Secrets;
 import io.aion.services.ServicesFile;
 import io.aion.spring.SecretFiles;
+import io.aion.topology.InMemoryKeys;
 import io.aion.topology.InstanceRoutes;
 import io.aion.topology.Names;
 import java.io.IOException;
@@ -77,6 +78,10 @@ public record Variables(Map<String, String> all, Set<String> hidden, List<String
         all.put(SCALE, Integer.toString(service.scale()));
         all.put("AION_ORDER", service.order() == Microservice.Order.STRICT ? "strict" : "normal");
         service.cycle().ifPresent(cycle -> all.put("AION_CYCLE_MICROS", Long.toString(cycle.micros())));
+        InMemoryKeys inMemory = InMemoryKeys.of(file, service);
+        if (inMemory.applies()) {
+            all.put(InMemoryKeys.VARIABLE, inMemory.write());
+        }
         // The original leaves it empty for no. But Spring Boot takes every text except "false" for yes, also an empty
         // one.
         all.put("DEBUG", Boolean.toString(file.debug()));

@@ -78,6 +78,14 @@ class LaunchesTest {
     }
 
     @Test
+    void onlyAMicroserviceThatSendsOrReceivesInMemoryIsToldOfIt() {
+        assertThat(launch("microservices: {press: {command: [run], inMemory: yes}}", 1).environment())
+                .containsEntry("AION_IN_MEMORY", "{\"default\":false}");
+        assertThat(launch("microservices: {press: {command: [run], fast: yes}}", 1).environment())
+                .doesNotContainKey("AION_IN_MEMORY");
+    }
+
+    @Test
     void theUsersEnvironmentWinsAndSecretsAreFilledIn() throws IOException {
         writeSecret("tiger\n".getBytes(StandardCharsets.UTF_8));
         ProcessLaunch launch = launch("""

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +55,7 @@ public final class Board {
     private final Recent<Edge, Long> lastOnEdge = new Recent<>(EDGES);
     private final Hops hops = new Hops(HOPS);
     private final Expected expected;
+    private final Unlogged unlogged;
     private final CycleBoard cycles = new CycleBoard();
 
     private InstanceRoutes routes = InstanceRoutes.of(ServicesFile.empty());
@@ -71,6 +73,7 @@ public final class Board {
         this.limits = limits;
         this.sent = new Recent<>(limits.ids());
         this.expected = new Expected(limits.expected(), micros(limits.grace()));
+        this.unlogged = new Unlogged(limits.expected(), micros(limits.grace()));
     }
 
     /**
@@ -100,6 +103,10 @@ public final class Board {
         waitedFor = Set.copyOf(withQueue);
         waitedFor.forEach(instance -> queues.computeIfAbsent(instance, _ -> new QueueHealth()));
         expected.retain(known::contains);
+        unlogged.watch(file.microservices().values().stream()
+                .filter(Microservice::inMemory)
+                .map(Microservice::name)
+                .collect(Collectors.toSet()));
         cycles.file(file, now);
     }
 
@@ -131,7 +138,10 @@ public final class Board {
         }
         boolean first = false;
         for (String parent : record.parents()) {
-            first |= arrived(record.instance(), line, parent, record.flow(), record.entered());
+            if (arrived(record.instance(), line, parent, record.flow(), record.entered())) {
+                first = true;
+                unlogged.handled(record.service(), parent, now);
+            }
         }
         // All outputs of a handler tell the same time.
         if (first && line != null && record.entered() > 0) {
@@ -152,6 +162,11 @@ public final class Board {
     /** A person has sent a kanban to this instance. The log does not say to which. */
     public void sentByHand(Instance instance, String id, String flow) {
         queue(instance).ifPresent(queue -> queue.sent(id, flow));
+    }
+
+    /** The log has a kanban that went straight to this microservice: by hand, or from another device. */
+    public void sentDirectly(String service, String id) {
+        unlogged.logged(service, id);
     }
 
     /** Its hop begins anew: the time for which it was parked is no hop. */
@@ -237,7 +252,8 @@ public final class Board {
                         hop.get(0),
                         hop.get(1),
                         reordered,
-                        repeated),
+                        repeated,
+                        unlogged.count(now)),
                 cycles.states());
     }
 
@@ -264,6 +280,7 @@ public final class Board {
             return; // nobody of this device is its next service
         }
         List<Destination> targets = routes.targets(record.service(), record.key(), record.number());
+        targets.forEach(target -> unlogged.logged(target.service(), record.id()));
         if (Math.abs(now - changed) < micros(limits.grace())) {
             List<Destination> former = formerRoutes.targets(record.service(), record.key(), record.number());
             targets = targets.stream().filter(former::contains).toList();

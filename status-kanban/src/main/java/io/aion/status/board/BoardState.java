@@ -76,6 +76,7 @@ public record BoardState(String at, List<Line> services, Totals totals, List<Cyc
      * @param hopP99Ms of the same
      * @param reordered kanban that one instance sent earlier than another of the same key which the log has before it
      * @param repeated kanban the log has more than once
+     * @param unlogged kanban that were sent in memory and handled, and that the log lacks (see {@link Unlogged})
      */
     public record Totals(
             long kanban,
@@ -88,5 +89,6 @@ public record BoardState(String at, List<Line> services, Totals totals, List<Cyc
             @Nullable Double hopP50Ms,
             @Nullable Double hopP99Ms,
             long reordered,
-            long repeated) {}
+            long repeated,
+            long unlogged) {}
 }

@@ -29,13 +29,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Expected {
 
-    private static final int EARLY = 1_000;
+    private static final int EARLY = 5_000;
 
     private final int limit;
     private final long graceMicros;
     private final Map<Instance, Recent<String, Long>> open = new HashMap<>();
     private final Set<Instance> reports = new HashSet<>();
-    /** Handled before the log said that it was expected: copies for queue and log race one another. */
+    /** Handled before the log said that it was expected: copies for queue and log race one another, and a batch comes late. */
     private final Recent<Arrival, Boolean> early = new Recent<>(EARLY);
 
     /** The last ones, also while there are no newer ones. */

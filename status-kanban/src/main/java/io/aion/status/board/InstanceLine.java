@@ -25,9 +25,9 @@ final class InstanceLine {
     private long out;
     private long workMicros;
     private long lastInAt;
-    private long lastOutAt;
-    private @Nullable LastIn lastIn;
-    private @Nullable LastOut lastOut;
+    private String lastInId = "";
+    private String lastInFlow = "";
+    private @Nullable Finished lastOut;
     private @Nullable Underway underway;
 
     /** The instance was entered with this kanban; answers whether it is a new one. */
@@ -41,15 +41,15 @@ final class InstanceLine {
         in++;
         inRate.add(entered);
         lastInAt = entered;
-        lastIn = new LastIn(id, flow, Iso.micros(entered));
+        lastInId = id;
+        lastInFlow = flow;
         return true;
     }
 
     void out(Finished kanban) {
         out++;
         outRate.add(kanban.sent());
-        lastOutAt = kanban.sent();
-        lastOut = new LastOut(kanban.id(), kanban.flow(), kanban.key(), kanban.device(), Iso.micros(kanban.sent()));
+        lastOut = kanban;
     }
 
     /** What is told of a kanban that is handled already comes too late. */
@@ -72,7 +72,7 @@ final class InstanceLine {
         boolean isLong = waiting == null || waiting > Math.max(SHORT_QUEUE, 2 * inRate.perSecond(now));
         OptionalLong growing =
                 growth.filter(_ -> isLong).map(QueueGrowth::since).orElseGet(OptionalLong::empty);
-        long last = Math.max(lastInAt, lastOutAt);
+        long last = Math.max(lastInAt, lastOut == null ? 0 : lastOut.sent());
         List<@Nullable Double> hop = hops.millis(0.5, 0.99);
         return new BoardState.Line(
                 instance.service(),
@@ -82,8 +82,8 @@ final class InstanceLine {
                 workMicros,
                 inRate.perSecond(now),
                 outRate.perSecond(now),
-                lastIn,
-                lastOut,
+                in == 0 ? null : new LastIn(lastInId, lastInFlow, Iso.micros(lastInAt)),
+                lastOut == null ? null : shown(lastOut),
                 last == 0 ? null : Math.max(0, (now - last) / 1000),
                 hop.get(0),
                 hop.get(1),
@@ -91,6 +91,10 @@ final class InstanceLine {
                 growth.map(QueueGrowth::perSecond).orElse(0.0),
                 growing.isPresent() ? Iso.micros(growing.getAsLong()) : null,
                 underway == null ? null : progress(underway));
+    }
+
+    private static LastOut shown(Finished kanban) {
+        return new LastOut(kanban.id(), kanban.flow(), kanban.key(), kanban.device(), Iso.micros(kanban.sent()));
     }
 
     private static BoardState.Progress progress(Underway told) {

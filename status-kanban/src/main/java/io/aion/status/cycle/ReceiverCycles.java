@@ -18,6 +18,9 @@ final class ReceiverCycles implements CycleCounter {
 
     private static final int MOST_KEPT = 256;
 
+    /** A sender in memory logs its kanban in batches, and may be some of them behind its receiver. */
+    private static final int MOST_UNMATCHED = 2_048;
+
     private record Run(long entered, long left) {}
 
     private final long cycle;
@@ -114,7 +117,7 @@ final class ReceiverCycles implements CycleCounter {
     /** A kanban that was already counted as overdue, or that the log has not shown. */
     private void handledUnexpected(String id, long entered, long left) {
         unmatched.put(id, new Run(entered, left));
-        if (unmatched.size() > MOST_KEPT) {
+        if (unmatched.size() > MOST_UNMATCHED) {
             unmatched.pollFirstEntry();
         }
         if (overdue.isEmpty()) {

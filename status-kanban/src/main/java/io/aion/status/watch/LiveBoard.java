@@ -74,6 +74,10 @@ public final class LiveBoard {
         board.finished(kanban, now());
     }
 
+    synchronized void sentDirectly(String service, String id) {
+        board.sentDirectly(service, id);
+    }
+
     synchronized void sentAgain(SentAgain kanban) {
         board.sentAgain(kanban);
     }

@@ -1,6 +1,7 @@
 package io.aion.status.watch;
 
 import com.rabbitmq.client.Connection;
+import io.aion.log.DirectCopy;
 import io.aion.log.EmptiedNotice;
 import io.aion.log.LogEntry;
 import io.aion.log.LogFollower;
@@ -94,6 +95,10 @@ public final class LogWatch implements AutoCloseable {
                 LogRecord.progress(entry, clock).ifPresent(board::underway);
                 LogRecord.sentAgain(entry, clock).ifPresent(board::sentAgain);
                 EmptiedNotice.read(entry).ifPresent(board::emptied);
+                String receiver = DirectCopy.receiver(entry);
+                if (!receiver.isEmpty()) {
+                    board.sentDirectly(receiver, entry.id());
+                }
                 LogRecord.read(entry, clock).forEach(board::finished);
             }
             last = Position.of(entries.getLast());

@@ -54,6 +54,7 @@ final class Chains {
                 0,
                 Microservice.Order.NORMAL,
                 false,
+                false,
                 Optional.empty(),
                 false,
                 "",

@@ -20,6 +20,12 @@ import java.util.Optional;
 /** Warns of the cycles in a file that the device has not kept before. */
 final class UnprovenCycles {
 
+    /** Below this, writing each kanban to its queue and to the log takes a small device too much of a cycle. */
+    private static final long NEEDS_MEMORY_MICROS = 5_000;
+
+    private static final String IN_MEMORY =
+            "; give it 'inMemory: yes' if a restart of RabbitMQ may lose its waiting kanban";
+
     private UnprovenCycles() {}
 
     /** One line for each; none if status-kanban does not answer. */
@@ -39,8 +45,12 @@ final class UnprovenCycles {
         }
         List<String> lines = new ArrayList<>();
         for (Microservice service : file.microservices().values()) {
+            boolean receives = InstanceRoutes.of(file).receives(service);
             service.cycle()
-                    .flatMap(cycle -> doubt(cycle, !InstanceRoutes.of(file).receives(service), kept))
+                    .flatMap(cycle -> doubt(cycle, !receives, kept)
+                            .map(doubt -> receives && !service.inMemory() && cycle.micros() < NEEDS_MEMORY_MICROS
+                                    ? doubt + IN_MEMORY
+                                    : doubt))
                     .ifPresent(doubt -> lines.add(Table.printable(
                             name + ":" + service.line() + ": warning: '" + service.name() + "' " + doubt)));
         }

@@ -1,0 +1,148 @@
+package io.aion.messaging.sending;
+
+import io.aion.messaging.KanbanRefused;
+import io.aion.messaging.connection.AckBatch;
+import io.aion.messaging.message.LogBatch;
+import io.aion.messaging.message.Target;
+import io.aion.topology.Names;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gathers the log's copies of kanban, and sends them as a {@link LogBatch}. A batch goes when it is full, or {@link
+ * OutputSender#GATHER} after the batch before it. So a kanban after a pause is logged at once.
+ */
+final class LogBatchSender implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LogBatchSender.class);
+
+    /** The log then costs RabbitMQ a hundredth of a message for each kanban. */
+    private static final int FULL_KANBAN = 100;
+
+    private static final int FULL_BYTES = 256 << 10;
+
+    private final KanbanSender sender;
+    private final Names.Instance instance;
+    private final Target target;
+
+    private Batch open = new Batch();
+    private long lastSent = System.nanoTime() - OutputSender.GATHER.toNanos();
+    private boolean sending;
+
+    private static final class Batch {
+        final List<LogBatch.Copy> copies = new ArrayList<>();
+        final CompletableFuture<Void> logged = new CompletableFuture<>();
+        int bytes;
+        boolean hurried;
+
+        boolean holds(int times) {
+            return copies.size() >= times * FULL_KANBAN || bytes >= times * FULL_BYTES;
+        }
+    }
+
+    /** @param sender with a connection of its own, so that no kanban waits behind a batch; closed with this */
+    LogBatchSender(KanbanSender sender, Names.Instance instance) {
+        this.sender = sender;
+        this.instance = instance;
+        target = new Target(Names.after(instance.service()), Names.batchKey(instance.number()));
+    }
+
+    /**
+     * Adds a copy. Blocks while twice a full batch waits, which means that the log takes nothing.
+     *
+     * @return completes when RabbitMQ has confirmed its batch
+     */
+    synchronized CompletableFuture<Void> add(LogBatch.Copy copy) throws InterruptedException {
+        while (open.holds(2)) {
+            wait();
+        }
+        open.copies.add(copy);
+        open.bytes += copy.body().length;
+        if (!sending) {
+            sending = true;
+            Thread.ofVirtual().name("log batch").start(this::sendAll);
+        } else if (open.holds(1)) {
+            notifyAll();
+        }
+        return open.logged;
+    }
+
+    /** Sends what has gathered without waiting for more. */
+    synchronized void hurry() {
+        open.hurried = !open.copies.isEmpty();
+        notifyAll();
+    }
+
+    private void sendAll() {
+        for (Batch batch = next(); batch != null; batch = next()) {
+            send(batch);
+        }
+    }
+
+    /** Waits until the open batch is due, and takes it. Null if it is empty. */
+    private synchronized @Nullable Batch next() {
+        sending = !open.copies.isEmpty();
+        long due = lastSent + OutputSender.GATHER.toNanos();
+        try {
+            while (sending && !open.hurried && !open.holds(1) && due - System.nanoTime() > 0) {
+                TimeUnit.NANOSECONDS.timedWait(this, due - System.nanoTime());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        notifyAll();
+        if (!sending) {
+            return null;
+        }
+        Batch batch = open;
+        open = new Batch();
+        lastSent = System.nanoTime();
+        return batch;
+    }
+
+    private void send(Batch batch) {
+        try {
+            byte[] body = LogBatch.write(batch.copies);
+            sender.sendNotice(target, instance.service(), instance.number(), LogBatch.CONTENT_TYPE, body)
+                    .whenComplete((_, failure) -> answered(batch, failure));
+        } catch (InterruptedException | RuntimeException | Error e) {
+            answered(batch, e);
+        }
+    }
+
+    private static void answered(Batch batch, @Nullable Throwable failure) {
+        if (failure != null) {
+            LOG.warn("the log may lack {} kanban that were sent: {}", batch.copies.size(), failure.getMessage());
+        }
+        if (failure == null || failure instanceof KanbanRefused) {
+            AckBatch.run(() -> batch.logged.complete(null));
+        } else {
+            batch.logged.completeExceptionally(failure);
+        }
+    }
+
+    /** Sends the rest, and waits for its confirm as {@link KanbanSender#close} does. */
+    @Override
+    public void close() {
+        hurry();
+        awaitSent();
+        sender.close();
+    }
+
+    /** Only a full window keeps the last batch from being written at once. */
+    private synchronized void awaitSent() {
+        long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(2);
+        try {
+            while (sending && until - System.nanoTime() > 0) {
+                TimeUnit.NANOSECONDS.timedWait(this, until - System.nanoTime());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

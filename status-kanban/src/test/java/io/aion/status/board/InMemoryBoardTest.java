@@ -1,0 +1,62 @@
+package io.aion.status.board;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.services.ServicesParser;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** In memory, a kanban can be missing from its queue or from the log. The board tells the two apart. */
+class InMemoryBoardTest extends BoardFixture {
+
+    private static final long LATER = START + 16 * SECOND;
+
+    @BeforeEach
+    void inMemory() {
+        String file = "microservices: {a: {nextService: {default: [{name: b}]}}, b: {inMemory: yes}}";
+        board.routes(
+                ServicesParser.parse(file.getBytes(UTF_8), "services.yml")
+                        .file()
+                        .orElseThrow(),
+                START - 60 * SECOND);
+        handle("b", "from before the board began", START, START);
+        handle("b", send("a", START), START, START);
+        depths(0);
+    }
+
+    @Test
+    void whatARestartOfRabbitMqTookIsLost() {
+        send("a", START);
+        assertThat(lostAndUnlogged()).containsExactly(1L, 0L);
+    }
+
+    @Test
+    void whatAKilledSourceHadNotLoggedIsUnlogged() {
+        handle("b", "in its last batch", START, START);
+        assertThat(board.state(START + SECOND).totals().unlogged()).isZero();
+        assertThat(lostAndUnlogged()).containsExactly(0L, 1L);
+    }
+
+    @Test
+    void aLateBatchAndAKanbanSentByHandAreNeither() {
+        handle("b", "late", START, START);
+        board.finished(new Finished("late", "late", List.of(), "a", 1, "default", START, 0, 0), START);
+        board.sentDirectly("b", "by hand");
+        handle("b", "by hand", START, START);
+        assertThat(lostAndUnlogged()).containsExactly(0L, 0L);
+    }
+
+    @Test
+    void aQueueThatIsLongerThanTheBoardRemembersIsNeither() {
+        Stream.generate(() -> send("a", START)).limit(300).toList().forEach(id -> handle("b", id, START, START));
+        assertThat(lostAndUnlogged()).containsExactly(0L, 0L);
+    }
+
+    private List<Long> lostAndUnlogged() {
+        BoardState.Totals totals = board.state(LATER).totals();
+        return List.of(totals.lost(), totals.unlogged());
+    }
+}
