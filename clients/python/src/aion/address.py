@@ -46,5 +46,6 @@ def parameters(url: str, name: str) -> pika.URLParameters:
     wanted.client_properties = {"connection_name": name}
     if address.startswith("amqps"):
         context = ssl.create_default_context(cafile=parse_qs(query).get("cacertfile", [None])[0])
+        context.verify_flags &= ~ssl.VERIFY_X509_STRICT  # Python 3.13 would refuse a private authority without keyUsage
         wanted.ssl_options = pika.SSLOptions(context, wanted.host)
     return wanted
