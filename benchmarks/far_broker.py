@@ -1,0 +1,122 @@
+"""The measurements of `benchmarks/ready-made far-broker`, on an AION that runs. Arguments: the number of kanban, the base of AION's ports."""
+
+import contextlib
+import http.client
+import json
+import queue
+import socket
+import threading
+import time
+from concurrent.futures import ThreadPoolExecutor
+
+from conftest import Proxy
+from paho.mqtt import client as paho
+from ready_made import HOST, PATIENCE, PORTS, SECONDS, apply, listens, mqtt_client, server, until
+
+KANBAN = int(SECONDS)
+ROUND_TRIP = 0.05  # seconds
+WARM_UP = 200  # messages that are not timed, while the window grows
+# In MQTT 5 Mosquitto announces that it takes 20 unconfirmed messages. In 3.1.1 it can't, and `mqtt` keeps 100.
+WINDOWS = {"5": 20, "3.1.1": 100}
+
+
+def far_port() -> int:
+    """A port that leads to the broker, with half of the round trip in each direction."""
+    listener = socket.create_server((HOST, 0))
+
+    def read(source: socket.socket, link: queue.SimpleQueue[tuple[float, bytes]]) -> None:
+        with contextlib.suppress(OSError):
+            while data := source.recv(65_536):
+                link.put((time.monotonic() + ROUND_TRIP / 2, data))
+        link.put((0, b""))
+
+    def write(sink: socket.socket, link: queue.SimpleQueue[tuple[float, bytes]]) -> None:
+        with contextlib.suppress(OSError):
+            sink.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            for due, data in iter(link.get, (0, b"")):
+                time.sleep(max(due - time.monotonic(), 0))
+                sink.sendall(data)
+            sink.shutdown(socket.SHUT_RDWR)
+
+    def accept() -> None:
+        while True:
+            client, broker = listener.accept()[0], socket.create_connection((HOST, PORTS["mqtt"]))
+            for source, sink in ((client, broker), (broker, client)):
+                link: queue.SimpleQueue[tuple[float, bytes]] = queue.SimpleQueue()
+                threading.Thread(target=read, args=(source, link), daemon=True).start()
+                threading.Thread(target=write, args=(sink, link), daemon=True).start()
+
+    threading.Thread(target=accept, daemon=True).start()
+    port: int = listener.getsockname()[1]
+    return port
+
+
+class Arrivals:
+    """Subscribes at the broker itself."""
+
+    def __init__(self, topic: str) -> None:
+        self._got: list[tuple[int, float]] = []
+        self._client, subscribed = mqtt_client(), threading.Event()
+        self._client.on_message = lambda _client, _data, message: self._got.append((json.loads(message.payload)["n"], time.monotonic()))
+        self._client.on_subscribe = lambda *_: subscribed.set()
+        self._client.subscribe(topic, 0)
+        until(subscribed.is_set, "the subscription")
+
+    def rate(self) -> float:
+        """Messages a second, once all have arrived."""
+        until(lambda: len(self._got) >= KANBAN, "all messages")
+        self._client.disconnect()
+        if sorted(n for n, _ in self._got) != list(range(KANBAN)):
+            raise SystemExit("messages were lost or repeated")
+        return (KANBAN - 1 - WARM_UP) / (self._got[-1][1] - self._got[WARM_UP][1])
+
+
+def reading(n: int) -> str:
+    return json.dumps({"n": n, "press": "p7", "values": [n / 7] * 16})
+
+
+def bare(version: str, port: int) -> float:
+    arrivals = Arrivals(topic := f"bare/{version}")
+    client = paho.Client(paho.CallbackAPIVersion.VERSION2, protocol=paho.MQTTv5 if version == "5" else paho.MQTTv311)
+    client.max_inflight_messages = WINDOWS[version]
+    client.connect(HOST, port)
+    client.socket().setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)  # type: ignore[union-attr]
+    client.loop_start()
+    until(client.is_connected, "the connection")
+    for n in range(KANBAN):
+        client.publish(topic, reading(n), 1)
+    rate = arrivals.rate()
+    client.disconnect()
+    return rate
+
+
+def post(n: int) -> None:
+    with contextlib.closing(http.client.HTTPConnection(HOST, PORTS["webhook"], timeout=PATIENCE)) as webhook:
+        webhook.request("POST", "/", reading(n))
+        webhook.getresponse().read()
+
+
+def measure(port: int) -> None:
+    with Proxy(port) as five, Proxy(port) as three:
+        links = dict(zip(WINDOWS, (five, three), strict=True))
+        five.away = three.away = True
+        clouds = {
+            f"cloud-{version[0]}": {"readyMade": {"mqtt": {"url": f"mqtt://{HOST}:{link.port}", "version": version, "publish": f"aion/{version}"}}}
+            for version, link in links.items()
+        }
+        press = {"readyMade": {"webhook": {"listen": PORTS["webhook"]}}, "nextService": {"default": [{"name": name} for name in clouds]}}
+        apply({"press": press, **clouds})
+        until(lambda: listens(PORTS["webhook"]), "the webhook")
+        with ThreadPoolExecutor(16) as callers:
+            list(callers.map(post, range(KANBAN)))
+        print(f"| a backlog of {KANBAN} to Mosquitto, round trip {ROUND_TRIP * 1000:.0f} ms | window | `mqtt`, kanban/s | bare paho | ratio |")
+        print("|---|---|---|---|---|")
+        for version, link in links.items():
+            library, arrivals = bare(version, port), Arrivals(f"aion/{version}")
+            link.away = False
+            rate = arrivals.rate()
+            print(f"| MQTT {version} | {WINDOWS[version]} | {rate:.0f} | {library:.0f} | {rate / library:.2f} x |", flush=True)
+
+
+with server("mqtt"):
+    measure(far_port())
