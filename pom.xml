@@ -51,6 +51,7 @@
     <grpc-java.version>1.80.0</grpc-java.version>
     <!-- The one that Spring Cloud Kubernetes 5.0.0 stands on. -->
     <kubernetes-client.version>7.4.0</kubernetes-client.version>
+    <jsonata.version>0.9.10</jsonata.version>
     <picocli.version>4.7.7</picocli.version>
     <json-schema-validator.version>3.0.3</json-schema-validator.version>
     <archunit.version>1.4.2</archunit.version>
@@ -132,6 +133,11 @@
         <groupId>com.github.docker-java</groupId>
         <artifactId>docker-java-api</artifactId>
         <version>${docker-java.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.dashjoin</groupId>
+        <artifactId>jsonata</artifactId>
+        <version>${jsonata.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -91,6 +91,9 @@
                   <artifact>io.aion:common-kanban</artifact>
                   <includes>
                     <include>io/aion/json/*.class</include>
+                    <include>io/aion/kanban/Kanban.class</include>
+                    <include>io/aion/kanban/Frozen*.class</include>
+                    <include>io/aion/rules/*.class</include>
                     <include>io/aion/services/**/*.class</include>
                     <include>io/aion/services/keys/ready-made/**</include>
                     <include>io/aion/topology/*.class</include>

@@ -31,6 +31,11 @@
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
     </dependency>
+    <!-- The expressions of rules: the language that users of Node-RED know, in one small jar. -->
+    <dependency>
+      <groupId>com.dashjoin</groupId>
+      <artifactId>jsonata</artifactId>
+    </dependency>
     <!-- The protobuf form of a kanban. -->
     <dependency>
       <groupId>com.google.protobuf</groupId>

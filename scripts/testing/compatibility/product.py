@@ -96,7 +96,7 @@ def services_keys(project: Path) -> Iterator[str]:
     # A build writes the schema from this table. Until then, it may still have what the table has lost.
     table = "".join(file.read_text("utf-8") for file in project.glob("common-kanban/src/main/java/io/aion/services/keys/*Keys.java"))
     in_code = set(re.findall(r'\bKey\.\w+\(\s*"(\w+)"', table))
-    for settings in project.glob("microservices/*/settings.json"):
+    for settings in (*project.glob("microservices/*/settings.json"), *project.glob("common-kanban/src/main/resources/**/settings.json")):
         in_code |= {settings.parent.name, *re.findall(r'"(\w+)": \{', settings.read_text("utf-8"))}
 
     def below(node: dict[str, object], path: str) -> Iterator[str]:

@@ -272,7 +272,7 @@ class NewServiceTest {
         assertThat(run.out()).isEqualTo("command: [./inbox/run]\n");
         assertThat(folder.resolve("services.yml")).hasContent(listed);
 
-        for (String from : ReadyMadeCatalog.names()) {
+        for (String from : ReadyMadeCatalog.programs()) {
             run = command(variables, "my-" + from, "--from", from);
             assertThat(run.code()).as(run.err()).isZero();
             assertThat(folder.resolve("my-" + from + "/my_" + from.replace('-', '_') + "_service.py"))

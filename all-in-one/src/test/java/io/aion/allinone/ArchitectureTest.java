@@ -32,6 +32,7 @@ class ArchitectureTest {
         "io.aion.kanban..",
         "io.aion.topology..",
         "io.aion.services..",
+        "io.aion.rules..",
         "io.aion.broker.instances..",
         "io.aion.broker.topology..",
         "io.aion.broker.named..",

@@ -1,5 +1,6 @@
 package io.aion.services;
 
+import io.aion.rules.Rule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -85,9 +86,19 @@ public record Microservice(
         volumeMountPathList = List.copyOf(volumeMountPathList);
     }
 
-    /** The name of the ready-made whose program AION starts for it; empty where it has a program of its own. */
+    /** The name of the ready-made whose program AION starts for it; empty where it has a program of its own, or is a rule. */
     public Optional<String> readyMadeProgram() {
-        return readyMade.filter(chosen -> command.isEmpty()).map(ReadyMade::name);
+        return readyMade.filter(chosen -> command.isEmpty() && !isRule()).map(ReadyMade::name);
+    }
+
+    /** Whether it is a ready-made that only computes. It has no process: status-kanban runs it. */
+    public boolean isRule() {
+        return readyMade.isPresent() && Rule.KINDS.contains(readyMade.get().name());
+    }
+
+    /** The rule that it is, made anew at each call; empty if it is none. */
+    public Optional<Rule> rule() {
+        return readyMade.filter(_ -> isRule()).map(chosen -> Rule.of(chosen.name(), chosen.settings()));
     }
 
     /** Started by a waiting kanban and ended by itself: neither {@code always} nor {@code interval} nor only run. */

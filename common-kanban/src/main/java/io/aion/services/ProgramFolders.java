@@ -27,7 +27,7 @@ public final class ProgramFolders {
 
     /** Whether they exist or not. A ready-made microservice has none. */
     public static List<String> of(Microservice service) {
-        if (service.readyMadeProgram().isPresent()) {
+        if (service.readyMadeProgram().isPresent() || service.isRule()) {
             return List.of();
         }
         String working = workingDirectory(service);

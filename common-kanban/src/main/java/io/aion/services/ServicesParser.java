@@ -10,6 +10,7 @@ import io.aion.services.check.PortChecks;
 import io.aion.services.check.QueueChecks;
 import io.aion.services.check.ReadyMadeChecks;
 import io.aion.services.check.ResourceChecks;
+import io.aion.services.check.RuleChecks;
 import io.aion.services.check.ServicesCheck;
 import io.aion.services.check.ServicesDraft;
 import io.aion.services.check.UserPageChecks;
@@ -43,6 +44,7 @@ public final class ServicesParser {
             new ResourceChecks(),
             new EnvChecks(),
             new ReadyMadeChecks(),
+            new RuleChecks(),
             new QueueChecks());
 
     private ServicesParser() {}

@@ -1,5 +1,6 @@
 package io.aion.ctl.create;
 
+import io.aion.rules.Rule;
 import io.aion.services.Spelling;
 import io.aion.services.change.Addition;
 import io.aion.services.keys.ReadyMadeCatalog;
@@ -21,7 +22,11 @@ final class ReadyMadeCopy {
 
     /** Why no copy of that name can be made with these other options; empty if one can. */
     static List<String> faults(String from, String language, String template) {
-        List<String> names = ReadyMadeCatalog.names();
+        List<String> names = ReadyMadeCatalog.programs();
+        if (Rule.KINDS.contains(from)) {
+            return List.of(
+                    "'" + from + "' is a rule, and has no program to copy; --from takes " + String.join(", ", names));
+        }
         if (!names.contains(from)) {
             String near = Spelling.nearest(from, names)
                     .map(name -> " (did you mean " + name + "?)")

@@ -84,7 +84,7 @@ public final class CycleCheck implements ServicesCheck {
         Map<String, ?> known = draft.file().microservices();
         return service.withoutKanban()
                 // Most deliver what they get, and their nextService is for the flows that they begin.
-                || service.readyMade().isPresent()
+                || (service.readyMade().isPresent() && !passesAllOn(service))
                 || !draft.sound(service, "nextService")
                 || !service.nextService().containsKey("default")
                 || NamedQueues.of(service).map(queues -> !queues.to().isEmpty()).orElse(false)
@@ -92,6 +92,13 @@ public final class CycleCheck implements ServicesCheck {
                         .anyMatch(targets -> targets.isEmpty()
                                 || targets.stream()
                                         .anyMatch(next -> !next.device().isEmpty() || !known.containsKey(next.name())));
+    }
+
+    private static boolean passesAllOn(Microservice service) {
+        return service.readyMade()
+                .filter(chosen ->
+                        chosen.name().equals("compute") && !chosen.settings().containsKey("where"))
+                .isPresent();
     }
 
     private static String firstTarget(ServicesDraft draft, String name) {

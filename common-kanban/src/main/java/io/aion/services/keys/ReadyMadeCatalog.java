@@ -1,5 +1,6 @@
 package io.aion.services.keys;
 
+import io.aion.rules.Rule;
 import io.aion.services.shape.Shape.Group;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -16,7 +18,7 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 public final class ReadyMadeCatalog {
 
     /** In alphabetical order. The build copies each {@code microservices/NAME/settings.json} beside this class. */
-    private static final List<String> NAMES = List.of(
+    private static final List<String> PROGRAMS = List.of(
             "azure-iot-hub",
             "browser",
             "folder",
@@ -30,6 +32,10 @@ public final class ReadyMadeCatalog {
             "sparkplug",
             "sql",
             "webhook");
+
+    /** A rule has no folder there, so its schema is among this module's resources. */
+    private static final List<String> NAMES =
+            Stream.concat(PROGRAMS.stream(), Rule.KINDS.stream()).sorted().toList();
 
     private static final Map<String, SettingsSchema> SCHEMAS = read();
 
@@ -46,6 +52,11 @@ public final class ReadyMadeCatalog {
     /** Their names, in alphabetical order. */
     public static List<String> names() {
         return NAMES;
+    }
+
+    /** The names of those that are programs and not rules, in alphabetical order. */
+    public static List<String> programs() {
+        return PROGRAMS;
     }
 
     /** One of {@link #names()} with settings that work, as a line of YAML: {@code folder: {path: inbox}}. */

@@ -1,5 +1,6 @@
 package io.aion.services.split;
 
+import io.aion.rules.Rule;
 import io.aion.services.Faults;
 import io.aion.services.check.ForeignFile;
 import io.aion.services.shape.TextRules;
@@ -37,6 +38,9 @@ public final class ServiceImages {
                 .orElseThrow(() -> new IllegalArgumentException("it has no microservices")));
         SortedSet<String> images = new TreeSet<>();
         services.forEach((name, service) -> {
+            if (isRule(service)) {
+                return;
+            }
             boolean readyMade = YamlNodes.find(service, "readyMade").isPresent()
                     && YamlNodes.find(service, "command")
                             .map(YamlNodes::items)
@@ -49,6 +53,12 @@ public final class ServiceImages {
             tags.forEach(tag -> images.add((readyMade ? READY_MADE : name) + ":" + tag));
         });
         return images;
+    }
+
+    private static boolean isRule(Node service) {
+        return YamlNodes.find(service, "readyMade")
+                .filter(chosen -> Rule.KINDS.stream().anyMatch(YamlNodes.entries(chosen)::containsKey))
+                .isPresent();
     }
 
     /** More than one if the tag is a value that differs by device. */

@@ -32,7 +32,7 @@ class ReadyMadeTest {
             assertThat(folders.filter(folder -> Files.exists(folder.resolve("settings.json")))
                             .map(folder -> folder.getFileName().toString())
                             .sorted())
-                    .containsExactlyElementsOf(ReadyMadeCatalog.names());
+                    .containsExactlyElementsOf(ReadyMadeCatalog.programs());
         }
     }
 
@@ -44,7 +44,8 @@ class ReadyMadeTest {
             String file = file(ReadyMadeCatalog.example(name));
             assertThat(parse(file).faults()).isEmpty();
             assertThat(editors.validate(file, InputFormat.YAML)).isEmpty();
-            Schema own = SCHEMAS.getSchema(Files.readString(FOLDER.resolve(name).resolve("settings.json")));
+            Schema own = SCHEMAS.getSchema(
+                    ReadyMadeCatalog.class.getResourceAsStream("ready-made/" + name + "/settings.json"));
             assertThat(own.validate(service(file).readyMade().orElseThrow().json(Map.of()), InputFormat.JSON))
                     // A secret is filled in at the start, and only then has to match its pattern.
                     .filteredOn(error -> !error.getInstanceNode().toString().contains("${secret:"))

@@ -1,0 +1,146 @@
+package io.aion.rules;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.zone.ZoneOffsetTransition;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The five fields of a crontab line, read as crontab(5) describes them. Times are milliseconds since the epoch. */
+final class Cron {
+
+    private static final String EXAMPLE = "minute, hour, day, month and weekday, as in: \"0 6 * * mon-fri\"";
+    private static final Pattern WORD = Pattern.compile("\\S+");
+    private static final Pattern RANGE = Pattern.compile("(?:\\*|(\\w{1,9})(?:-(\\w{1,9}))?)(?:/([1-9][0-9]?))?");
+    private static final List<String> MONTHS =
+            List.of("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec");
+    private static final List<String> WEEKDAYS = List.of("sun", "mon", "tue", "wed", "thu", "fri", "sat");
+    private static final int SUNDAY = 7;
+    /** Dates and weekdays repeat after 28 years. */
+    private static final LocalDate CYCLE_START = LocalDate.of(2000, 1, 1);
+
+    private final BitSet minutes;
+    private final BitSet hours;
+    private final BitSet days;
+    private final BitSet months;
+    private final BitSet weekdays;
+    /** If both day and weekday are restricted, one of them is enough. */
+    private final boolean eitherDay;
+
+    /** @throws BadText if it is no such line, or names no day that exists */
+    Cron(String line) {
+        List<MatchResult> fields = WORD.matcher(line).results().toList();
+        if (fields.size() != 5) {
+            throw new BadText(0, "needs 5 fields, but has " + fields.size(), EXAMPLE);
+        }
+        minutes = field(fields.get(0), "minute", 0, 59, List.of());
+        hours = field(fields.get(1), "hour", 0, 23, List.of());
+        days = field(fields.get(2), "day", 1, 31, List.of());
+        months = field(fields.get(3), "month", 1, 12, MONTHS);
+        weekdays = field(fields.get(4), "weekday", 0, SUNDAY, WEEKDAYS);
+        weekdays.set(SUNDAY, weekdays.get(0) || weekdays.get(SUNDAY));
+        eitherDay =
+                !fields.get(2).group().startsWith("*") && !fields.get(4).group().startsWith("*");
+        if (CYCLE_START.datesUntil(CYCLE_START.plusYears(28)).noneMatch(this::matches)) {
+            throw new BadText(fields.get(2).start(), "names a day that its month does not have", "");
+        }
+    }
+
+    /** Its first time after this one. */
+    long next(long after, ZoneId zone) {
+        for (LocalDate day = date(after, zone).minusDays(1); ; day = day.plusDays(1)) {
+            Long time = times(day, zone).higher(after);
+            if (time != null) {
+                return time;
+            }
+        }
+    }
+
+    /** Its last time that is not after this one. */
+    long latest(long until, ZoneId zone) {
+        for (LocalDate day = date(until, zone).plusDays(1); ; day = day.minusDays(1)) {
+            Long time = times(day, zone).floor(until);
+            if (time != null) {
+                return time;
+            }
+        }
+    }
+
+    /** A time that the clock skips comes when it jumps. One that it repeats comes once, unless the line is for every hour. */
+    private NavigableSet<Long> times(LocalDate day, ZoneId zone) {
+        NavigableSet<Long> times = new TreeSet<>();
+        if (!matches(day)) {
+            return times;
+        }
+        hours.stream()
+                .forEach(hour -> minutes.stream().forEach(minute -> {
+                    LocalDateTime local = day.atTime(hour, minute);
+                    ZoneOffsetTransition change = zone.getRules().getTransition(local);
+                    if (change != null && change.isGap()) {
+                        times.add(change.getInstant().toEpochMilli());
+                        return;
+                    }
+                    times.add(local.atZone(zone).toInstant().toEpochMilli());
+                    if (change != null && hours.cardinality() == 24) {
+                        ZoneOffset repeated = change.getOffsetAfter();
+                        times.add(local.toInstant(repeated).toEpochMilli());
+                    }
+                }));
+        return times;
+    }
+
+    private boolean matches(LocalDate date) {
+        boolean day = days.get(date.getDayOfMonth());
+        boolean weekday = weekdays.get(date.getDayOfWeek().getValue());
+        return months.get(date.getMonthValue()) && (eitherDay ? day || weekday : day && weekday);
+    }
+
+    private static LocalDate date(long time, ZoneId zone) {
+        return LocalDate.ofInstant(Instant.ofEpochMilli(time), zone);
+    }
+
+    private static BitSet field(MatchResult field, String what, int min, int max, List<String> names) {
+        BitSet values = new BitSet();
+        int offset = field.start();
+        for (String part : field.group().split(",", -1)) {
+            Matcher range = RANGE.matcher(part);
+            int from = -1;
+            int to = -1;
+            if (range.matches()) {
+                from = range.group(1) == null ? min : value(range.group(1), min, names);
+                boolean single = range.group(1) != null && range.group(3) == null;
+                to = range.group(2) != null ? value(range.group(2), min, names) : single ? from : max;
+                // As in "fri-sun".
+                to = max == SUNDAY && to == 0 && from > 0 ? SUNDAY : to;
+            }
+            if (from < min || to > max || to < from) {
+                throw new BadText(
+                        offset, "has '" + part + "' as " + what + ", which is " + min + " to " + max, EXAMPLE);
+            }
+            int step = range.group(3) == null ? 1 : Integer.parseInt(range.group(3));
+            if (step > max) {
+                throw new BadText(offset, "has a step of " + step + ", but the " + what + " ends at " + max, "");
+            }
+            for (int value = from; value <= to; value += step) {
+                values.set(value);
+            }
+            offset += part.length() + 1;
+        }
+        return values;
+    }
+
+    /** Negative if it is neither a number nor a name. */
+    private static int value(String word, int min, List<String> names) {
+        int index = names.indexOf(word.toLowerCase(Locale.ROOT));
+        return index >= 0 ? min + index : word.matches("[0-9]+") ? Integer.parseInt(word) : -1;
+    }
+}

@@ -1,0 +1,141 @@
+package io.aion.rules;
+
+import com.dashjoin.jsonata.JException;
+import com.dashjoin.jsonata.Jsonata;
+import com.dashjoin.jsonata.Parser.Symbol;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A JSONata expression in the settings of a rule. {@link Evaluation} makes it stricter than JSONata is. */
+final class Expression {
+
+    /** With them, a trial would not give what the live run gave. */
+    private static final Set<String> NOT_REPEATABLE = Set.of("random", "shuffle");
+
+    private final String setting;
+    private final Jsonata jsonata;
+    /** The nodes inside {@code $exists(...)}, which may name a missing field. */
+    private final Set<Symbol> optional = SyntaxTree.below(null);
+
+    /**
+     * @param setting what a refusal calls it, such as {@code set.bar}
+     * @throws BadText if it is no expression
+     */
+    Expression(String setting, String text) {
+        this.setting = setting;
+        jsonata = parse(text);
+        jsonata.setValidateInput(false);
+        // The library would write into the kanban's own maps.
+        jsonata.setOutputConvertNulls(false);
+        List<Symbol> nodes = new ArrayList<>(SyntaxTree.nodes(jsonata));
+        nodes.sort(Comparator.comparingInt(SyntaxTree::position));
+        for (Symbol node : nodes) {
+            if (SyntaxTree.called(node).equals("exists")) {
+                optional.addAll(SyntaxTree.below(node));
+            }
+        }
+        checkCalls(nodes);
+    }
+
+    /** Whether it is true of a kanban, by JSONata's {@code $boolean}. No match counts as false. */
+    boolean holds(Map<String, @Nullable Object> metadata, long time) {
+        Object result = evaluate(metadata, time);
+        return result != null && Jsonata.boolize(result);
+    }
+
+    /** Its value for a kanban, as a JSON value. */
+    @Nullable
+    Object value(Map<String, @Nullable Object> metadata, long time) {
+        Object result = evaluate(metadata, time);
+        if (result == null) {
+            throw new Refusal(
+                    "'" + setting + "' has no value for this kanban; give it one with ??, as in: a[0] ?? null");
+        }
+        return plain(result, new int[1]);
+    }
+
+    private @Nullable Object evaluate(Map<String, @Nullable Object> metadata, long time) {
+        Evaluation evaluation = new Evaluation(optional, time);
+        try {
+            return jsonata.evaluate(metadata, evaluation.frame());
+        } catch (RuntimeException | StackOverflowError e) {
+            throw new Refusal(evaluation.reason(e) + " (in '" + setting + "')");
+        }
+    }
+
+    /** @param count of the values so far: a few shared lists can stand for billions of values */
+    private @Nullable Object plain(@Nullable Object value, int[] count) {
+        if (++count[0] > Evaluation.MAX_ELEMENTS) {
+            throw new Refusal("'" + setting + "' gives more than " + Evaluation.MAX_ELEMENTS + " values");
+        }
+        return switch (value) {
+            case null -> null;
+            case Double number
+            when !Double.isFinite(number) -> throw new Refusal("'" + setting + "' gives a number that is not finite");
+            case String _, Boolean _, Number _ -> value;
+            case List<?> list -> {
+                List<@Nullable Object> copy = new ArrayList<>();
+                list.forEach(element -> copy.add(plain(element, count)));
+                yield copy;
+            }
+            case Map<?, ?> map -> {
+                Map<String, @Nullable Object> copy = new LinkedHashMap<>();
+                map.forEach((key, inner) -> copy.put(key.toString(), plain(inner, count)));
+                yield copy;
+            }
+            case Object other when Jsonata.NULL_VALUE.equals(other) -> null;
+            default -> throw new Refusal("'" + setting + "' gives a function, not a value; call it, as in: $sum(a)");
+        };
+    }
+
+    private void checkCalls(List<Symbol> nodes) {
+        // A variable that stands in more places than it is called is assigned, or a parameter.
+        Set<String> own = new HashSet<>();
+        List<String> calls =
+                new ArrayList<>(nodes.stream().map(SyntaxTree::called).toList());
+        for (Symbol node : nodes) {
+            if (SyntaxTree.type(node).equals("variable") && !calls.remove(SyntaxTree.value(node))) {
+                own.add(SyntaxTree.value(node));
+            }
+        }
+        for (Symbol node : nodes) {
+            String name = SyntaxTree.called(node);
+            int offset = Math.max(0, SyntaxTree.position(node) - name.length() - 2);
+            if (NOT_REPEATABLE.contains(name)) {
+                throw new BadText(offset, "calls $" + name + ", but a rule must give the same result each time", "");
+            }
+            if (!name.isEmpty()
+                    && !own.contains(name)
+                    && Jsonata.jsonata("$" + name).evaluate(null) == null) {
+                throw new BadText(offset, "calls $" + name + ", which is no function of JSONata", "");
+            }
+        }
+    }
+
+    private static Jsonata parse(String text) {
+        if (text.isBlank()) {
+            throw new BadText(0, "has no expression", "for the value null, write \"null\" in quotes");
+        }
+        try {
+            return Jsonata.jsonata(text);
+        } catch (JException e) {
+            int position = Math.clamp(e.getLocation(), 1, text.length());
+            throw new BadText(
+                    position - 1, "is not valid JSONata at character " + position + ": " + e.getMessage(), hint(text));
+        } catch (RuntimeException | StackOverflowError e) {
+            throw new BadText(0, "is not valid JSONata", hint(text));
+        }
+    }
+
+    private static String hint(String text) {
+        return text.contains("==") || text.contains("&&") || text.contains("||") || text.matches("(?s).*![^=].*")
+                ? "JSONata writes =, and, or and $not(...)"
+                : "";
+    }
+}

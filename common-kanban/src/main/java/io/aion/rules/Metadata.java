@@ -1,0 +1,95 @@
+package io.aion.rules;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and writes JSON values. A path names a field as a placeholder does: {@code load}, {@code sensor.load}, {@code values.0}. */
+final class Metadata {
+
+    /** What a number or an entry counts for in {@link #size}. */
+    private static final int VALUE_SIZE = 16;
+
+    private Metadata() {}
+
+    /** The value at a path. Refuses the kanban if there is none. */
+    static @Nullable Object get(Map<String, @Nullable Object> metadata, String path) {
+        if (metadata.containsKey(path)) {
+            return metadata.get(path);
+        }
+        Object value = metadata;
+        for (String step : path.split("\\.", -1)) {
+            value = switch (value) {
+                case Map<?, ?> map when map.containsKey(step) -> map.get(step);
+                case List<?> list
+                when step.matches("[0-9]{1,9}") && Integer.parseInt(step) < list.size() ->
+                    list.get(Integer.parseInt(step));
+                case null, default -> throw new Refusal(missing(path));
+            };
+        }
+        return value;
+    }
+
+    static String missing(String path) {
+        return "the kanban has no field " + path;
+    }
+
+    /** A copy with this value at the path. The objects on the way are added, or replace what is no object. */
+    static Map<String, @Nullable Object> with(
+            Map<String, @Nullable Object> metadata, String path, @Nullable Object value) {
+        Map<String, @Nullable Object> copy = new LinkedHashMap<>(metadata);
+        int dot = path.indexOf('.');
+        if (dot < 0 || metadata.containsKey(path)) {
+            copy.put(path, value);
+        } else {
+            String first = path.substring(0, dot);
+            copy.put(first, with(object(metadata.get(first)), path.substring(dot + 1), value));
+        }
+        return copy;
+    }
+
+    /** The value as an object; an empty one if it is none. */
+    @SuppressWarnings("unchecked")
+    static Map<String, @Nullable Object> object(@Nullable Object value) {
+        return value instanceof Map<?, ?> map ? (Map<String, @Nullable Object>) map : Map.of();
+    }
+
+    /** A whole number that a rule has put into its state. */
+    static long whole(Map<String, @Nullable Object> state, String key) {
+        return ((Number) Objects.requireNonNull(state.get(key), key)).longValue();
+    }
+
+    /** What a value is, for a reason in {@code dead}. It does not show the value, which may be about a person. */
+    static String describe(@Nullable Object value) {
+        return switch (value) {
+            case null -> "null";
+            case String _ -> "a text";
+            case Number _ -> "a number";
+            case Boolean _ -> "true or false";
+            case List<?> _ -> "a list";
+            default -> "an object";
+        };
+    }
+
+    /** About the bytes that it takes. */
+    static long size(@Nullable Object value) {
+        long size = 0;
+        switch (value) {
+            case Map<?, ?> map -> {
+                for (Map.Entry<?, ?> entry : map.entrySet()) {
+                    size += VALUE_SIZE + size(entry.getKey()) + size(entry.getValue());
+                }
+            }
+            case List<?> list -> {
+                for (Object element : list) {
+                    size += VALUE_SIZE + size(element);
+                }
+            }
+            case String text -> size = text.length();
+            case null, default -> {}
+        }
+        return size;
+    }
+}

@@ -1,0 +1,66 @@
+package io.aion.rules;
+
+import io.aion.kanban.Kanban;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * One instance of a rule with its state in memory, for a caller that makes up the time. Times are milliseconds since the epoch,
+ * and now must not go back. Not thread-safe.
+ *
+ * {@snippet :
+ * RuleRun run = new RuleRun(microservice.rule().orElseThrow(), now);
+ * send(run.advance(now));                  // before each kanban, and when nextTime() has come
+ * send(run.receive(kanban, time, now));    // throws Refusal
+ * }
+ */
+public final class RuleRun {
+
+    private final Rule rule;
+    private final RuleState state = new RuleState();
+
+    /** Starts without a state. A {@code schedule} and a {@code silence} count from now. */
+    public RuleRun(Rule rule, long now) {
+        this.rule = rule;
+        state.apply(rule.start(state, now));
+    }
+
+    /**
+     * Handles a kanban.
+     *
+     * @param time its own time: when its flow began, or {@link Output#time()}
+     * @param now when it arrives. That is later than its own time if it comes from a window
+     * @throws Refusal if it belongs in {@code dead}
+     */
+    public List<Output> receive(Kanban kanban, long time, long now) {
+        return apply(rule.receive(state, kanban, time, now));
+    }
+
+    /**
+     * Does all that is due until now. To a {@code schedule}, a jump over several of its times is a device that slept: call this
+     * at each {@link #nextTime()} to get them all.
+     */
+    public List<Output> advance(long now) {
+        List<Output> outputs = new ArrayList<>();
+        while (state.nextTime() != StateEntry.NEVER && state.nextTime() <= now) {
+            outputs.addAll(apply(rule.wake(state, state.nextName(), now)));
+        }
+        return outputs;
+    }
+
+    /** When it wants {@link #advance} to be called; empty if it waits for nothing. A {@code schedule} always has a next time. */
+    public OptionalLong nextTime() {
+        return state.nextTime() == StateEntry.NEVER ? OptionalLong.empty() : OptionalLong.of(state.nextTime());
+    }
+
+    /** The alarms that are raised, oldest first. */
+    public List<RaisedAlarm> raised() {
+        return rule.raised(state);
+    }
+
+    private List<Output> apply(Step step) {
+        state.apply(step);
+        return step.outputs();
+    }
+}

@@ -1,0 +1,86 @@
+package io.aion.rules;
+
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the settings of a rule, and collects their faults. A missing one is no fault here: the schema says what is required. */
+final class RuleSettings {
+
+    private static final Pattern SPAN = Pattern.compile("([0-9]{1,6})(ms|s|m|h|d)");
+
+    private final Map<String, Object> values;
+    private final List<BadSettings.Setting> faults = new ArrayList<>();
+
+    RuleSettings(Map<String, Object> values) {
+        this.values = values;
+    }
+
+    boolean has(String key) {
+        return values.containsKey(key);
+    }
+
+    /** Empty if it is not given. */
+    String text(String key) {
+        return values.getOrDefault(key, "").toString();
+    }
+
+    Map<String, @Nullable Object> object(String key) {
+        return Metadata.object(values.get(key));
+    }
+
+    /** A length of time in milliseconds. */
+    long span(String key, long otherwise) {
+        return parsed(RuleSettings::span, key).orElse(otherwise);
+    }
+
+    /** The text at a path as the parser reads it; empty if it is not given, or the parser throws {@link BadText}. */
+    <T> Optional<T> parsed(Function<String, T> parser, String... path) {
+        Object value = values;
+        for (String key : path) {
+            value = Metadata.object(value).get(key);
+        }
+        try {
+            return Optional.ofNullable(value).map(Object::toString).map(parser);
+        } catch (BadText e) {
+            String message = "'" + path[path.length - 1] + "' " + e.getMessage();
+            faults.add(new BadSettings.Setting(List.of(path), e.offset, message, e.hint));
+            return Optional.empty();
+        }
+    }
+
+    Optional<Expression> expression(String... path) {
+        return parsed(text -> new Expression(String.join(".", path), text), path);
+    }
+
+    void fault(String message, String hint, String... path) {
+        faults.add(new BadSettings.Setting(List.of(path), 0, message, hint));
+    }
+
+    void requireNoFaults() {
+        if (!faults.isEmpty()) {
+            throw new BadSettings(faults);
+        }
+    }
+
+    private static long span(String text) {
+        Matcher span = SPAN.matcher(text);
+        if (!span.matches()) {
+            throw new BadText(0, "is not a length of time", "as in: 500ms, 10s, 5m, 8h or 1d");
+        }
+        ChronoUnit unit = switch (span.group(2)) {
+            case "ms" -> ChronoUnit.MILLIS;
+            case "s" -> ChronoUnit.SECONDS;
+            case "m" -> ChronoUnit.MINUTES;
+            case "h" -> ChronoUnit.HOURS;
+            default -> ChronoUnit.DAYS;
+        };
+        return Long.parseLong(span.group(1)) * unit.getDuration().toMillis();
+    }
+}

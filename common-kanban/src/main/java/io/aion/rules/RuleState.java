@@ -1,0 +1,107 @@
+package io.aion.rules;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The state of one instance of a rule: entries by name, each with an optional time. Not thread-safe. */
+public final class RuleState {
+
+    /** The most entries, and so values of {@code by}. They take about 10 MB. */
+    public static final int MAX_ENTRIES = 10_000;
+
+    /** The most characters and values in all entries. An alarm keeps a whole kanban for each value of {@code by}. */
+    static final long MAX_SIZE = 16L * 1024 * 1024;
+
+    private record Timer(long due, String name) {}
+
+    private final Map<String, StateEntry> entries = new HashMap<>();
+    private final NavigableSet<Timer> timers =
+            new TreeSet<>(Comparator.comparingLong(Timer::due).thenComparing(Timer::name));
+    /** The least recently written first. */
+    private final Set<String> evictable = new LinkedHashSet<>();
+
+    private long size;
+
+    /** Makes the changes of a step. */
+    public void apply(Step step) {
+        step.removed().forEach(this::remove);
+        step.written().forEach(this::put);
+    }
+
+    /** Adds or replaces an entry, as when the state is read from a store. */
+    public void put(String name, StateEntry entry) {
+        remove(name);
+        entries.put(name, entry);
+        size += Metadata.size(entry.value());
+        if (entry.due() != StateEntry.NEVER) {
+            timers.add(new Timer(entry.due(), name));
+        }
+        if (entry.evictable()) {
+            evictable.add(name);
+        }
+    }
+
+    /** When the rule wants to be woken next; {@link StateEntry#NEVER} if it waits for nothing. */
+    public long nextTime() {
+        return timers.isEmpty() ? StateEntry.NEVER : timers.first().due();
+    }
+
+    /** The name of the entry that is due at {@link #nextTime()}. There must be one. */
+    public String nextName() {
+        return timers.first().name();
+    }
+
+    Map<String, StateEntry> entries() {
+        return Collections.unmodifiableMap(entries);
+    }
+
+    /** The value of an entry; empty if there is none. */
+    Map<String, @Nullable Object> value(String name) {
+        StateEntry entry = entries.get(name);
+        return entry == null ? Map.of() : entry.value();
+    }
+
+    /** The step that writes an entry, and evicts others if it needs room. Refuses the kanban if there is no room. */
+    Step write(String name, StateEntry entry, List<Output> outputs) {
+        int count = entries.size() + (entries.containsKey(name) ? 0 : 1);
+        long total = size + Metadata.size(entry.value()) - Metadata.size(value(name));
+        Set<String> evicted = new HashSet<>();
+        for (String other : evictable) {
+            if (count <= MAX_ENTRIES && total <= MAX_SIZE) {
+                break;
+            }
+            if (!other.equals(name)) {
+                evicted.add(other);
+                count--;
+                total -= Metadata.size(value(other));
+            }
+        }
+        if (count > MAX_ENTRIES) {
+            throw new Refusal("the rule follows " + MAX_ENTRIES + " values of 'by' already, which is its limit;"
+                    + " choose a field with fewer values, or divide the kanban among several rules");
+        }
+        if (total > MAX_SIZE) {
+            throw new Refusal("the rule would have to remember more than " + (MAX_SIZE >> 20)
+                    + " MiB; send it smaller kanban, or fewer values of 'by'");
+        }
+        return new Step(outputs, Map.of(name, entry), evicted);
+    }
+
+    private void remove(String name) {
+        StateEntry old = entries.remove(name);
+        if (old != null) {
+            size -= Metadata.size(old.value());
+            timers.remove(new Timer(old.due(), name));
+            evictable.remove(name);
+        }
+    }
+}

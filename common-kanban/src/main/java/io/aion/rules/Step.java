@@ -1,0 +1,17 @@
+package io.aion.rules;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What a rule has decided. Outputs and changes of the state take effect together or not at all.
+ *
+ * @param outputs in the order in which to send them
+ * @param written entries of the state that are new or replaced, by name
+ * @param removed names of entries that go
+ */
+public record Step(List<Output> outputs, Map<String, StateEntry> written, Set<String> removed) {
+
+    static final Step NONE = new Step(List.of(), Map.of(), Set.of());
+}

@@ -1,0 +1,99 @@
+package io.aion.rules;
+
+import static io.aion.rules.RuleBench.json;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aion.kanban.Kanban;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class AlarmRuleTest {
+
+    private static final String HIGH = "alarm: {when: bar > 180, for: 3s, until: bar < 175, text: Too high}";
+
+    @Test
+    void aShortPeakIsNoAlarm() {
+        RuleBench bench = new RuleBench(HIGH).live(0, "{bar: 200}").live(2_999, "{bar: 180}");
+
+        assertThat(bench.until(60_000).take()).isEmpty();
+    }
+
+    @Test
+    void itIsRaisedOnceWithTheLastKanbanAndClearedByUntil() {
+        RuleBench bench = new RuleBench(HIGH)
+                .live(0, "{bar: 200}")
+                .old(1_000, RuleBench.kanban("{bar: 240}").withFiles("/data", List.of("a.jpg")));
+
+        assertThat(bench.until(3_000).take()).singleElement().satisfies(output -> {
+            assertThat(output.kanban().fileList()).containsExactly("a.jpg");
+            assertThat(output.metadata())
+                    .isEqualTo(json(
+                            "{bar: 240, alarm: {state: raised, text: Too high, since: '2026-03-02T08:00:00.000Z'}}"));
+        });
+        assertThat(bench.raised()).containsExactly(new RaisedAlarm("Too high", "2026-03-02T08:00:00.000Z", Map.of()));
+        bench.live(4_000, "{bar: 178}").live(5_000, "{bar: 200}").live(9_000, "{bar: 174}");
+        assertThat(bench.takeKeys()).containsExactly("cleared 9000");
+        assertThat(bench.raised()).isEmpty();
+    }
+
+    @Test
+    void withoutForEachValueOfByIsRaisedAtOnce() {
+        RuleBench bench = new RuleBench("alarm: {when: hot, by: m}")
+                .live(1, "{m: a, hot: true}")
+                .live(2, "{m: b, hot: true}")
+                .live(3, "{m: a, hot: false}");
+
+        assertThat(bench.takeKeys()).containsExactly("raised 1", "raised 2", "cleared 3");
+        assertThat(bench.raised())
+                .containsExactly(new RaisedAlarm("hot", "2026-03-02T08:00:00.002Z", Map.of("m", "b")));
+    }
+
+    @Test
+    void aSilenceCountsFromTheStartAndFromEachKanban() {
+        RuleBench bench =
+                new RuleBench("alarm: {silence: 30s}").live(40_000, "{}").live(69_000, "{}");
+
+        assertThat(bench.until(200_000).takeKeys()).containsExactly("raised 30000", "cleared 40000", "raised 99000");
+    }
+
+    @Test
+    void aBacklogIsNoSilenceButAGapInItIs() {
+        RuleBench bench = new RuleBench("alarm: {silence: 30s}", 3_600_000);
+        List.of(0, 20_000, 40_000, 100_000).forEach(time -> bench.old(time, "{}"));
+
+        assertThat(bench.takeKeys()).containsExactly("raised 70000", "cleared 100000");
+    }
+
+    @Test
+    void anOldKanbanDoesNotClearIt() {
+        RuleBench bench = new RuleBench(HIGH).live(10_000, "{bar: 200}").live(20_000, "{bar: 200}");
+
+        assertThatThrownBy(() -> bench.old(5_000, "{bar: 1}")).hasMessageContaining("it is late");
+        assertThat(bench.raised()).hasSize(1);
+    }
+
+    @Test
+    void aNewLimitKeepsTheAlarmAndANewByClearsIt() {
+        RuleBench bench = new RuleBench(HIGH).live(0, "{bar: 200}").until(5_000);
+
+        bench.change(HIGH.replace("180", "190")).live(6_000, "{bar: 200}");
+        assertThat(bench.takeKeys()).containsExactly("raised 3000");
+        assertThat(bench.change("alarm: {when: bar > 190, by: m}").takeKeys()).containsExactly("cleared 6000");
+        assertThat(bench.raised()).isEmpty();
+    }
+
+    @Test
+    void whatItRemembersIsLimited() {
+        RuleBench bench = new RuleBench("alarm: {silence: 1m, by: m}");
+        String large = "x".repeat(1_000_000);
+
+        assertThatThrownBy(() -> {
+                    for (int m = 0; m < 20; m++) {
+                        bench.old(0, Kanban.of(Map.of("m", m, "text", large)));
+                    }
+                })
+                .hasMessageContaining("more than 16 MiB");
+    }
+}

@@ -1,0 +1,37 @@
+package io.aion.rules;
+
+import static io.aion.rules.RuleBench.json;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ComputeRuleTest {
+
+    @Test
+    void itPassesOverSetsInOrderAndKeepsTheRest() {
+        RuleBench bench = new RuleBench("compute: {where: raw != null, set: {p.bar: raw / 8, high: p.bar > 2, raw: 0}}")
+                .live(1, "{raw: null}")
+                .old(5, RuleBench.kanban("{raw: 20, p: {id: 7}}").withFiles("/data", List.of("a.jpg")));
+
+        assertThat(bench.take()).singleElement().satisfies(output -> {
+            assertThat(output.metadata()).isEqualTo(json("{raw: 0, p: {id: 7, bar: 2.5}, high: true}"));
+            assertThat(output.kanban().fileList()).containsExactly("a.jpg");
+            assertThat(output.key()).isEqualTo("default");
+            assertThat(output.time()).isEqualTo(RuleBench.ZERO + 5);
+        });
+    }
+
+    @Test
+    void eachElementIsFilteredAndGetsItsOwnKey() {
+        RuleBench bench = new RuleBench("compute: {split: mm, where: mm > 0, key: \"mm > 5 ? 'scrap' : 'good'\"}");
+
+        assertThat(bench.live(0, "{lot: 1, mm: [4, 0, 9]}").take())
+                .extracting(output -> output.key() + output.metadata())
+                .containsExactly("good{lot=1, mm=4}", "scrap{lot=1, mm=9}");
+        assertThatThrownBy(() -> bench.live(0, "{mm: 4}")).hasMessage("mm is a number, but 'split' needs a list");
+        assertThatThrownBy(() -> bench.live(0, "{mm: [" + "1,".repeat(1001) + "]}"))
+                .hasMessageContaining("at most 1000");
+    }
+}

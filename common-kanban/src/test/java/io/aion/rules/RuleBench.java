@@ -1,0 +1,113 @@
+package io.aion.rules;
+
+import io.aion.kanban.Kanban;
+import io.aion.services.Parsed;
+import io.aion.services.ServicesParser;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.yaml.snakeyaml.Yaml;
+
+/** Runs one rule, written as in services.yml. Times are milliseconds after {@link #ZERO}. */
+final class RuleBench {
+
+    static final long ZERO = Instant.parse("2026-03-02T08:00:00Z").toEpochMilli();
+
+    final RuleState state = new RuleState();
+    private final List<Output> outputs = new ArrayList<>();
+    private Rule rule;
+    private long now;
+
+    RuleBench(String yaml) {
+        this(yaml, 0);
+    }
+
+    RuleBench(String yaml, long now) {
+        this.now = now;
+        rule = rule(yaml);
+        apply(rule.start(state, ZERO + now));
+    }
+
+    static Parsed parse(String readyMade) {
+        String file = "microservices:\n  a:\n    readyMade:\n      " + readyMade + "\n";
+        return ServicesParser.parse(file.getBytes(StandardCharsets.UTF_8), "services.yml");
+    }
+
+    static Rule rule(String yaml) {
+        Parsed parsed = parse(yaml);
+        return parsed.file()
+                .orElseThrow(() -> new AssertionError(parsed.faults()))
+                .microservice("a")
+                .flatMap(service -> service.rule())
+                .orElseThrow();
+    }
+
+    static Kanban kanban(String yaml) {
+        return Kanban.of(new Yaml().<Map<String, Object>>load(yaml));
+    }
+
+    static Map<String, ?> json(String yaml) {
+        return kanban(yaml).metadata();
+    }
+
+    /** A kanban that arrives as its flow begins. */
+    RuleBench live(long time, String metadata) {
+        return until(time).old(time, metadata);
+    }
+
+    /** A kanban that arrives while the clock stands. */
+    RuleBench old(long time, String metadata) {
+        return old(time, kanban(metadata));
+    }
+
+    RuleBench old(long time, Kanban kanban) {
+        apply(rule.receive(state, kanban, ZERO + time, ZERO + now));
+        return this;
+    }
+
+    RuleBench until(long time) {
+        while (state.nextTime() <= ZERO + time) {
+            apply(rule.wake(state, state.nextName(), state.nextTime()));
+        }
+        now = time;
+        return this;
+    }
+
+    RuleBench change(String yaml) {
+        rule = rule(yaml);
+        apply(rule.start(state, ZERO + now));
+        return this;
+    }
+
+    List<RaisedAlarm> raised() {
+        return rule.raised(state);
+    }
+
+    /** The outputs since the last call. */
+    List<Output> take() {
+        List<Output> taken = List.copyOf(outputs);
+        outputs.clear();
+        return taken;
+    }
+
+    /** One field of each of them. */
+    List<Object> take(String path) {
+        return take().stream()
+                .<Object>map(output -> Metadata.get(output.metadata(), path))
+                .toList();
+    }
+
+    /** The key and own time of each of them. */
+    List<String> takeKeys() {
+        return take().stream()
+                .map(output -> output.key() + " " + (output.time() - ZERO))
+                .toList();
+    }
+
+    private void apply(Step step) {
+        state.apply(step);
+        outputs.addAll(step.outputs());
+    }
+}

@@ -1,0 +1,70 @@
+package io.aion.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What {@code apply} says about rules. The settings begin in line 4. */
+class RuleChecksTest {
+
+    @Test
+    void allBadExpressionsComeAtOnceWithLineAndColumn() {
+        assertThat(faults("""
+                compute:
+                        where: raw == 1
+                        set:
+                          a: (raw + 1
+                          b: 1 + $rund(raw)
+                          c: $random()
+                          d:"""))
+                .satisfiesExactly(
+                        fault -> assertThat(fault)
+                                .startsWith("5:21 'where' is not valid JSONata")
+                                .contains("writes ="),
+                        fault -> assertThat(fault).startsWith("7:21 'a' is not valid JSONata at character 8"),
+                        fault -> assertThat(fault).startsWith("8:18 'b' calls $rund, which is no function"),
+                        fault -> assertThat(fault).startsWith("9:14 'c' calls $random"),
+                        fault -> assertThat(fault).contains("'d' has no expression"));
+    }
+
+    @Test
+    void aBadScheduleSaysWhichField() {
+        assertThat(faults("schedule: {cron: 0 24 * * *, timeZone: Tokyo}"))
+                .satisfiesExactly(
+                        fault -> assertThat(fault).startsWith("4:26 'cron' has '24' as hour, which is 0 to 23"),
+                        fault -> assertThat(fault).startsWith("4:46 'timeZone' is not a time zone"));
+        assertThat(faults("schedule: {cron: 0 0 6 * * *}").toString()).contains("needs 5 fields, but has 6");
+        assertThat(faults("schedule: {cron: 0 6 30 2 *}").toString()).contains("a day that its month does not have");
+        assertThat(faults("schedule: {cron: '*/90 * * * *'}").toString()).contains("a step of 90");
+    }
+
+    @Test
+    void settingsThatContradictOneAnotherAreErrors() {
+        assertThat(faults("alarm: {silence: 5s, for: 1s}").toString()).contains("'for' of alarm needs 'when'");
+        assertThat(faults("window: {every: 0s, by: v, fields: {v: [sum]}, counterBits: {w: 16}}"))
+                .hasSize(3);
+        assertThat(faults("window: {every: 10, fields: {v: [avg]}}")).hasSize(2);
+        assertThat(faults("window: {every: 1s, fields: {}}").toString()).contains("names no field");
+    }
+
+    @Test
+    void aRuleHasNoProgramAndAScheduleTakesNoKanban() {
+        assertThat(faults("""
+                schedule: {cron: 0 6 * * *}
+                    command: [./run]
+                    always: no
+                  b:
+                    nextService: {default: [{name: a}]}"""))
+                .satisfiesExactly(
+                        fault -> assertThat(fault).contains("no program that could use 'command'"),
+                        fault -> assertThat(fault).contains("a rule always runs"),
+                        fault -> assertThat(fault).contains("takes no kanban"));
+    }
+
+    private static List<String> faults(String readyMade) {
+        return RuleBench.parse(readyMade).faults().stream()
+                .map(fault -> fault.line() + ":" + fault.column() + " " + fault.message() + "; " + fault.hint())
+                .toList();
+    }
+}
