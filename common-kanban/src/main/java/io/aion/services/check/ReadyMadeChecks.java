@@ -99,9 +99,7 @@ public final class ReadyMadeChecks implements ServicesCheck {
     private static void together(String name, At at, Fields fields, SettingsSchema schema, Faults faults) {
         Set<String> given = fields.fields().keySet();
         List<String> anyOf = schema.anyOf();
-        if (!anyOf.isEmpty()
-                && anyOf.stream()
-                        .noneMatch(key -> given.contains(key) || fields.bad().contains(key))) {
+        if (lacksAll(anyOf, fields)) {
             faults.error(at, name + " needs " + quoted(anyOf, " or "), "as in: " + name + ": " + schema.example());
         }
         List<String> exclusive = schema.at("not").texts("required");
@@ -116,12 +114,25 @@ public final class ReadyMadeChecks implements ServicesCheck {
                     .filter(other -> !given.contains(other) && !fields.bad().contains(other))
                     .toList();
             if (!missing.isEmpty()) {
-                faults.error(
-                        field.keyAt(),
-                        "'" + key + "' of " + name + " needs " + quoted(missing, " and "),
-                        "add that, or remove '" + key + "'");
+                needs(name, key, field, quoted(missing, " and "), faults);
+            }
+            List<String> oneOf = schema.at("dependentSchemas").at(key).anyOf();
+            if (lacksAll(oneOf, fields)) {
+                needs(name, key, field, quoted(oneOf, " or "), faults);
             }
         });
+    }
+
+    private static boolean lacksAll(List<String> keys, Fields fields) {
+        return !keys.isEmpty()
+                && keys.stream()
+                        .noneMatch(key ->
+                                fields.fields().containsKey(key) || fields.bad().contains(key));
+    }
+
+    private static void needs(String name, String key, Field field, String others, Faults faults) {
+        faults.error(
+                field.keyAt(), "'" + key + "' of " + name + " needs " + others, "add that, or remove '" + key + "'");
     }
 
     private static String quoted(List<String> keys, String between) {

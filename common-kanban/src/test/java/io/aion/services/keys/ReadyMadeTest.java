@@ -109,11 +109,13 @@ class ReadyMadeTest {
     }
 
     @Test
-    void aWebhookForOtherMachinesNeedsAToken() {
+    void aWebhookForOtherMachinesNeedsATokenOrASignature() {
         assertThat(faults(file("webhook: {listen: 80, address: 0.0.0.0}")))
                 .singleElement()
                 .asString()
-                .contains("needs 'token'");
+                .contains("needs 'token' or 'signature'");
+        assertThat(faults(file("webhook: {listen: 80, address: 0.0.0.0, signature: {secret: a}}")))
+                .isEmpty();
     }
 
     @Test
