@@ -9,14 +9,25 @@ import signal
 import sqlite3
 import subprocess
 import tempfile
+from concurrent.futures import Future
+from datetime import UTC, datetime
+from decimal import Decimal
 from pathlib import Path
 from types import SimpleNamespace
 
+import aion
+import main
 import pg8000.dbapi
+import pg8000.native
 import pymysql
 import pytest
 from aion import ids
-from conftest import Proxy, every, free_port, installed, listens, server
+from aion.testing import hand
+from conftest import Proxy, every, free_port, installed, listens, server, until
+from query import Query
+from readymade.batches import Batch
+from readymade.retry import TryLater
+from table import Table
 
 PASSWORD = 'sé"same'
 # Neither server runs as root.
@@ -87,7 +98,7 @@ def database(request, tmp_path):
             cursor.execute(statement.replace("$TABLE", table))
             return [tuple(row) for row in cursor.fetchall()] if cursor.description else []
 
-        yield SimpleNamespace(run=run, proxy=proxy, settings={"url": url, "table": table, "password": PASSWORD})
+        yield SimpleNamespace(kind=request.param, run=run, proxy=proxy, settings={"url": url, "table": table, "password": PASSWORD})
 
 
 servers = pytest.mark.parametrize("database", ["postgresql", "mariadb"], indirect=True)
@@ -137,9 +148,14 @@ def test_kanban_wait_while_the_table_has_other_columns(device, database):
 @servers
 def test_cuts_give_each_kanban_exactly_one_row_in_order(device, database):
     database.run("CREATE TABLE $TABLE (place SERIAL, kanban_id VARCHAR(99) UNIQUE, metadata TEXT)")
-    database.proxy.cut_after = every(10, b"marker")
+    # In turn, the answer to the rows is lost and that to their commit.
+    rows, commit, seen = every(2, b"marker"), every(2, b"COMMIT"), []
+    database.proxy.cut_after = lambda data: (
+        database.proxy.cuts < 6 and (seen.append(data) or rows(data) or (b"marker" in b"".join(seen[-3:]) and commit(data)))
+    )
     device.start("sql", database.settings)
-    device.handled([device.put({"marker": n}) for n in range(50)][-1])
+    for first in range(0, 50, 10):
+        device.handled([device.put({"marker": n}) for n in range(first, first + 10)][-1])
     assert [json.loads(row[0])["marker"] for row in database.run("SELECT metadata FROM $TABLE ORDER BY place")] == list(range(50))
     assert database.proxy.cuts >= 5 and device.count("dead") == 0
 
@@ -154,3 +170,225 @@ def test_an_unknown_certificate_and_a_wrong_password_keep_the_kanban(device, dat
     device.start("sql", trusting)
     device.handled(id)
     assert database.run("SELECT kanban_id FROM $TABLE") == [(id,)]
+
+
+@pytest.mark.parametrize("database", ["postgresql"], indirect=True)
+def test_a_backlog_goes_in_few_transactions_and_a_bad_kanban_to_dead_alone(device, database):
+    database.run("CREATE TABLE $TABLE (place SERIAL, kanban_id TEXT, n INTEGER CHECK (n != 77), made BIGINT DEFAULT txid_current())")
+    sent = [device.put({"n": n}) for n in range(200)]
+    device.start("sql", database.settings | {"columns": {"n": "{n}"}})
+    device.handled(sent[-1])
+    rows = database.run("SELECT kanban_id, made FROM $TABLE ORDER BY place")
+    assert [row[0] for row in rows] == sent[:77] + sent[78:]
+    assert len({row[1] for row in rows}) < 100
+    assert device.dead()[0] == sent[77] and device.count("dead") == 0
+
+
+@pytest.mark.parametrize("database", ["postgresql"], indirect=True)
+def test_a_stop_during_a_transaction_neither_loses_nor_repeats_a_row(device, database):
+    database.run("CREATE TABLE $TABLE (place SERIAL, n INTEGER)")
+    settings = database.settings | {"columns": {"n": "{n}"}}
+    device.start("sql", settings)
+    device.handled(device.put({"n": 0}))
+    database.run("BEGIN; LOCK TABLE $TABLE")
+    for n in range(1, 20):
+        device.put({"n": n})
+    until(lambda: database.run("SELECT 1 FROM pg_locks WHERE NOT granted"))
+    device.process.terminate()
+    database.run("COMMIT")
+    assert device.process.wait() == 0
+    device.start("sql", settings)
+    device.handled(device.put({"n": 20}))
+    assert database.run("SELECT n FROM $TABLE ORDER BY place") == [(n,) for n in range(21)]
+
+
+# The tests below call the program's classes, which is faster than starting it.
+
+
+@pytest.fixture
+def opened(database, tmp_path):
+    """Makes a Table or a Query with further settings."""
+    made = []
+
+    def make(**more):
+        settings = {"username": "aion", "tls": False} | database.settings | more
+        made.append(main.database_of(settings, tmp_path))
+        return Query(made[-1], more["query"].replace("$TABLE", settings["table"])) if "query" in more else Table(made[-1], settings)
+
+    yield make
+    for one in made:
+        one.close()
+
+
+def write(table, *metadata):
+    """Writes one batch. Returns for each kanban the reason if it is given up."""
+    outcomes = {}
+    for one in metadata:
+        hand(lambda work: outcomes.__setitem__(work, Future()), one)
+    try:
+        table.write(Batch(outcomes))
+    except aion.GiveUp as refusal:
+        return [str(refusal)] * len(metadata)
+    return [str(outcome.exception(0) or "") for outcome in outcomes.values()]
+
+
+def test_long_numbers_keep_their_digits_and_nan_decides_no_type(database, opened):
+    table = opened(columns={name: f"{{{name}}}" for name in ("code", "longer", "a", "note")})
+    first = {"code": 340123450000000017, "longer": 10**20 + 1, "a": "NaN", "note": "x"}
+    assert write(table, first) == [""]
+    reasons = write(table, *(first | {"a": a, "note": 0.1 + 0.2} for a in (9.5, 11, "NaN")))
+    assert reasons == ["", "", ""]
+    assert set(database.run("SELECT code, longer, a, note FROM $TABLE WHERE note != 'x'")) == {
+        (340123450000000017, "100000000000000000001", a, "0.30000000000000004") for a in (9.5, 11, None)
+    }
+    if database.kind != "sqlite":
+        assert "does not fit the column 'a'" in write(table, first | {"a": 2**53 + 1})[0]
+
+
+REFUSED = object()
+MOMENT = datetime(2026, 3, 4, 0, 30, tzinfo=UTC).replace(tzinfo=None)
+IN_ALL = {
+    "DOUBLE PRECISION": [(340123450000000017, REFUSED), ("340123450000000017", REFUSED), ("007", REFUSED), ("20.5", 20.5), (1e300, 1e300)],
+    "BIGINT": [(340123450000000017, 340123450000000017), ("340123450000000017", 340123450000000017), (3.0, 3), (10**20 + 1, REFUSED)],
+}
+IN_SERVERS = {
+    "INTEGER": [(20.6, REFUSED), (" 20.6", REFUSED), (3.0, 3), ("NaN", None)],
+    "DECIMAL(25, 1)": [(20.66, REFUSED), (12.300000190734863, Decimal("12.3")), (0.1 + 0.2, Decimal("0.3")), (1048576.25, REFUSED)],
+    "DECIMAL(25, 3)": [("12345678901234567.125", Decimal("12345678901234567.125"))],
+    "FLOAT4": [(16777217, REFUSED), (20.123456789, REFUSED), (20.6, 20.6), (12.300000190734863, 12.3)],
+    "$TIME": [
+        ("2026-03-04T00:30:00.000Z", MOMENT),
+        ("2026-03-04T09:30:00+09:00", MOMENT),
+        ("2026-03-04 00:30", MOMENT),
+        ("2026-03-04 09:30 JST", REFUSED),
+    ],
+    "DATE": [("2026-03-04T08:00:00+09:00", MOMENT.date())],
+}
+
+
+def test_a_value_arrives_exactly_in_a_table_of_ones_own_or_is_refused(database, opened):
+    for kind, cases in (IN_ALL if database.kind == "sqlite" else IN_ALL | IN_SERVERS).items():
+        database.run("DROP TABLE IF EXISTS $TABLE")
+        database.run(f"CREATE TABLE $TABLE (n INTEGER, v {kind.replace('$TIME', 'DATETIME(3)' if database.kind == 'mariadb' else 'TIMESTAMP')})")
+        table = opened(columns={"n": "{n}", "v": "{v}"})
+        reasons = [write(table, {"n": n, "v": value})[0] for n, (value, _) in enumerate(cases)]
+        stored = dict(database.run("SELECT n, v FROM $TABLE"))
+        assert [REFUSED if reason else stored[n] for n, reason in enumerate(reasons)] == [expected for _, expected in cases], (kind, reasons)
+
+
+@servers
+def test_names_may_differ_in_case_and_a_widened_column_counts_at_once(database, opened):
+    database.run("CREATE TABLE $TABLE (amount INTEGER)")
+    table = opened(table=database.settings["table"].upper(), columns={"Amount": "{n}"})
+    assert write(table, {"n": 1}) == [""]
+    database.run(f"ALTER TABLE $TABLE {'MODIFY amount' if database.kind == 'mariadb' else 'ALTER amount TYPE'} DOUBLE PRECISION")
+    assert write(table, {"n": 1.5}) == [""]
+    assert database.run("SELECT amount FROM $TABLE ORDER BY 1") == [(1,), (1.5,)]
+
+
+@pytest.mark.parametrize("database", ["mariadb"], indirect=True)
+def test_a_table_without_transactions_gets_no_row_twice(device, database):
+    database.run("CREATE TABLE $TABLE (n TINYINT) ENGINE = MyISAM")
+    last = [device.put({"n": n}) for n in (1, 2, 3, 4, 999, 5)][-1]
+    device.start("sql", database.settings | {"columns": {"n": "{n}"}})
+    device.handled(last)
+    assert database.run("SELECT n FROM $TABLE") == [(1,), (2,), (3,), (4,), (5,)]
+
+
+def test_with_a_key_a_later_row_replaces_the_earlier_one_and_a_query_reads_them(database, opened):
+    table = opened(key=["time", "press"], columns={"time": "{start}", "press": "{press?}", "most": "{most}"})
+    early, late = "2026-03-04T00:30:00.000Z", "2026-03-04T00:30:10.000Z"
+    assert write(table, {"start": early, "press": "p", "most": 9}, {"start": late, "press": "p", "most": 1}) == ["", ""]
+    rows = [{"start": late, "press": press, "most": most} for press, most in (("p", 2), ("P", 4.5), ("p", 3), (None, 7))]
+    assert [bool(reason) for reason in write(table, *rows)] == [False, False, False, True]
+    query = opened(
+        query="select time, press, most from $TABLE where time >= {schedule.previous} and press not like '%''{}' order by most -- it's {x}"
+    )
+    for since in (late, late if database.kind == "sqlite" else "2026-03-04T09:30:10+09:00"):
+        expected = [{"time": late, "press": "p", "most": 3}, {"time": late, "press": "P", "most": 4.5}]
+        assert hand(query.run, {"schedule": {"previous": since}}).outputs[0].metadata == {"schedule": {"previous": since}, "rows": expected}
+
+
+def test_a_key_needs_its_unique_index_and_replaces_no_other_row(database, opened):
+    database.run("CREATE TABLE $TABLE (id INTEGER, code INTEGER UNIQUE, n INTEGER)")
+    table = opened(key=["id"], columns={name: f"{{{name}}}" for name in ("id", "code", "n")})
+    with pytest.raises(TryLater, match="'key' needs a unique index on exactly id"):
+        write(table, {"id": 1, "code": 7, "n": 1})
+    database.run("CREATE UNIQUE INDEX i$TABLE ON $TABLE (id)")
+    reasons = [write(table, {"id": id, "code": 7, "n": n})[0] for id, n in ((1, 1), (1, 2), (2, 3))]
+    assert [bool(reason) for reason in reasons] == [False, False, True]
+    assert database.run("SELECT * FROM $TABLE") == [(1, 7, 2)]
+
+
+def test_a_query_binds_its_values_and_its_rows_have_a_limit(database, opened):
+    hostile = "x' OR '1' = '1' -- \\ %s ? $1 :a"
+    database.run("CREATE TABLE $TABLE (name TEXT, n BIGINT, price DECIMAL(9, 2))")
+    assert (
+        hand(opened(query="insert into $TABLE values ({name}, {n}, 1.25)").run, {"name": hostile, "n": 2**60 + 1}).outputs[0].metadata["rows"] == []
+    )
+    query = opened(query="select * from $TABLE where name = {name}")
+    assert hand(query.run, {"name": hostile}).outputs[0].metadata["rows"] == [{"name": hostile, "n": 2**60 + 1, "price": 1.25}]
+    assert hand(query.run, {"name": "' OR ''='"}).outputs[0].metadata["rows"] == []
+    many = opened(query="with recursive c (n) as (select 1 union all select n + 1 from c where n < {n}) select a.n from c a, c b")
+    assert "more than 10000 rows" in hand(many.run, {"n": 101}).given_up
+    assert len(hand(many.run, {"n": 100}).outputs[0].metadata["rows"]) == 10_000
+    assert isinstance(hand(opened(query="select nothing_such from $TABLE").run).failure, TryLater)
+    with pytest.raises(SystemExit, match="{name} stands in quotes"):
+        opened(query="select * from $TABLE where name like '%{name}%'")
+
+
+@pytest.mark.parametrize("database", ["sqlite"], indirect=True)
+@pytest.mark.parametrize("gone", ["all removed", "file removed", "file moved", "file replaced"])
+def test_no_row_goes_into_a_file_that_is_gone(opened, tmp_path, gone):
+    file, old = tmp_path / "new" / "kept.db", tmp_path / "old.db"
+
+    def rows(path):
+        with contextlib.closing(sqlite3.connect(path)) as reader:
+            return [n for (n,) in reader.execute("SELECT n FROM kept")]
+
+    table, umask = opened(url=f"sqlite:{file}", table="kept", columns={"n": "{n}"}), os.umask(0o077)
+    try:
+        write(table, {"n": 1})
+    finally:
+        os.umask(umask)
+    assert {path.stat().st_mode & 0o777 for path in (file.parent, *file.parent.iterdir())} == {0o755, 0o644}
+    shutil.copy(file, old)
+    write(table, {"n": 2})
+    if gone == "file moved":
+        file.rename(old)
+    elif gone == "file replaced":
+        old.rename(file)
+    else:
+        for path in file.parent.glob("*" if gone == "all removed" else "*.db"):
+            path.unlink()
+    write(table, {"n": 3})
+    assert rows(file) == ([1, 3] if gone == "file replaced" else [3])
+    assert gone != "file moved" or rows(old) == [1, 2]
+
+
+@pytest.mark.parametrize("database", ["postgresql"], indirect=True)
+def test_behind_pgbouncer_rows_reach_their_table_and_no_setting_stays(postgresql, certificate, database, opened):
+    port = free_port()
+    with server_folder(certificate) as folder:
+        password = PASSWORD.replace('"', '""')
+        (folder / "users").write_text(f'"aion" "{password}"\n')
+        # With round robin, the next transaction gets the other connection to the server.
+        pool = f"listen_addr=127.0.0.1 listen_port={port} unix_socket_dir= auth_type=trust auth_file=users pool_mode=transaction server_round_robin=1"
+        (folder / "pool.ini").write_text("\n".join(["[databases]", f"postgres = host=127.0.0.1 port={postgresql[1]}", "[pgbouncer]", *pool.split()]))
+        for file in ("users", "pool.ini"):
+            (folder / file).chmod(0o644)
+        with server([installed("pgbouncer", "pgbouncer"), "pool.ini"], lambda: listens(port), cwd=folder, **USER):
+            others = [pg8000.native.Connection("aion", "127.0.0.1", "postgres", port, ssl_context=False) for _ in range(2)]
+
+            def timeouts():
+                found = [other.run("BEGIN; SHOW statement_timeout")[0][0] for other in others]
+                for other in others:
+                    other.run("COMMIT")
+                return found
+
+            assert timeouts() == ["0", "0"]
+            names = {"good": 100, "scrap": 1}
+            tables = {name: opened(url=f"postgresql://127.0.0.1:{port}/postgres", table=name, columns={"n": f"{{{name}}}"}) for name in names}
+            assert not any(reason for _ in range(10) for table in tables.values() for reason in write(table, names))
+            assert [database.run(f"SELECT n, count(*) FROM {name} GROUP BY n") for name in names] == [[(100, 10)], [(1, 10)]]
+            assert timeouts() == ["0", "0"]

@@ -1,0 +1,129 @@
+"""A value in its column. Databases round numbers and drop offsets without a word, so this module decides first what fits."""
+
+import math
+import re
+import struct
+from datetime import UTC, datetime
+from decimal import Context, Decimal
+from enum import Enum, auto
+from typing import NamedTuple
+
+from readymade import numerals, template
+from readymade.retry import one_line
+
+EXACT_IN_DOUBLE = 2**53
+INT64 = range(-(2**63), 2**63)
+_WIDE = Context(prec=20_000)  # digits; more than any column has
+_NUMBER = re.compile(r"[-+]?(?:\d{1,999}\.?\d{0,999}|\.\d{1,999})(?:[eE][-+]?\d{1,3})?", re.ASCII)
+_ISO_TIME = re.compile(r"\d{4}-\d\d-\d\d[T ]\d")
+_OWN_TIME = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z")
+_ZONE = re.compile(r":\d\d(?:[.,]\d+)? ?(?:[AP]M ?)?(?![AP]M)[-+A-Z]", re.IGNORECASE)
+
+
+class Kind(Enum):
+    """What a column does with a value."""
+
+    TEXT = auto()
+    BOOLEAN = auto()
+    DECIMAL = auto()
+    """Also whole numbers, with a scale of 0."""
+    SINGLE = auto()
+    DOUBLE = auto()
+    INTEGER_OR_DOUBLE = auto()
+    """SQLite's affinities INTEGER and NUMERIC."""
+    TIME = auto()
+    """A day and a time without a zone."""
+    DAY = auto()
+    UNTYPED = auto()
+    """It has had only nulls when AION made it."""
+    OTHER = auto()
+
+
+class Column(NamedTuple):
+    name: str
+    kind: Kind = Kind.OTHER
+    type: str = ""
+    """As the database calls it."""
+    scale: int | None = None
+    """Digits after the point, if they are fixed."""
+
+
+class Misfit(ValueError):
+    """The column would change the value."""
+
+
+def kind_for(value: object) -> Kind:
+    """The kind of a new column whose first value this is."""
+    # JSON has no NaN, so it comes as a text. A sensor that is not ready yet must not decide the type.
+    if value is None or value in ("NaN", "nan"):
+        return Kind.UNTYPED
+    if isinstance(value, bool):
+        return Kind.BOOLEAN
+    if isinstance(value, int) and abs(value) > EXACT_IN_DOUBLE:
+        return Kind.DECIMAL if value in INT64 else Kind.TEXT
+    if isinstance(value, int | float) or value in ("Infinity", "-Infinity"):
+        return Kind.DOUBLE  # 20 may be followed by 20.5
+    return Kind.TIME if isinstance(value, datetime) or (isinstance(value, str) and _OWN_TIME.fullmatch(value)) else Kind.TEXT
+
+
+def fitted(value: object, column: Column) -> object:
+    """The value in a form that the column keeps as it is, or that the database refuses by itself. Raises Misfit."""
+    if value is None or isinstance(value, bool):
+        return value
+    kind = column.kind
+    if kind not in (Kind.TEXT, Kind.OTHER) and kind_for(value) is Kind.UNTYPED:
+        return None
+    if kind in (Kind.TEXT, Kind.OTHER, Kind.UNTYPED, Kind.BOOLEAN) and isinstance(value, int | float):
+        return template.as_text(value) if kind is Kind.TEXT else value
+    text = template.as_text(value)
+    if kind in (Kind.DECIMAL, Kind.SINGLE, Kind.DOUBLE, Kind.INTEGER_OR_DOUBLE) and _NUMBER.fullmatch(text.strip()):
+        # The zeros of 007 are a part of its value.
+        number = None if re.fullmatch(r"0\d+", text.strip()) else _number(Decimal(text), isinstance(value, float), column)
+        if number is None:
+            raise Misfit(f"{one_line(text)} does not fit the column '{column.name}' ({column.type}), which would change it")
+        return number
+    if kind in (Kind.TIME, Kind.DAY):
+        if moment := zoned(text):
+            return moment.date() if kind is Kind.DAY else moment.astimezone(UTC).replace(tzinfo=None)
+        if kind is Kind.TIME and _ZONE.search(text):
+            raise Misfit(f"the column '{column.name}' ({column.type}) would drop the zone of {one_line(text)}; send the time in ISO 8601")
+    return text
+
+
+def zoned(text: str) -> datetime | None:
+    """The time, if the text is one in ISO 8601 with Z or an offset."""
+    try:
+        moment = datetime.fromisoformat(text) if _ISO_TIME.match(text) else None
+        return moment if moment and moment.tzinfo and moment.astimezone(UTC) else None
+    except (ValueError, OverflowError):
+        return None
+
+
+def _number(number: Decimal, was_float: bool, column: Column) -> int | float | Decimal | None:
+    """None if the column has too few digits."""
+    if column.scale is not None:
+        rounded = number.quantize(Decimal(1).scaleb(-column.scale), context=_WIDE)
+        if rounded != number and not (was_float and _is_noise(float(number), float(rounded))):
+            return None
+        number = rounded
+    whole, nearest = number == int(number), float(number)
+    if column.kind is Kind.DECIMAL:
+        return int(number) if whole else number
+    if column.kind is Kind.INTEGER_OR_DOUBLE and whole and int(number) in INT64:
+        return int(number)
+    if column.kind is Kind.SINGLE:
+        single = _single(nearest)
+        return single if numerals.same_digits(number, single) or (was_float and _is_noise(nearest, single)) else None
+    return nearest if was_float or (numerals.same_digits(number, nearest) and abs(number) <= EXACT_IN_DOUBLE) else None
+
+
+def _is_noise(value: float, meant: float) -> bool:
+    """A machine's 12.3 arrives as 12.300000190734863, and 0.1 + 0.2 is 0.30000000000000004."""
+    return math.isclose(value, meant, rel_tol=1e-15) or (value == _single(meant) and len(repr(value)) > 15)
+
+
+def _single(value: float) -> float:
+    try:
+        return float(struct.unpack("f", struct.pack("f", value))[0])
+    except OverflowError:
+        return math.inf

@@ -1,0 +1,153 @@
+"""What SQLite, PostgreSQL and MariaDB have in common. The module of each is imported only when it is used, which saves memory."""
+
+import contextlib
+from abc import ABC, abstractmethod
+from collections.abc import Iterator, Sequence
+from enum import Enum, auto
+from typing import Any, ClassVar, NamedTuple
+
+from columns import Column, Kind
+from readymade.retry import TIMEOUT, one_line
+
+MAX_ROWS = 10_000  # of one result; a kanban would hardly hold more
+STATEMENT_LIMIT = TIMEOUT - 5  # seconds; the database ends a statement before its connection is given up
+
+
+class Fault(Enum):
+    """What an error of a database is about."""
+
+    NULL = auto()
+    """A column that needs a value has none."""
+    VALUES = auto()
+    """The statement will never work with these values."""
+    NO_KEY = auto()
+    """The columns of `key` have no unique index."""
+    OTHER = auto()
+
+
+class DatabaseError(Exception):
+    """An error of any of the drivers, which have no common class for theirs."""
+
+    def __init__(self, fault: Fault, text: object) -> None:
+        super().__init__(one_line(text))
+        self.fault = fault
+
+
+class Result(NamedTuple):
+    names: list[str]
+    rows: Sequence[Sequence[Any]]
+
+
+class Layout(NamedTuple):
+    """A table as it is in the database."""
+
+    path: tuple[str, ...]
+    """Its name, after that of its schema if there is one."""
+    columns: list[Column]
+    constraints: frozenset[str] = frozenset()
+    atomic: bool = True
+    """Whether a statement that fails leaves no rows."""
+
+    def column(self, name: str) -> Column | None:
+        """The one with this name, or else one whose name differs only in case."""
+        similar = [one for one in self.columns if one.name.lower() == name.lower()]
+        return min(similar, key=lambda one: one.name != name, default=None)
+
+
+class Database(ABC):
+    """One connection. All its statements run in `transaction`, and all its methods raise DatabaseError."""
+
+    name: str
+    quote = '"'
+    types: ClassVar[dict[Kind, str]]
+    """Column types of a table that AION creates. `{}` is the column's name."""
+    text_in_key = "TEXT"
+    retype = ""
+    """The clause of ALTER TABLE that gives a column of nulls another type. Empty if a column needs no type."""
+    quoted = r"""'[^']*'|"[^"]*"|`[^`]*`"""
+    """A regular expression for a text or a name in quotes."""
+    has_times = True
+    """Whether it has a type for times."""
+    _connection: Any = None
+
+    def connect(self) -> bool:
+        """Returns whether the connection is a new one."""
+        if self._connection is not None:
+            return False
+        with self._judged():
+            self._connection = self._open()
+        return True
+
+    def close(self) -> None:
+        with contextlib.suppress(Exception):
+            self._connection.close()
+        self._connection = None
+
+    @contextlib.contextmanager
+    def transaction(self) -> Iterator[None]:
+        """Commits at its end. A pooler such as pgbouncer keeps a client on one connection to the server only within a transaction."""
+        try:
+            self._begin()
+            yield
+            self.run("COMMIT")
+        except Exception as error:
+            # After another fault, the connection may be dead, and a rollback would wait for it.
+            if isinstance(error, DatabaseError) and error.fault is Fault.OTHER:
+                self.close()
+            elif self._connection is not None:
+                self.run("ROLLBACK")
+            raise
+
+    def run(self, statement: str, values: Sequence[object] = ()) -> Result:
+        """A result of more than MAX_ROWS is an error."""
+        with self._judged():
+            return self._run(statement, values)
+
+    def identifier(self, *path: str) -> str:
+        """The names in quotes, joined by points."""
+        return ".".join(self.quote + name.replace(self.quote, self.quote * 2) + self.quote for name in path)
+
+    def escaped(self, text: str) -> str:
+        """A user's statement in a form in which the driver finds no parameter."""
+        return text
+
+    def replacing(self, key: Sequence[str], columns: Sequence[str]) -> str:
+        """The clause of INSERT by which a row replaces that with the same key. The names are in quotes."""
+        return f"ON CONFLICT ({', '.join(key)}) DO UPDATE SET {', '.join(f'{name} = excluded.{name}' for name in columns)}"
+
+    def can_replace(self, layout: Layout, key: Sequence[str]) -> bool:
+        """False if the key has no unique index, and the database would not say so by itself."""
+        return True
+
+    @abstractmethod
+    def parameter(self, number: int) -> str:
+        """What stands for a value in a statement. They count from 1."""
+
+    @abstractmethod
+    def layout(self, path: Sequence[str]) -> Layout | None:
+        """Of the table with this name, or else of one whose name differs only in case."""
+
+    @abstractmethod
+    def _open(self) -> Any: ...
+
+    @abstractmethod
+    def _begin(self) -> None: ...
+
+    @abstractmethod
+    def _run(self, statement: str, values: Sequence[object]) -> Result: ...
+
+    @abstractmethod
+    def _judge(self, error: Exception) -> DatabaseError: ...
+
+    def _too_many_rows(self) -> DatabaseError:
+        self.close()  # the rest is never read
+        return DatabaseError(Fault.VALUES, f"the result has more than {MAX_ROWS} rows; narrow the query, or give it a LIMIT")
+
+    @contextlib.contextmanager
+    def _judged(self) -> Iterator[None]:
+        try:
+            yield
+        except DatabaseError:
+            raise
+        except Exception as error:  # noqa: BLE001
+            raise self._judge(error) from None

@@ -1,0 +1,69 @@
+"""Finds the table of the settings, and creates it if it is missing."""
+
+import zlib
+from collections.abc import Mapping, Sequence
+
+from columns import Kind, kind_for
+from database import Database, DatabaseError, Fault, Layout
+
+ID, TIME = "kanban_id", "kanban_time"
+Row = Mapping[str, object]
+
+
+class Definition:
+    """Its methods raise DatabaseError."""
+
+    def __init__(self, database: Database, name: str, key: Sequence[str]) -> None:
+        self._database = database
+        self._name = name
+        self._key = key
+
+    def layout_for(self, rows: Sequence[Row]) -> Layout:
+        """The table as it is now. A column that has no type yet gets that of its first value in these rows."""
+        kinds = {name: next((kind for row in rows if (kind := kind_for(row[name])) is not Kind.UNTYPED), Kind.UNTYPED) for name in rows[0]}
+        layout = self._read()
+        if changes := [self._creation(kinds)] if layout is None else self._typings(layout, kinds):
+            with self._database.transaction():
+                for change in changes:
+                    self._database.run(change)
+            layout = self._read()
+        if layout is None:
+            raise DatabaseError(Fault.OTHER, "its user can't see the table's columns")
+        return layout
+
+    def _read(self) -> Layout | None:
+        with self._database.transaction():
+            layout = self._database.layout(self._name.split("."))
+            if layout is None:
+                return None
+            if self._key and not self._database.can_replace(layout, [one.name for name in self._key if (one := layout.column(name))]):
+                raise DatabaseError(Fault.NO_KEY, "")
+        return layout._replace(
+            columns=[one._replace(kind=Kind.UNTYPED) if self._untyped(one.name) in layout.constraints else one for one in layout.columns]
+        )
+
+    def _creation(self, kinds: Mapping[str, Kind]) -> str:
+        database = self._database
+        parts = [self._column(name, kind) for name, kind in ({TIME: Kind.TIME} | dict(kinds)).items() if name != ID]
+        key = ", ".join(map(database.identifier, self._key or [ID]))
+        return f"CREATE TABLE {database.identifier(*self._name.split('.'))} ({ID} VARCHAR(255), {', '.join(parts)}, PRIMARY KEY ({key}))"
+
+    def _column(self, column: str, kind: Kind) -> str:
+        """Null has no type. On a server, a constraint marks such a column until its first value comes."""
+        database, name = self._database, self._database.identifier(column)
+        if kind is Kind.UNTYPED:
+            return f"{name} {database.types[Kind.TEXT]}, CONSTRAINT {self._untyped(column)} CHECK ({name} IS NULL)" if database.retype else name
+        return f"{name} {database.text_in_key if kind is Kind.TEXT and column in self._key else database.types[kind].format(name)}"
+
+    def _typings(self, layout: Layout, kinds: Mapping[str, Kind]) -> list[str]:
+        database, statements = self._database, []
+        for name, kind in kinds.items():
+            if kind is not Kind.UNTYPED and self._untyped(name) in layout.constraints:
+                # For a text, it has its type already.
+                change = "" if kind is Kind.TEXT else ", " + database.retype.format(database.identifier(name), database.types[kind])
+                statements.append(f"ALTER TABLE {database.identifier(*layout.path)} DROP CONSTRAINT {self._untyped(name)}{change}")
+        return statements
+
+    def _untyped(self, column: str) -> str:
+        """The name of that constraint. MySQL needs one that no other table has."""
+        return f"aion_untyped_{zlib.crc32(f'{self._name}.{column}'.encode()):08x}"

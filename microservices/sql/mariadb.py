@@ -1,0 +1,94 @@
+"""MariaDB and MySQL."""
+
+from collections.abc import Sequence
+from typing import Any, ClassVar
+
+import pymysql
+from columns import Kind
+from database import MAX_ROWS, STATEMENT_LIMIT, DatabaseError, Fault, Layout, Result
+from readymade.retry import TIMEOUT
+from server import IDLE_LIMIT, Server
+from settings import SqlSettings
+
+# Strict, or the server cuts texts and stores 0 for what is no number. In UTC, as the times are. MySQL passes over the comment.
+SESSION = (
+    "SET sql_mode = CONCAT(@@sql_mode, ',STRICT_ALL_TABLES'), time_zone = '+00:00'"
+    f" /*M!100300 , idle_transaction_timeout = {IDLE_LIMIT}, max_statement_time = {STATEMENT_LIMIT} */"
+)
+SEVERAL_ROWS = 1242  # the error of a subquery that must give one value
+
+
+class Mariadb(Server):
+    quote = "`"
+    types: ClassVar = {
+        Kind.DOUBLE: "DOUBLE",
+        Kind.DECIMAL: "BIGINT",
+        Kind.BOOLEAN: "BOOLEAN",
+        Kind.TIME: "DATETIME(3)",
+        Kind.TEXT: "MEDIUMTEXT CHARACTER SET utf8mb4",
+    }
+    text_in_key = "VARCHAR(191) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin"  # four fit into an index; a1 and A1 are two keys
+    quoted = r"""'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`[^`]*`"""
+    retype = "MODIFY {} {}"
+    kinds: ClassVar = {
+        **dict.fromkeys(("tinyint", "smallint", "mediumint", "int", "bigint", "decimal"), Kind.DECIMAL),
+        **dict.fromkeys(("char", "varchar", "tinytext", "text", "mediumtext", "longtext", "enum", "set"), Kind.TEXT),
+        **dict.fromkeys(("datetime", "timestamp"), Kind.TIME),
+        "float": Kind.SINGLE,
+        "double": Kind.DOUBLE,
+        "date": Kind.DAY,
+    }
+
+    def __init__(self, settings: SqlSettings) -> None:
+        super().__init__(settings, 3306)
+
+    def parameter(self, number: int) -> str:
+        return "%s"
+
+    def escaped(self, text: str) -> str:
+        return text.replace("%", "%%")
+
+    def layout(self, path: Sequence[str]) -> Layout | None:
+        found = super().layout(path)
+        engines = "SELECT transactions FROM information_schema.tables JOIN information_schema.engines USING (engine)"
+        # MyISAM and Aria keep the first rows of a statement that fails.
+        return found and found._replace(atomic=("YES",) in self.run(f"{engines} WHERE table_schema = %s AND table_name = %s", found.path).rows)
+
+    def replacing(self, key: Sequence[str], columns: Sequence[str]) -> str:
+        # This clause also takes a row that is equal in another unique index. The subquery makes an error of that.
+        same = " AND ".join(f"{name} <=> VALUES({name})" for name in key)
+        guard = f"{key[0]} = IF({same}, {key[0]}, (SELECT {key[0]} UNION ALL SELECT {key[0]}))"
+        return f"ON DUPLICATE KEY UPDATE {', '.join([guard, *(f'{name} = VALUES({name})' for name in columns if name not in key)])}"
+
+    def can_replace(self, layout: Layout, key: Sequence[str]) -> bool:
+        listed = "SELECT index_name, column_name FROM information_schema.statistics WHERE table_schema = %s AND table_name = %s AND non_unique = 0"
+        parts = self.run(listed, layout.path).rows
+        return any({column for index, column in parts if index == one} == set(key) for one, _ in parts)
+
+    def _open(self) -> Any:
+        limits = {"connect_timeout": TIMEOUT, "read_timeout": TIMEOUT, "write_timeout": TIMEOUT}
+        return pymysql.connect(**self._login, **limits, ssl=self._tls, ssl_disabled=not self._tls, autocommit=False, init_command=SESSION)
+
+    def _begin(self) -> None:
+        """Without autocommit, the first statement begins a transaction."""
+
+    def _run(self, statement: str, values: Sequence[object]) -> Result:
+        cursor = self._connection.cursor(pymysql.cursors.SSCursor)  # the usual one reads a whole result into memory
+        cursor.execute(statement, tuple(values))
+        result = Result([column[0] for column in cursor.description or ()], cursor.fetchmany(MAX_ROWS + 1))
+        if len(result.rows) > MAX_ROWS:
+            self._connection._result.unbuffered_active = False  # or the driver tries to read the rest, when it frees the cursor
+            raise self._too_many_rows()
+        cursor.close()
+        return result
+
+    def _schemas(self) -> list[str]:
+        return [str(self._login["database"])]
+
+    def _judge(self, error: Exception) -> DatabaseError:
+        code, text = error.args if len(error.args) == 2 else (0, "")
+        if code == SEVERAL_ROWS:
+            return DatabaseError(Fault.VALUES, "a row with another key has the same value in a unique column, or a subquery gives several rows")
+        # Beside the states of all SQL: 1265 data truncated, 1644 signalled by a trigger, 3819 a CHECK of MySQL.
+        values = (getattr(error, "sqlstate", None) or "").startswith(("22", "23")) or code in (1265, 1644, 3819)
+        return DatabaseError(Fault.NULL if code == 1048 else Fault.VALUES if values else Fault.OTHER, text or error)

@@ -1,0 +1,56 @@
+"""What PostgreSQL and MariaDB have in common: the login, and the standard's information_schema."""
+
+from abc import abstractmethod
+from collections.abc import Sequence
+from typing import ClassVar
+from urllib.parse import unquote, urlsplit
+
+from columns import Column, Kind
+from database import Database, Layout
+from readymade import tls
+from settings import SqlSettings
+
+IDLE_LIMIT = 60  # seconds until the server ends a transaction whose client is cut off, and frees its locks
+
+
+class Server(Database):
+    """A database that is reached over the network."""
+
+    kinds: ClassVar[dict[str, Kind]]
+    """By `data_type` of information_schema."""
+
+    def __init__(self, settings: SqlSettings, port: int) -> None:
+        url = urlsplit(settings["url"])
+        self.name = f"the database {url.netloc}{url.path}"
+        self._tls = tls.client_context(settings) if settings["tls"] or "ca" in settings else None
+        self._login = {
+            "host": url.hostname,
+            "port": url.port or port,
+            "database": unquote(url.path[1:]),
+            "user": settings["username"],
+            "password": settings.get("password", "").encode(),
+        }
+
+    def layout(self, path: Sequence[str]) -> Layout | None:
+        first, second = self.parameter(1), self.parameter(2)
+        for schema in path[:-1] or self._schemas():
+            found = self.run(
+                "SELECT table_schema, table_name, column_name, data_type, numeric_scale FROM information_schema.columns"
+                f" WHERE lower(table_schema) = lower({first}) AND {self._same_name('table_name', second)}",
+                (schema, path[-1]),
+            ).rows
+            if found:
+                exact = min({(row[0], row[1]) for row in found}, key=lambda one: (one != (schema, path[-1]), one))
+                columns = [
+                    Column(name, self.kinds.get(kind, Kind.OTHER), kind, scale) for *table, name, kind, scale in found if tuple(table) == exact
+                ]
+                listed = f"SELECT constraint_name FROM information_schema.table_constraints WHERE table_schema = {first} AND table_name = {second}"
+                return Layout(exact, columns, frozenset(row[0] for row in self.run(listed, exact).rows))
+        return None
+
+    def _same_name(self, column: str, parameter: str) -> str:
+        return f"lower({column}) = lower({parameter})"
+
+    @abstractmethod
+    def _schemas(self) -> list[str]:
+        """Where the server looks for a table, in order."""

@@ -1,0 +1,15 @@
+"""The types of settings.json."""
+
+from typing import NotRequired, TypedDict
+
+
+class SqlSettings(TypedDict):
+    url: str
+    table: NotRequired[str]
+    columns: NotRequired[dict[str, str]]
+    key: NotRequired[list[str]]
+    query: NotRequired[str]
+    username: str
+    password: NotRequired[str]
+    tls: bool
+    ca: NotRequired[str]

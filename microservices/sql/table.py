@@ -1,0 +1,144 @@
+"""Writes the rows of a batch in one transaction."""
+
+import itertools
+import time
+from collections.abc import Iterator, Sequence
+
+import aion
+import columns
+from columns import Column, Kind, Misfit
+from database import Database, DatabaseError, Fault, Layout
+from definition import ID, TIME, Definition, Row
+from readymade import template
+from readymade.batches import Batch
+from readymade.retry import TryLater
+from settings import SqlSettings
+
+WHOLE_METADATA = {"metadata": "{$metadata}"}
+LAYOUT_AGE = 60.0  # seconds until it looks whether somebody has altered the table
+MAX_PARAMETERS = 30_000  # of one statement; SQLite takes 32,766
+MAX_CHARACTERS = 500_000  # of the texts in one statement, which a slow link and MariaDB's max_allowed_packet must take
+
+
+class Table:
+    """Values reach the database only as parameters. Names come from the settings, never from a kanban."""
+
+    def __init__(self, database: Database, settings: SqlSettings) -> None:
+        self._database = database
+        self._name = settings["table"]
+        self._key = settings.get("key", [])
+        self._templates = settings.get("columns") or WHOLE_METADATA
+        self._definition = Definition(database, self._name, self._key)
+        self._layout = Layout((), [])
+        self._columns: dict[str, Column] = {}
+        """Those that it writes, by their names in the settings."""
+        self._read_at = 0.0
+
+    def write(self, batch: Batch) -> None:
+        """Returns when the rows are committed."""
+        rows = dict(batch.prepared(self._row))
+        if not rows:
+            return
+        try:
+            if self._database.connect() or time.monotonic() - self._read_at > LAYOUT_AGE or not all(map(self._suits, rows.values())):
+                self._read_layout(list(rows.values()))
+            fitted = batch.prepared(lambda work: self._fitted({ID: work.id, TIME: template.flow_start(work), **rows[work]}))
+            for together in [fitted] if self._layout.atomic else [[one] for one in fitted]:
+                self._commit(batch, dict(together))
+        except DatabaseError as error:
+            self._database.close()  # the next attempt then reads the columns again: somebody may have mended the table
+            reason = f"'key' needs a unique index on exactly {', '.join(self._key)}; create one" if error.fault is Fault.NO_KEY else error
+            raise TryLater(f"{self._database.name} takes no row for '{self._name}': {reason}") from None
+
+    def _row(self, work: aion.Work) -> Row:
+        row = {column: template.value(text, work) for column, text in self._templates.items()}
+        for column in self._key:
+            if columns.kind_for(row[column]) is Kind.UNTYPED:
+                raise aion.GiveUp(f"its row for '{self._name}' has no value for '{column}', which is a part of 'key'")
+        return row
+
+    def _read_layout(self, rows: Sequence[Row]) -> None:
+        self._layout, self._read_at = self._definition.layout_for(rows), time.monotonic()
+        named = {name.lower() for name in self._templates}
+        own = {name: found for name in (ID, TIME) if name not in named and (found := self._layout.column(name))}
+        # The database has the best words for a column that it lacks.
+        self._columns = own | {name: self._layout.column(name) or Column(name) for name in self._templates}
+
+    def _suits(self, row: Row) -> bool:
+        """Whether the layout that it knows takes the row. Only that of the moment may send a kanban to `dead`."""
+        try:
+            return all(
+                columns.fitted(value, self._columns[name]) is None or self._columns[name].kind is not Kind.UNTYPED or not self._database.retype
+                for name, value in row.items()
+            )
+        except Misfit:
+            return False
+
+    def _fitted(self, row: Row) -> Row:
+        try:
+            return {name: columns.fitted(row[name], column) for name, column in self._columns.items()}
+        except Misfit as misfit:
+            raise self._refusal(misfit) from None
+
+    def _commit(self, batch: Batch, rows: dict[aion.Work, Row]) -> None:
+        while rows:
+            try:
+                self._insert(list(rows.values()))
+                stored = list(rows)
+            except DatabaseError as error:
+                # If no row has a null, then the table needs a column that the settings lack.
+                if not (error.fault is Fault.VALUES or (error.fault is Fault.NULL and any(None in row.values() for row in rows.values()))):
+                    raise
+                if not (stored := self._stored_before(list(rows))):
+                    raise self._refusal(error) from None
+            for work in stored:
+                batch.delivered(work)
+                del rows[work]
+
+    def _insert(self, rows: list[Row]) -> None:
+        database = self._database
+        names = [database.identifier(column.name) for column in self._columns.values()]
+        replacing = ""
+        if self._key:
+            replacing = database.replacing([database.identifier(self._columns[name].name) for name in self._key], names)
+            # PostgreSQL changes a row only once in a statement.
+            rows = list({tuple(row[name] for name in self._key): row for row in rows}.values())
+        with database.transaction():
+            for some in _portions(rows):
+                parameters = map(database.parameter, itertools.count(1))
+                lists = ", ".join(f"({', '.join(itertools.islice(parameters, len(names)))})" for _ in some)
+                statement = f"INSERT INTO {database.identifier(*self._layout.path)} ({', '.join(names)}) VALUES {lists} {replacing}"
+                database.run(statement, [value for row in some for value in row.values()])
+
+    def _stored_before(self, works: list[aion.Work]) -> list[aion.Work]:
+        """Those that have a row from an earlier attempt, whose answer was lost."""
+        database = self._database
+        if ID not in self._columns:
+            return []
+        id, parameters = database.identifier(self._columns[ID].name), ", ".join(database.parameter(n + 1) for n in range(len(works)))
+        try:
+            with database.transaction():
+                statement = f"SELECT DISTINCT {id} FROM {database.identifier(*self._layout.path)} WHERE {id} IN ({parameters})"
+                found = {str(row[0]).rstrip() for row in database.run(statement, [work.id for work in works]).rows}
+        except DatabaseError as error:
+            if error.fault is Fault.VALUES:  # the column can't hold such an id
+                return []
+            raise
+        return [work for work in works if work.id in found]
+
+    def _refusal(self, cause: Exception) -> aion.GiveUp:
+        return aion.GiveUp(f"{self._database.name} refuses its row for '{self._name}': {cause}")
+
+
+def _portions(rows: Sequence[Row]) -> Iterator[list[Row]]:
+    """The rows for each statement."""
+    some: list[Row] = []
+    characters = 0
+    for row in rows:
+        size = sum(len(value) for value in row.values() if isinstance(value, str))
+        if some and (characters + size > MAX_CHARACTERS or (len(some) + 1) * len(row) > MAX_PARAMETERS):
+            yield some
+            some, characters = [], 0
+        some.append(row)
+        characters += size
+    yield some
