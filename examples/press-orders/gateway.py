@@ -41,6 +41,8 @@ class EntitySet:
     """Of each property: one in LITERALS or V2_LITERALS, or the name of an entity set for related entities. V4 calls DateTime DateTimeOffset."""
     rows: list[Row] = field(default_factory=list)
     on_create: Callable[[Row], None] = lambda row: None
+    filters: bool = True
+    """A service of Gateway filters only if its programmer has written that."""
 
 
 class Gateway(ThreadingHTTPServer):
@@ -125,7 +127,7 @@ class Gateway(ThreadingHTTPServer):
             return self._error(*refusal.args)
 
     def _page(self, entities: EntitySet, options: dict[str, str], path: str) -> Reply:
-        rows = [row for row in entities.rows if "$filter" not in options or self._matches(entities, row, options["$filter"])]
+        rows = [row for row in entities.rows if "$filter" not in options or not entities.filters or self._matches(entities, row, options["$filter"])]
         rows, start = rows[: int(options.get("$top", len(rows)))], int(options.get("$skiptoken", 0))
         page: Row = {"value" if self.v4 else "results": [self._shown(entities, row, options) for row in rows[start : start + PAGE]]}
         if start + PAGE < len(rows):

@@ -3,6 +3,7 @@
 import difflib
 from collections.abc import Iterable
 from dataclasses import dataclass, field
+from datetime import tzinfo
 from xml.etree import ElementTree
 
 from readymade.retry import TryLater
@@ -31,7 +32,9 @@ class Structure:
 class Schema:
     """Raises TryLater for names that the service lacks: they would meet every kanban alike."""
 
-    def __init__(self, document: bytes) -> None:
+    def __init__(self, document: bytes, zone: tzinfo | None = None) -> None:
+        self.zone = zone
+        """Of the service's days and times without a zone. $metadata does not say it, so it comes from the settings."""
         try:
             root = ElementTree.fromstring(document)
         except ElementTree.ParseError:

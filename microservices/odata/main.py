@@ -1,6 +1,7 @@
 """Reads and writes business objects of an OData service, V2 or V4, such as those of SAP S/4HANA."""
 
 import itertools
+import zoneinfo
 
 import aion
 import reader
@@ -8,13 +9,14 @@ import writer
 from readymade import template
 from readymade.retry import TryLater
 from readymade.service import Service
-from readymade.settings import Settings, load
+from readymade.settings import load
 from session import Session
+from settings import ODataSettings
 
 MAX_ENTITIES = 10_000  # for one kanban, which would hardly hold more
 
 
-def deliver(session: Session, settings: Settings, work: aion.Work) -> None:
+def deliver(session: Session, settings: ODataSettings, work: aion.Work) -> None:
     """Reads or writes, and hands the kanban on with the entities."""
     try:
         if "write" in settings:
@@ -34,13 +36,15 @@ def deliver(session: Session, settings: Settings, work: aion.Work) -> None:
         raise aion.GiveUp(f"the entities do not fit into a kanban ({refusal}); {cure}") from None
 
 
-def faults(settings: Settings) -> list[str]:
+def faults(settings: ODataSettings) -> list[str]:
     """What the schema of the settings can't say."""
     found = []
     if "key" in settings and ("filter" in settings or "every" in settings):
         found.append("'key' reads one entity for a kanban; remove it, or remove 'filter' and 'every'")
     if "every" in settings and template.PLACEHOLDER.search(settings.get("filter", "")):
         found.append("with 'every' there is no kanban for the placeholders of 'filter'; remove one of the two")
+    if "timeZone" in settings and settings["timeZone"] not in zoneinfo.available_timezones():
+        found.append(f"this device knows no time zone '{settings['timeZone']}'; write a name such as Asia/Tokyo, and install the package tzdata")
     for entry in settings.get("write", ()):
         if "unique" in entry and (entry["operation"] != "create" or not entry["fields"].keys() >= set(entry["unique"])):
             found.append(f"'unique' of {entry['entitySet']} takes names of its 'fields', and only with the operation create")
@@ -48,7 +52,7 @@ def faults(settings: Settings) -> list[str]:
 
 
 def main() -> None:
-    settings, service = load(__file__), Service()
+    settings, service = load(__file__, ODataSettings), Service()
     if wrong := faults(settings):
         raise SystemExit("\n".join(wrong))
     session = Session(settings)

@@ -1,6 +1,7 @@
 """Reads entities: for a kanban, or again and again to begin flows."""
 
 import hashlib
+import itertools
 import json
 import sqlite3
 import time
@@ -12,20 +13,22 @@ import values
 from readymade import incoming, template
 from readymade.retry import Backoff, TryLater
 from readymade.service import Service
-from readymade.settings import Settings
 from session import Session, with_options
+from settings import ODataSettings
 
 DAY = 86_400  # seconds
 # An entity may be missing from one read, because pages shift while others change the set. It must not be new in the next.
 REMEMBERED_DAYS = 30
 
 
-def read(session: Session, settings: Settings, work: aion.Work | None = None) -> Iterator[dict[str, Any]]:
+def read(session: Session, settings: ODataSettings, work: aion.Work | None = None) -> Iterator[dict[str, Any]]:
     """The entities that the settings select. Placeholders need `work`."""
     schema, name = session.schema, settings["read"]
     select = settings.get("select", [])
     structure = schema.entity_set(name, [one for one in select if one.isidentifier()])
-    options = {"$select": ",".join(dict.fromkeys(structure.key + select)) if select else "", "$expand": ",".join(settings.get("expand", []))}
+    expand = settings.get("expand", [])
+    selected = structure.key + select + ([] if schema.v4 else _kept_by_select(expand, select))
+    options = {"$select": ",".join(dict.fromkeys(selected)) if select else "", "$expand": ",".join(expand)}
     found: Any
     if work and "key" in settings:
         if settings["key"].keys() != set(structure.key):
@@ -38,10 +41,19 @@ def read(session: Session, settings: Settings, work: aion.Work | None = None) ->
     return (values.from_json(schema, structure, entity) for entity in found)
 
 
+def _kept_by_select(expand: list[str], select: list[str]) -> list[str]:
+    """V2 expands only what $select names too. Of each path, this is the first part from which `select` picks no single properties."""
+    kept = []
+    for path in expand:
+        parts = itertools.accumulate(path.split("/"), lambda above, name: f"{above}/{name}")
+        kept += [part for part in parts if not any(one.startswith(f"{part}/") for one in select)][:1]
+    return kept
+
+
 class Poller:
     """Begins a flow with each entity that it has not seen, also across restarts."""
 
-    def __init__(self, service: Service, session: Session, settings: Settings) -> None:
+    def __init__(self, service: Service, session: Session, settings: ODataSettings) -> None:
         self._service = service
         self._session = session
         self._settings = settings

@@ -10,12 +10,13 @@ from collections.abc import Iterator, Mapping
 from email.message import Message
 from typing import Any, NamedTuple
 from urllib.parse import quote, urljoin, urlsplit
+from zoneinfo import ZoneInfo
 
 import aion
 from edm import Schema
-from readymade import tls
+from readymade import numerals, tls
 from readymade.retry import TryLater, one_line
-from readymade.settings import Settings
+from settings import ODataSettings
 
 TIMEOUT = 120.0  # seconds; SAP posts a document before it answers
 MAX_ANSWER = 64 * 1024 * 1024  # bytes of one page, or of $metadata
@@ -23,6 +24,7 @@ SIGN_IN_PAUSE = 900.0  # seconds; SAP locks a user after a few wrong passwords
 # These client errors are about the settings or the moment. 412: somebody has changed the entity since its ETag was read.
 FOR_NOW = (401, 403, 405, 406, 407, 408, 412, 415, 421, 423, 425, 426, 428, 429)
 TOKEN = "X-CSRF-Token"
+_BROKEN = (OSError, http.client.HTTPException, zlib.error)
 
 
 class Answer(NamedTuple):
@@ -43,7 +45,7 @@ class _EveryAnswer(urllib.request.HTTPErrorProcessor):
 class Session:
     """One request at a time. Raises TryLater, or GiveUp where the service refuses this request for good."""
 
-    def __init__(self, settings: Settings) -> None:
+    def __init__(self, settings: ODataSettings) -> None:
         url = urlsplit(settings["url"])
         self.host = url.netloc
         self._origin, self._root = f"{url.scheme}://{url.netloc}", url.path.rstrip("/") + "/"
@@ -54,6 +56,7 @@ class Session:
         if "username" in settings:
             self._headers["Authorization"] = "Basic " + base64.b64encode(f"{settings['username']}:{settings.get('password', '')}".encode()).decode()
         self._headers |= settings.get("headers", {})
+        self._zone = ZoneInfo(settings["timeZone"]) if "timeZone" in settings else None
         self._schema: Schema | None = None
         self._token: str | None = None
 
@@ -62,7 +65,7 @@ class Session:
         """Read at the first use, and again after `forget_schema`."""
         if self._schema is None:
             try:
-                self._schema = Schema(self.accepted(self._exchange("GET", "$metadata", {"Accept": "application/xml"})).body)
+                self._schema = Schema(self.accepted(self._exchange("GET", "$metadata", {"Accept": "application/xml"})).body, self._zone)
             except aion.GiveUp as refusal:
                 raise TryLater(f"{refusal}; check 'url', which must be the root of the service") from None
         return self._schema
@@ -91,6 +94,8 @@ class Session:
             if answer.status != 403 or answer.headers.get(TOKEN, "").lower() != "required":
                 break
             self._token = None
+        if answer.status == 303:  # the usual answer to a change that is made, but also the way to a page for signing in
+            raise aion.GiveUp(f"{self.host} answers 303 See Other; look there whether it has made the change")
         return answer
 
     def entities(self, entity_set: str, options: Mapping[str, str]) -> Iterator[dict[str, Any]]:
@@ -112,9 +117,9 @@ class Session:
     def content(self, answer: Answer) -> Any:
         """The JSON of an answer, without the wrapper of V2."""
         try:
-            content = json.loads(answer.body, parse_constant=str)
+            content = json.loads(answer.body, parse_constant=str, parse_float=numerals.float_or_text)
             return content if self.schema.v4 else content["d"]
-        except (ValueError, LookupError, TypeError):
+        except (ValueError, LookupError, TypeError, RecursionError):
             raise TryLater(f"{self.host} answers with something else than OData's JSON; check 'url' and the credentials") from None
 
     def accepted(self, answer: Answer) -> Answer:
@@ -141,14 +146,13 @@ class Session:
         url = f"{self._origin}/{parts.path.lstrip('/')}{'?' if query else ''}{query}"
         try:
             with self._opener.open(urllib.request.Request(url, body, {**headers, **self._headers}, method=method), timeout=TIMEOUT) as response:
-                content = response.read(MAX_ANSWER + 1)
-                if response.length and len(content) <= MAX_ANSWER:
-                    raise http.client.IncompleteRead(b"", response.length)
-                if content and response.headers.get("Content-Encoding") == "gzip":
-                    content = zlib.decompressobj(16 + zlib.MAX_WBITS).decompress(content, MAX_ANSWER + 1)
-        except (OSError, http.client.HTTPException, zlib.error) as error:
+                # The status says that the change is made. A fault in the rest of the answer must not repeat it.
+                made, content = method != "GET" and 200 <= response.status < 300, b""
+                with contextlib.suppress(*(_BROKEN if made else ())):
+                    content = _body(response)
+        except _BROKEN as error:
             raise TryLater(f"{self.host} can't be reached: {one_line(getattr(error, 'reason', error))}") from None
-        if len(content) > MAX_ANSWER:
+        if len(content) > MAX_ANSWER and not made:
             raise aion.GiveUp(f"an answer of {self.host} has more than {MAX_ANSWER} bytes; narrow 'filter' or 'select'")
         return Answer(response.status, response.headers, content)
 
@@ -157,6 +161,16 @@ def with_options(path: str, options: Mapping[str, str]) -> str:
     """The path with those query options that are not empty."""
     query = "&".join(f"{name}={quote(value, safe='/,')}" for name, value in options.items() if value)
     return f"{path}?{query}" if query else path
+
+
+def _body(response: http.client.HTTPResponse) -> bytes:
+    """Up to one byte more than MAX_ANSWER."""
+    content = response.read(MAX_ANSWER + 1)
+    if response.length and len(content) <= MAX_ANSWER:
+        raise http.client.IncompleteRead(b"", response.length)
+    if content and response.headers.get("Content-Encoding") == "gzip":
+        return zlib.decompressobj(16 + zlib.MAX_WBITS).decompress(content, MAX_ANSWER + 1)
+    return content
 
 
 def _reason(answer: Answer) -> str:

@@ -4,9 +4,17 @@ import runpy
 from datetime import UTC, datetime
 from decimal import Decimal
 from pathlib import Path
+from zoneinfo import ZoneInfo
 
+import aion
 import pytest
+import values
+import writer
+from aion.testing import hand
 from conftest import Proxy, until
+from edm import Schema
+from reader import read
+from session import Session
 
 STAND_IN = runpy.run_path(str(Path(__file__).parents[2] / "examples/press-orders/gateway.py"))
 EntitySet, Gateway, Refusal = STAND_IN["EntitySet"], STAND_IN["Gateway"], STAND_IN["Refusal"]
@@ -134,3 +142,83 @@ def test_a_wrong_password_is_tried_once_and_loses_nothing(device, sap):
     assert len(sap.requests) == 1 and "mistyped" not in device.log
     device.start("odata", settings(sap, read="Orders"))
     assert device.take()["metadata"] == {"n": 1, "entities": []}
+
+
+# The tests below call the program's functions, which is faster than starting it.
+
+TIMES = b"""<Edmx Version="1.0" xmlns="urn:x" xmlns:sap="http://www.sap.com/Protocols/SAPData"><Schema Namespace="N"><EntityType Name="J">
+<Property Name="Day" Type="Edm.DateTime" sap:display-format="Date"/><Property Name="Clock" Type="Edm.DateTime"/>
+<Property Name="At" Type="Edm.DateTimeOffset"/><Property Name="Long" Type="Edm.Int64"/><Property Name="Float" Type="Edm.Double"/></EntityType>
+</Schema></Edmx>"""
+
+
+def v2(time, offset=""):
+    return f"/Date({round(datetime.fromisoformat(time + 'Z').timestamp() * 1000)}{offset})/"
+
+
+@pytest.mark.parametrize(
+    ("zone", "day", "clock", "at", "read_day"),
+    [
+        (None, "2026-03-03T00:00", "2026-03-03T23:00", "2026-03-04T08:00", "2026-03-03T00:00:00.000Z"),
+        ("Asia/Tokyo", "2026-03-04T00:00", "2026-03-04T08:00", "2026-03-03T23:00", "2026-03-04T00:00:00.000+09:00"),
+        ("America/Chicago", "2026-03-03T00:00", "2026-03-03T17:00", "2026-03-04T14:00", "2026-03-03T00:00:00.000-06:00"),
+    ],
+)
+def test_days_and_times_are_those_of_the_zone_and_survive_the_way_back(zone, day, clock, at, read_day):
+    schema = Schema(TIMES, zone and ZoneInfo(zone))
+    job = schema.structures["N.J"]
+    sent = values.to_json(schema, job, {"Day": "2026-03-03T23:00:00.000Z", "Clock": "2026-03-03T23:00:00.000Z", "At": "2026-03-04 08:00:00"})
+    assert sent == {"Day": v2(day), "Clock": v2(clock), "At": v2(at, "+0000")}
+    back = values.from_json(schema, job, sent)
+    assert back["Day"] == read_day and values.to_json(schema, job, back) == sent
+    ends = {"Day": "/Date(-62135769600000)/", "Clock": "/Date(253402214400000)/", "At": "/Date(999999999999999999)/"}
+    assert values.from_json(schema, job, ends) == ends | {"Day": "0001-01-01T00:00:00.000Z", "Clock": "9999-12-31T00:00:00.000Z"}
+
+
+def test_long_numbers_keep_their_digits_or_are_refused():
+    schema = Schema(TIMES)
+    job = schema.structures["N.J"]
+    assert values.from_json(schema, job, {"Long": "340000000000000000"}) == {"Long": "340000000000000000"}
+    for fields, reason in (({"Float": 340123450000000017}, "'340123450000000017' does not fit"), ({"Day": ""}, "'' does not fit Day")):
+        with pytest.raises(aion.GiveUp, match=reason):
+            values.to_json(schema, job, fields)
+
+
+def create(sap, name, **more):
+    """The entity that it hands on for a new order."""
+    entry, found = {"entitySet": "Orders", "operation": "create", "fields": {"Name": name, "Quantity": "2"}} | more, []
+    assert hand(lambda work: found.extend(writer.write(Session(settings(sap)), [entry], work))).failure is None
+    return found[0]
+
+
+@pytest.mark.parametrize("fault", ["early date", "not JSON", "not gzip", "a list"])
+@only_v2
+def test_no_fault_in_the_answer_repeats_a_change(sap, fault):
+    reply = sap.reply
+    faults = {
+        "early date": ({}, b'{"d": {"Due": "/Date(-62135769600000)/"}}'),
+        "not JSON": ({}, b"<entry/>"),
+        "not gzip": ({"Content-Encoding": "gzip"}, b"plain"),
+        "a list": ({}, b'{"d": [1]}'),
+    }
+    sap.reply = lambda method, *rest: (reply(method, *rest)[0], *faults[fault]) if method == "POST" else reply(method, *rest)
+    assert create(sap, "a") == ({"Due": "0001-01-01T00:00:00.000Z"} if fault == "early date" else None)
+    assert len(sap.orders) == 1
+
+
+def test_unique_compares_the_values_itself(sap):
+    sap.sets["Orders"].filters = False
+    sap.orders += [{"Name": name, "Quantity": Decimal(2)} for name in ("a", "b", "007")]
+    for name in ("7", "c", "c", "007"):
+        assert create(sap, name, unique=["Name", "Quantity"])["Name"] == name
+    assert [order["Name"] for order in sap.orders] == ["a", "b", "007", "7", "c"]
+    # As a service answers that filters, and has added zeros.
+    sap.orders[:] = [{"Name": "0042"}]
+    assert create(sap, "42", unique=["Name"])["Name"] == "0042"
+
+
+@only_v2
+def test_select_does_not_cancel_expand(sap):
+    sap.orders.append({"Name": "a", "to_Item": [{"Position": 1}]})
+    (order,) = read(Session(settings(sap)), {"read": "Orders", "select": ["Quantity"], "expand": ["to_Item"]})
+    assert order["to_Item"][0]["Position"] == 1

@@ -3,14 +3,14 @@
 import re
 import uuid
 from collections.abc import Mapping
-from datetime import UTC, date, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta, tzinfo
 from decimal import ROUND_HALF_UP, Context, Decimal
 from typing import Any
 from urllib.parse import quote
 
 import aion
 from edm import Property, Schema, Structure
-from readymade import template
+from readymade import numerals, template
 from readymade.retry import one_line
 
 WHOLE = ("Byte", "SByte", "Int16", "Int32", "Int64")
@@ -20,9 +20,10 @@ BOOLEANS = {"true": True, "yes": True, "1": True, "false": False, "no": False, "
 V2_SUFFIXES = {"Int64": "L", "Decimal": "M", "Double": "d", "Single": "f"}
 V2_PREFIXES = {"DateTime": "datetime", "DateTimeOffset": "datetimeoffset", "Guid": "guid", "Time": "time"}
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
+SAP_EARLIEST = -62_135_769_600_000  # milliseconds; 0001-01-01 in the Julian calendar, two days before Python's earliest
 EXACT_DIGITS = 15  # of a number in a kanban; a longer one stays a text
 MAX_DIGITS = 100
-_V2_MOMENT = re.compile(r"/Date\((-?\d+)(?:([+-]\d+))?\)/")
+_V2_MOMENT = re.compile(r"/Date\((-?\d{1,20})(?:([+-]\d{1,4}))?\)/")
 _TIME_OF_DAY = re.compile(r"(\d\d):(\d\d)(?::(\d\d(?:\.\d+)?))?")
 # A quoted text, or else a placeholder with the property that it is compared with.
 _FILTER_PART = re.compile(rf"(?P<text>'[^']*')|(?P<comparison>(?P<path>[\w/]+)\s+(?:eq|ne|gt|ge|lt|le)\s+)?(?P<value>{template.PLACEHOLDER.pattern})")
@@ -36,7 +37,7 @@ def to_json(schema: Schema, structure: Structure, fields: Mapping[str, Any]) -> 
             return [converted(name, known, one) for one in value]
         if isinstance(value, Mapping) and known.type in schema.structures:
             return to_json(schema, schema.structures[known.type], value)
-        text = _text(name, known, value)
+        text = standard_form(schema, name, known, value)
         if text is None:
             return None
         if known.type in MOMENTS and not schema.v4:
@@ -61,12 +62,13 @@ def from_json(schema: Schema, structure: Structure, entity: Mapping[str, Any]) -
             return from_json(schema, schema.structures.get(kind, Structure()), value)
         if isinstance(value, list):
             return [converted(kind, one) for one in value]
-        if isinstance(value, str) and kind in NUMBERS and re.fullmatch(r"-?\d+(\.\d+)?([eE][+-]?\d{1,2})?", value):
+        if isinstance(value, str) and kind in NUMBERS and re.fullmatch(r"-?\d{1,100}(\.\d+)?([eE][+-]?\d{1,2})?", value):
             number = Decimal(value)
-            if kind in ("Double", "Single") or len(number.normalize(Context(MAX_DIGITS)).as_tuple().digits) <= EXACT_DIGITS:
+            digits = max(len(number.normalize(Context(MAX_DIGITS)).as_tuple().digits), number.adjusted() + 1)
+            if kind in ("Double", "Single") or digits <= EXACT_DIGITS:
                 return int(number) if number == int(number) and abs(number) < 10**EXACT_DIGITS else float(number)
         if isinstance(value, str) and kind in MOMENTS and (found := _V2_MOMENT.fullmatch(value)):
-            return template.as_text(EPOCH + timedelta(milliseconds=int(found[1]), minutes=-int(found[2] or 0)))
+            return _iso_8601(int(found[1]), int(found[2] or 0), schema.zone if kind == "DateTime" else None) or value
         return value
 
     return {
@@ -78,7 +80,7 @@ def from_json(schema: Schema, structure: Structure, entity: Mapping[str, Any]) -
 
 def literal(schema: Schema, name: str, known: Property, value: Any) -> str:
     """One value in a key or a filter, whatever it contains. Not yet percent-encoded."""
-    text, kind = _text(name, known, value), known.type
+    text, kind = standard_form(schema, name, known, value), known.type
     if text is None:
         return "null"
     if kind in NUMBERS or kind == "Boolean":
@@ -88,6 +90,12 @@ def literal(schema: Schema, name: str, known: Property, value: Any) -> str:
     # V4 writes the type before a duration and a member of an enumeration.
     prefix = kind if "." in kind else "duration" if kind == "Duration" else V2_PREFIXES.get(kind, "")
     return prefix + "'" + _doubled(text.removesuffix("Z") if kind == "DateTime" else text) + "'"
+
+
+def comparable(schema: Schema, name: str, known: Property, value: Any) -> str:
+    """A text that is the same for a value that is sent and for that value as the service gives it back. SAP has no null for texts."""
+    text = standard_form(schema, name, known, value) or ""
+    return f"{Decimal(text).normalize(Context(MAX_DIGITS)):f}" if text and known.type in NUMBERS else text
 
 
 def key_path(schema: Schema, entity_set: str, fields: Mapping[str, Any]) -> str:
@@ -114,11 +122,25 @@ def filled_filter(schema: Schema, structure: Structure, written: str, work: aion
     return _FILTER_PART.sub(filled, written)
 
 
+def _iso_8601(milliseconds: int, offset: int, zone: tzinfo | None) -> str:
+    """A time of V2. `offset` is in minutes, and `zone` is that of its clock. Empty if it is outside the years 1 to 9999."""
+    try:
+        moment = datetime(1, 1, 1, tzinfo=UTC) if milliseconds == SAP_EARLIEST else EPOCH + timedelta(milliseconds=milliseconds, minutes=-offset)
+    except OverflowError:
+        return ""
+    return template.as_text(moment.replace(tzinfo=zone) if zone and not _is_open_end(moment) else moment)
+
+
+def _is_open_end(moment: datetime) -> bool:
+    """SAP writes "since ever" and "for ever" as the first and the last day. They are the same in each zone."""
+    return moment.date() in (date.min, date.max)
+
+
 def _doubled(text: str) -> str:
     return text.replace("'", "''")
 
 
-def _text(name: str, known: Property, value: Any) -> str | None:
+def standard_form(schema: Schema, name: str, known: Property, value: Any) -> str | None:
     """The value in the standard form of its type. Only that of a type which is written in quotes can have any character."""
     if value is None:
         return None
@@ -129,9 +151,9 @@ def _text(name: str, known: Property, value: Any) -> str | None:
         if kind == "Boolean":
             return str(BOOLEANS[text.lower()]).lower()
         if kind in MOMENTS:
-            return _moment(known, datetime.fromisoformat(text))
+            return _moment(known, _on_service_clock(known, datetime.fromisoformat(text), schema.zone))
         if kind == "Date":
-            return date.isoformat(datetime.fromisoformat(text))
+            return date.isoformat(_on_service_clock(known, datetime.fromisoformat(text), schema.zone))
         if kind == "Guid":
             return str(uuid.UUID(text))
         if kind == "Time" and (found := _TIME_OF_DAY.fullmatch(text)):
@@ -146,6 +168,8 @@ def _text(name: str, known: Property, value: Any) -> str | None:
 def _number(known: Property, number: Decimal) -> str:
     if not number.is_finite() or abs(number.adjusted()) > MAX_DIGITS or (known.type in WHOLE and number != int(number)):
         raise ValueError(number)
+    if known.type in ("Double", "Single") and not numerals.same_digits(number, float(number)):
+        raise ValueError(number)
     if known.type in WHOLE:
         return str(int(number))
     if known.type == "Decimal" and known.scale is not None:
@@ -154,9 +178,16 @@ def _number(known: Property, number: Decimal) -> str:
     return f"{number:f}"
 
 
+def _on_service_clock(known: Property, moment: datetime, zone: tzinfo | None) -> datetime:
+    if _is_open_end(moment):
+        return moment
+    if known.type == "DateTimeOffset":
+        return (moment if moment.tzinfo else moment.replace(tzinfo=zone or UTC)).astimezone(UTC)
+    # The others have no zone, and mostly stand for a day: a conversion to UTC could change that.
+    return moment.astimezone(zone) if moment.tzinfo and zone else moment
+
+
 def _moment(known: Property, moment: datetime) -> str:
-    # DateTime has no zone, and mostly stands for a day: a conversion to UTC could change that.
-    moment = moment.astimezone(UTC) if moment.tzinfo and known.type == "DateTimeOffset" else moment
     if known.day:
         return f"{moment.date()}T00:00:00Z"
     # A service refuses more digits than the property has.

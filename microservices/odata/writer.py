@@ -1,6 +1,7 @@
 """Creates, updates and deletes entities for a kanban."""
 
-import json
+import contextlib
+import http.client
 from typing import Any
 
 import aion
@@ -9,33 +10,29 @@ import values
 from batch import Change
 from readymade import template
 from readymade.retry import TryLater
-from readymade.settings import Settings
 from session import Answer, Session
+from settings import Write
+
+MAX_CANDIDATES = 10_000  # entities that it reads for `unique`, from a service that ignores $filter
 
 
-def write(session: Session, entries: list[Settings], work: aion.Work) -> list[dict[str, Any] | None]:
+def write(session: Session, entries: list[Write], work: aion.Work) -> list[dict[str, Any] | None]:
     """Makes all changes or none. Returns for each entry the entity that the service answers with, if it does."""
     planned = [_plan(session, entry, work) for entry in entries]
     answers = iter(_send(session, [one for one in planned if isinstance(one, Change)]))
-    entities = [_entity(session, next(answers)) if isinstance(one, Change) else one for one in planned]
-    schema = session.schema
-    return [
-        entity and values.from_json(schema, schema.entity_set(entry["entitySet"]), entity) for entry, entity in zip(entries, entities, strict=True)
-    ]
+    return [_entity(session, entry, next(answers)) if isinstance(one, Change) else one for entry, one in zip(entries, planned, strict=True)]
 
 
-def _plan(session: Session, entry: Settings, work: aion.Work) -> Change | dict[str, Any] | None:
+def _plan(session: Session, entry: Write, work: aion.Work) -> Change | dict[str, Any] | None:
     """The request for an entry of `write`. If none is needed: the entity that exists already, or None for one that is gone."""
     schema, name, operation = session.schema, entry["entitySet"], entry["operation"]
     structure = schema.entity_set(name, entry["fields"])
     fields = {field: template.value(text, work) for field, text in entry["fields"].items()}
     headers = session.json_headers()
     if operation == "create":
-        if "unique" in entry:
-            same = (f"{field} eq {values.literal(schema, field, structure.properties[field], fields[field])}" for field in entry["unique"])
-            for found in session.entities(name, {"$filter": " and ".join(same), "$top": "1"}):
-                work.log.info("%s has an entity with these values of 'unique' already", name)
-                return found
+        if "unique" in entry and (found := _existing(session, name, {field: fields[field] for field in entry["unique"]})):
+            work.log.info("%s has an entity with these values of 'unique' already", name)
+            return found
         return Change("POST", name, headers, template.as_text(values.to_json(schema, structure, fields)).encode())
     if not fields.keys() >= set(structure.key):
         raise TryLater(f"to {operation} an entity of {name}, 'fields' needs its key: {', '.join(structure.key)}")
@@ -53,25 +50,60 @@ def _plan(session: Session, entry: Settings, work: aion.Work) -> Change | dict[s
     return Change("PATCH", path, headers, template.as_text(values.to_json(schema, structure, changed)).encode())
 
 
+def _existing(session: Session, name: str, wanted: dict[str, object]) -> dict[str, Any] | None:
+    """The entity with these values. Many services of SAP Gateway ignore $filter, so it compares each that comes."""
+    schema = session.schema
+    structure = schema.entity_set(name)
+
+    def forms(fields: dict[str, Any]) -> list[str]:
+        with contextlib.suppress(aion.GiveUp):
+            return [values.comparable(schema, field, structure.properties[field], fields.get(field)) for field in wanted]
+        return []
+
+    same = " and ".join(f"{field} eq {values.literal(schema, field, structure.properties[field], value)}" for field, value in wanted.items())
+    exact, first, all_alike = forms(wanted), None, True
+    for count, found in enumerate(session.entities(name, {"$filter": same})):
+        if count == MAX_CANDIDATES:
+            raise TryLater(f"{session.host} ignores $filter for {', '.join(wanted)} of {name}; name properties in 'unique' by which it can filter")
+        entity = values.from_json(schema, structure, found)
+        if forms(entity) == exact:
+            return entity
+        first, all_alike = first or entity, all_alike and _as_in_sap(forms(entity)) == _as_in_sap(exact)
+    # A service that gives only such entities has filtered, and takes them for equal.
+    return first if all_alike else None
+
+
+def _as_in_sap(texts: list[str]) -> list[str]:
+    """SAP stores many texts in upper case, and adds or removes the leading zeros of numbers."""
+    return [text.strip().upper().lstrip("0") for text in texts]
+
+
 def _send(session: Session, changes: list[Change]) -> list[Answer]:
     if len(changes) < 2:
         return [session.accepted(session.change(*change)) for change in changes]
     content_type, body = batch.encode(changes)
     answer = session.accepted(session.change("POST", "$batch", {"Content-Type": content_type, "Accept": "multipart/mixed"}, body))
     try:
-        # $batch itself succeeds also when its change set has failed.
-        answers = [session.accepted(one) for one in batch.decode(answer)]
-    except ValueError:
+        answers = batch.decode(answer)
+    except (ValueError, TypeError, http.client.HTTPException):
         answers = []
+    # $batch itself succeeds also when its change set has failed.
+    refused = [one for one in answers if not 200 <= one.status < 300]
+    try:
+        for one in refused:
+            session.accepted(one)
+    except TryLater as failure:
+        if len(refused) < len(answers):
+            raise aion.GiveUp(f"{failure}, but only to a part of $batch; look there whether it has made the other changes") from None
+        raise
     if len(answers) != len(changes):
         raise aion.GiveUp(f"the answer of {session.host} to $batch can't be read; look there whether it has made the changes")
     return answers
 
 
-def _entity(session: Session, answer: Answer) -> dict[str, Any] | None:
+def _entity(session: Session, entry: Write, answer: Answer) -> dict[str, Any] | None:
     """The change is made, so no fault of the answer may lead to another attempt."""
     try:
-        content = json.loads(answer.body, parse_constant=str)
-        return dict(content if session.schema.v4 else content["d"])
-    except (ValueError, LookupError, TypeError):
+        return values.from_json(session.schema, session.schema.entity_set(entry["entitySet"]), session.content(answer))
+    except Exception:  # noqa: BLE001
         return None
