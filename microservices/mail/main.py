@@ -74,12 +74,12 @@ class Mailer:
     def _envelope(self, server: smtplib.SMTP, to: list[str], size: int) -> dict[str, Reply]:
         """Returns the recipients that are given up. If one must wait, nobody gets the mail yet, and so nobody gets it twice."""
         sender = Reply(*server.mail(self._settings["from"], [f"SIZE={size}"] if server.has_extn("size") else []))
-        replies = {address: Reply(*server.rcpt(address)) for address in to} if sender.accepts else {"": sender}
-        refused = {address: reply for address, reply in replies.items() if not reply.accepts}
-        if len(refused) == len(replies) and too_large(first := next(iter(refused.values()))):
-            raise aion.GiveUp(f"{self._server} refuses the mail of {size} bytes: {first}")
         if not sender.accepts:
-            raise self._waits(sender)
+            raise self._too_large(size, sender) if too_large(sender) else self._waits(sender)
+        replies = {address: Reply(*server.rcpt(address)) for address in to}
+        refused = {address: reply for address, reply in replies.items() if not reply.accepts}
+        if all(map(too_large, replies.values())):
+            raise self._too_large(size, replies[to[0]])
         now = time.monotonic()
         for address in replies.keys() - refused.keys():
             self._refused_since.pop(address, None)
@@ -96,6 +96,9 @@ class Mailer:
             reply = Reply(early.smtp_code, one_line(early.smtp_error).encode())
         if not reply.accepts:
             raise aion.GiveUp(f"{self._server} refuses the mail: {reply}") if ends_mail(reply) else self._waits(reply)
+
+    def _too_large(self, size: int, reply: Reply) -> aion.GiveUp:
+        return aion.GiveUp(f"{self._server} refuses the mail of {size} bytes: {reply}")
 
     def _waits(self, reply: Reply, to: str = "") -> TryLater:
         return TryLater(f"{self._server} takes no mail from {self._settings['from']}{to}: {reply}")

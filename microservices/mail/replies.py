@@ -49,6 +49,8 @@ class Reply(NamedTuple):
 
 def too_large(reply: Reply) -> bool:
     """Whether the mail will never fit. A server may say so to any command."""
+    if reply.code == 552 and not (reply.status or reply.says(SERVER_WORDS) or _about_account(reply)):
+        return True  # RFC 1870
     return reply.code >= 500 and bool(TOO_LARGE.fullmatch(reply.status) or reply.says(SIZE_WORDS))
 
 

@@ -75,6 +75,11 @@ def test_only_a_refusal_of_the_content_ends_a_mail(line, ends):
     assert ends_mail(reply(line)) == ends
 
 
+@pytest.mark.parametrize("line", ["552 Exceeded storage allocation", "550 5.3.4 Rejected", "554 Message too large"])
+def test_servers_have_many_ways_to_say_that_a_mail_is_too_large(line):
+    assert too_large(reply(line))
+
+
 def test_it_greets_with_a_full_name_or_with_its_address():
     assert own_name("press7.plant.example", "10.0.0.7") == "press7.plant.example"
     assert {own_name(name, "10.0.0.7") for name in ("press7", "localhost.localdomain", "press_7.lan", "プレス.lan")} == {"[10.0.0.7]"}
