@@ -54,6 +54,12 @@ def from_content(here: aion.Environment, content: Content, body: bytes, origin: 
     return kanban
 
 
+def message_file(kanban: aion.Kanban) -> str:
+    """The file in which `from_content` has put a message that no kanban could hold. Empty for any other kanban."""
+    file = kanban.file_list[0] if len(kanban.file_list) == len(kanban.metadata) == 1 else ""
+    return file if file and Path(file).match("received/*/body") else ""
+
+
 def fields_of(body: bytes) -> dict[str, Any]:
     """The fields of a JSON object. Anything else is in `body`, or in `bodyBase64` if it is no UTF-8."""
     with contextlib.suppress(ValueError):

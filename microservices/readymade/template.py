@@ -9,6 +9,8 @@ from urllib.parse import quote
 
 import aion
 
+from readymade import incoming
+
 PLACEHOLDER = re.compile(r'\{([^{}"\n?]+)(\??)\}')
 _UUID_7 = re.compile(r"([0-9a-f]{8})-([0-9a-f]{4})-7[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}")
 _YEAR_9999 = 253_402_300_799  # seconds since the epoch, the last that a datetime holds
@@ -20,14 +22,19 @@ def fill(template: str, work: aion.Work, escape: Callable[[str], str] = str) -> 
 
 
 def value(template: str, work: aion.Work) -> Any:
-    """Like `fill`, but a template that is one placeholder keeps the type of its field."""
+    """Like `fill`, but a template that is one placeholder keeps the type of its field. It never gives nothing for a message that is in a file."""
     whole = PLACEHOLDER.fullmatch(template)
-    return _look_up(whole, work) if whole else fill(template, work)
+    if not whole:
+        return fill(template, work)
+    field = _look_up(whole, work)
+    if (field is None or field is work.kanban.metadata) and (file := incoming.message_file(work.kanban)):
+        raise aion.GiveUp(f"its message was too large for a kanban, so its fields are not in the metadata but in {file}")
+    return field
 
 
 def json_body(fields: Mapping[str, str] | None, work: aion.Work) -> bytes:
     """A JSON object of these fields, or else of the whole metadata."""
-    body = {name: value(template, work) for name, template in fields.items()} if fields else work.kanban.metadata
+    body = {name: value(template, work) for name, template in fields.items()} if fields else value("{$metadata}", work)
     return as_text(body).encode()
 
 

@@ -1,5 +1,6 @@
 """Against Python's HTTP server and client."""
 
+import asyncio
 import base64
 import gzip
 import hmac
@@ -14,8 +15,11 @@ from pathlib import Path
 from types import SimpleNamespace
 from urllib.parse import urlsplit
 
+import aion
 import pytest
+from aion.testing import hand_over
 from conftest import PATIENCE, Proxy, free_port, installed, until
+from readymade import incoming, template
 from tests.contract import FIELDS, Contract, Counterpart
 
 
@@ -105,6 +109,14 @@ def test_an_answer_is_read_as_its_headers_say_and_a_bad_one_repeats_no_request(d
     assert device.take()["metadata"] == {"part": "部品", "webhook": {"status": 200}}
     dead = dict(device.dead() for _ in range(2))
     assert "took the request" in dead[sent[0]] and "is not gzip" in dead[sent[1]] and len(site.requests) == 3
+
+
+@pytest.mark.parametrize("fields", [None, {"all": "{$metadata}"}, {"press": "{press?}"}])
+def test_a_message_that_went_into_a_file_is_not_passed_on_without_its_fields(fields, tmp_path):
+    here = aion.Environment(url="", service="a", home=tmp_path)
+    kanban = incoming.from_message(here, json.dumps({"press": 7, "wave": [0] * 60_000}).encode(), {"webhook": {"path": "/"}})
+    outcome = asyncio.run(hand_over(lambda work: template.json_body(fields, work), kanban))
+    assert outcome.given_up.endswith(f"in {kanban.file_list[0]}")
 
 
 def test_a_secret_that_is_no_url_ends_it_with_a_sentence(device):
