@@ -2,18 +2,15 @@ package io.aion.avis.gateway;
 
 import io.aion.spring.CallerHeaders;
 import io.aion.spring.Problem;
+import io.aion.spring.ServiceAnswer;
+import io.aion.spring.ServiceRequest;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.net.http.HttpTimeoutException;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +22,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Hands each call to the service that answers it, and the answer back as it comes. On {@code java.net.http}: Spring Cloud
+ * Hands each call to the service that answers it, and the answer back as it comes. Spring Cloud
  * Gateway would be a framework for what is one table and one loop.
  */
 @RestController
@@ -57,69 +54,53 @@ public final class GatewayController {
             "Allow");
 
     private final ApiGatewaySettings settings;
-    private final Clients clients;
+    private final RelayedCalls calls;
 
     public GatewayController(ApiGatewaySettings settings) {
         this.settings = settings;
-        this.clients = new Clients(settings);
+        calls = new RelayedCalls(settings.calls());
     }
 
     /** Every call that this service does not answer itself. */
     @RequestMapping("/api/**")
-    public void handOn(HttpServletRequest request, HttpServletResponse response)
-            throws IOException, InterruptedException {
+    public void handOn(HttpServletRequest request, HttpServletResponse response) throws IOException {
         String path = request.getRequestURI().substring(request.getContextPath().length());
         String service =
                 Routes.service(path).orElseThrow(() -> Problem.notFound("no service of AION has a call " + path));
-        HttpRequest call =
+        ServiceRequest call =
                 call(request, Objects.requireNonNull(settings.addresses().get(service)), path);
-        HttpClient client = clients.enter();
-        try {
-            HttpResponse<InputStream> answer = answer(client, call, service);
-            try (InputStream in = answer.body();
-                    SilenceLimit silence = new SilenceLimit(in, settings.silence())) {
-                response.setStatus(answer.statusCode());
-                ANSWERED.forEach(
-                        name -> answer.headers().firstValue(name).ifPresent(value -> response.setHeader(name, value)));
-                copy(in, response, silence, service);
-            }
+        calls.enter();
+        try (ServiceAnswer answer = answer(call, service)) {
+            response.setStatus(answer.status());
+            ANSWERED.forEach(name -> answer.header(name).ifPresent(value -> response.setHeader(name, value)));
+            copy(answer.body(), response, service);
         } finally {
-            clients.leave();
+            calls.leave();
         }
     }
 
-    private HttpRequest call(HttpServletRequest request, URI address, String path) throws IOException {
+    private ServiceRequest call(HttpServletRequest request, URI address, String path) throws IOException {
         String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();
-        boolean reads = request.getMethod().equals("GET") || request.getMethod().equals("HEAD");
-        HttpRequest.Builder call;
-        try {
-            call = HttpRequest.newBuilder(URI.create(address + path + query))
-                    .timeout(settings.answerWithin())
-                    // At most aion.api.max-body-bytes, which was checked before. Whole, because services want its
-                    // length.
-                    .method(
-                            request.getMethod(),
-                            reads
-                                    ? BodyPublishers.noBody()
-                                    : BodyPublishers.ofByteArray(
-                                            request.getInputStream().readAllBytes()));
-        } catch (IllegalArgumentException e) {
-            throw Problem.badRequest("this call can't be handed on: " + e.getMessage());
-        }
+        // At most aion.api.max-body-bytes, which was checked before. Whole, because services want its length.
+        ServiceRequest call = new ServiceRequest(request.getMethod(), address + path + query, settings.answerWithin())
+                .connectWithin(settings.connectWithin())
+                .silence(settings.silence())
+                .body(request.getInputStream().readAllBytes());
         for (String name : ASKED) {
             @Nullable String value = request.getHeader(name);
             if (value != null) {
                 call.header(name, value);
             }
         }
-        return call.build();
+        return call;
     }
 
-    private HttpResponse<InputStream> answer(HttpClient client, HttpRequest call, String service)
-            throws InterruptedException {
+    private ServiceAnswer answer(ServiceRequest call, String service) {
         try {
-            return client.send(call, BodyHandlers.ofInputStream());
-        } catch (HttpTimeoutException e) {
+            return call.send();
+        } catch (IllegalArgumentException e) {
+            throw Problem.badRequest("this call can't be handed on: " + e.getMessage());
+        } catch (SocketTimeoutException e) {
             throw away(service, "does not answer in time", e);
         } catch (IOException e) {
             throw away(service, "does not answer", e);
@@ -134,8 +115,7 @@ public final class GatewayController {
     }
 
     /** Every piece at once: it may be an event that somebody waits for. */
-    private static void copy(InputStream in, HttpServletResponse response, SilenceLimit silence, String service)
-            throws IOException {
+    private static void copy(InputStream in, HttpServletResponse response, String service) throws IOException {
         byte[] piece = new byte[PIECE];
         OutputStream out = response.getOutputStream();
         int length = 0;
@@ -148,7 +128,6 @@ public final class GatewayController {
                 return;
             }
             length = next(in, piece, response.getContentType(), service);
-            silence.heard();
         }
     }
 
@@ -171,6 +150,6 @@ public final class GatewayController {
     /** Before the server waits for what is under way. */
     @EventListener
     public void closing(ContextClosedEvent event) {
-        clients.close();
+        calls.close();
     }
 }

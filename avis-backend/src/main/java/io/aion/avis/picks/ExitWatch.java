@@ -1,11 +1,11 @@
 package io.aion.avis.picks;
 
 import io.aion.avis.logs.output.BrokerLocation;
+import io.aion.spring.ServiceAnswer;
+import io.aion.spring.ServiceRequest;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.URI;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.HashSet;
@@ -22,7 +22,7 @@ public final class ExitWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(ExitWatch.class);
 
-    private static final int LONGEST_MILLIS = 5_000;
+    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(5);
 
     private final BrokerLocation broker;
     private final Picker picker;
@@ -58,14 +58,8 @@ public final class ExitWatch {
     }
 
     static JsonNode ask(String url, JsonMapper json) throws IOException {
-        HttpURLConnection call = (HttpURLConnection) URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
-        call.setConnectTimeout(LONGEST_MILLIS);
-        call.setReadTimeout(LONGEST_MILLIS);
-        call.setInstanceFollowRedirects(false);
-        try (InputStream in = call.getInputStream()) {
-            return json.readTree(in);
-        } finally {
-            call.disconnect();
+        try (ServiceAnswer answer = new ServiceRequest("GET", url, ANSWER_WITHIN).send()) {
+            return json.readTree(answer.accepted().body());
         }
     }
 

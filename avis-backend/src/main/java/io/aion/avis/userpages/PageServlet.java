@@ -3,13 +3,12 @@ package io.aion.avis.userpages;
 import io.aion.avis.signin.Refusal;
 import io.aion.services.UserPage;
 import io.aion.spring.Problem;
+import io.aion.spring.ServiceAnswer;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -182,11 +181,9 @@ final class PageServlet extends HttpServlet {
     /** The link carries its own proof, because a picture's request can't show a session. The service broker checks it. */
     private void file(HttpServletRequest request, HttpServletResponse response)
             throws IOException, InterruptedException {
-        HttpResponse<InputStream> file = pipeline.calls().file(String.valueOf(request.getQueryString()));
-        try (InputStream in = file.body()) {
-            FILE_HEADERS.forEach(
-                    name -> file.headers().firstValue(name).ifPresent(value -> response.setHeader(name, value)));
-            in.transferTo(response.getOutputStream());
+        try (ServiceAnswer file = pipeline.calls().file(String.valueOf(request.getQueryString()))) {
+            FILE_HEADERS.forEach(name -> file.header(name).ifPresent(value -> response.setHeader(name, value)));
+            file.body().transferTo(response.getOutputStream());
         }
     }
 

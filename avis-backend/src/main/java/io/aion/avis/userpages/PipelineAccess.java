@@ -37,6 +37,5 @@ final class PipelineAccess implements AutoCloseable {
     public void close() {
         feed.close();
         topics.close();
-        calls.close();
     }
 }

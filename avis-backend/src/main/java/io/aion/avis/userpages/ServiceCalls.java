@@ -4,17 +4,12 @@ import io.aion.avis.signin.Refusal;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.spring.Problem;
+import io.aion.spring.ServiceAnswer;
+import io.aion.spring.ServiceRequest;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import org.springframework.http.HttpStatus;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -22,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 
 /** Calls status-kanban and the service broker for pages. Each failure is an {@link ErrorResponseException} for the browser. */
-final class ServiceCalls implements AutoCloseable {
+final class ServiceCalls {
 
     /** Of a topic's list. A page gets the whole list after each change. */
     static final int MAX_TOPIC_BYTES = 1 << 20;
@@ -30,14 +25,12 @@ final class ServiceCalls implements AutoCloseable {
     /** status-kanban gives a send up after 9.5 s, and says why. */
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(12);
 
+    /** Events come at least every 10 s. */
+    private static final Duration SILENCE = Duration.ofSeconds(30);
+
     private static final byte[] NO_BODY = {};
 
     private final PageSurroundings surroundings;
-    private final HttpClient client = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .proxy(HttpClient.Builder.NO_PROXY)
-            .executor(Executors.newVirtualThreadPerTaskExecutor())
-            .build();
 
     ServiceCalls(PageSurroundings surroundings) {
         this.surroundings = surroundings;
@@ -73,13 +66,12 @@ final class ServiceCalls implements AutoCloseable {
     }
 
     /** A stream on which something comes whenever the topic gets a static kanban. */
-    InputStream events(String topic) throws InterruptedException {
-        return call(surroundings.statusKanban().address(), "GET", "/api/static/" + topic + "/events", NO_BODY)
-                .body();
+    ServiceAnswer events(String topic) throws InterruptedException {
+        return call(surroundings.statusKanban().address(), "GET", "/api/static/" + topic + "/events", NO_BODY);
     }
 
     /** A file by the query of its link. */
-    HttpResponse<InputStream> file(String query) throws InterruptedException {
+    ServiceAnswer file(String query) throws InterruptedException {
         return call(surroundings.serviceBroker().address(), "GET", "/api/data?" + query, NO_BODY);
     }
 
@@ -87,35 +79,36 @@ final class ServiceCalls implements AutoCloseable {
         return read(call(surroundings.statusKanban().address(), method, path, body));
     }
 
-    private HttpResponse<InputStream> call(Optional<URI> service, String method, String path, byte[] body)
+    private ServiceAnswer call(Optional<URI> service, String method, String path, byte[] body)
             throws InterruptedException {
         URI address = service.orElseThrow(() -> Problem.unavailable("AION is starting"));
-        HttpResponse<InputStream> answer;
+        ServiceAnswer answer;
         try {
-            answer = client.send(
-                    HttpRequest.newBuilder(URI.create(address + path))
-                            .timeout(ANSWER_WITHIN)
-                            .header("Authorization", surroundings.token().authorization())
-                            .header("Content-Type", "application/json")
-                            .method(method, BodyPublishers.ofByteArray(body))
-                            .build(),
-                    BodyHandlers.ofInputStream());
+            answer = new ServiceRequest(method, address + path, ANSWER_WITHIN)
+                    .silence(SILENCE)
+                    .token(surroundings.token())
+                    .header("Content-Type", "application/json")
+                    .body(body)
+                    .send();
         } catch (IllegalArgumentException e) {
             throw Problem.badRequest("the address of the call has characters that no address has");
         } catch (IOException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
             throw Problem.unavailable("a service of AION does not answer at " + address);
         }
-        if (answer.statusCode() >= HttpStatus.BAD_REQUEST.value()) {
+        if (answer.isRefusal()) {
             throw Refusal.of(
-                    HttpStatus.valueOf(answer.statusCode()),
+                    HttpStatus.valueOf(answer.status()),
                     read(answer).path("detail").asString("AION's log says why"));
         }
         return answer;
     }
 
-    private static JsonNode read(HttpResponse<InputStream> answer) {
-        try (InputStream in = answer.body()) {
-            byte[] bytes = in.readNBytes(MAX_TOPIC_BYTES + 1);
+    private static JsonNode read(ServiceAnswer answer) {
+        try (answer) {
+            byte[] bytes = answer.body().readNBytes(MAX_TOPIC_BYTES + 1);
             if (bytes.length > MAX_TOPIC_BYTES) {
                 throw Refusal.of(
                         HttpStatus.CONTENT_TOO_LARGE, "the topic holds more than 1 MiB, the most that a page can read");
@@ -124,10 +117,5 @@ final class ServiceCalls implements AutoCloseable {
         } catch (IOException | JacksonException e) {
             throw Problem.unavailable("a service of AION broke off its answer");
         }
-    }
-
-    @Override
-    public void close() {
-        client.shutdownNow();
     }
 }

@@ -1,7 +1,7 @@
 package io.aion.avis.userpages;
 
+import io.aion.spring.ServiceAnswer;
 import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -119,9 +119,9 @@ final class TopicWatches implements AutoCloseable {
         }
 
         private void listenOnce() throws InterruptedException {
-            try (InputStream events = calls.events(topic)) {
+            try (ServiceAnswer events = calls.events(topic)) {
                 byte[] ignored = new byte[8192];
-                while (events.read(ignored) >= 0) {
+                while (events.body().read(ignored) >= 0) {
                     stale.release();
                 }
             } catch (IOException | ErrorResponseException e) {

@@ -3,19 +3,18 @@ package io.aion.send.workers;
 import io.aion.spring.ApiGuard;
 import io.aion.spring.ApiToken;
 import io.aion.spring.CallerHeaders;
+import io.aion.spring.ServiceAnswer;
+import io.aion.spring.ServiceRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.SocketTimeoutException;
-import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The HTTP interface of all services of this device. On {@link HttpURLConnection}, which keeps no thread while nobody calls. */
+/** The HTTP interface of all services of this device. */
 public final class DeviceApi {
 
     /** The headers of a call that cross to another device. */
@@ -44,27 +43,19 @@ public final class DeviceApi {
         if (!path.startsWith("/api/") || ApiGuard.isAmbiguous(path)) {
             return LinkAnswer.failed(400, "a call to another device needs a plain path below /api/");
         }
-        try {
-            long end = System.nanoTime() + within.toNanos();
-            HttpURLConnection connection = send(call, within);
-            int status = connection.getResponseCode();
-            if (String.valueOf(connection.getContentType()).startsWith("text/event-stream")) {
-                connection.disconnect();
+        long end = System.nanoTime() + within.toNanos();
+        try (ServiceAnswer answer = request(call, within).send()) {
+            if (answer.header("Content-Type").orElse("").startsWith("text/event-stream")) {
                 return LinkAnswer.failed(400, "events do not cross to another device; ask again and again instead");
             }
-            byte[] body = body(connection, status, call.limit(), end);
+            byte[] body = body(answer.body(), call.limit(), end);
             if (body.length > call.limit()) {
-                connection.disconnect();
                 return LinkAnswer.failed(
                         502, "the answer has more than " + call.limit() + " bytes; ask for less, or on that device");
             }
             Map<String, String> headers = new HashMap<>();
-            for (String name : ANSWERED) {
-                if (connection.getHeaderField(name) instanceof String value) {
-                    headers.put(name, value);
-                }
-            }
-            return new LinkAnswer(status, headers, body);
+            ANSWERED.forEach(name -> answer.header(name).ifPresent(value -> headers.put(name, value)));
+            return new LinkAnswer(answer.status(), headers, body);
         } catch (IllegalArgumentException e) {
             return LinkAnswer.failed(400, "this call can't be handed on: " + e.getMessage());
         } catch (SocketTimeoutException e) {
@@ -74,40 +65,26 @@ public final class DeviceApi {
         }
     }
 
-    private HttpURLConnection send(LinkCall call, Duration within) throws IOException {
-        HttpURLConnection connection =
-                (HttpURLConnection) URI.create(url + call.path()).toURL().openConnection(Proxy.NO_PROXY);
-        connection.setRequestMethod(call.method());
-        connection.setInstanceFollowRedirects(false);
-        connection.setConnectTimeout((int) within.toMillis());
-        connection.setReadTimeout((int) within.toMillis());
-        connection.setRequestProperty("Accept", "*/*");
+    private ServiceRequest request(LinkCall call, Duration within) {
+        ServiceRequest request = new ServiceRequest(call.method(), url + call.path(), within)
+                .header("Authorization", call.operator() ? token.authorization() : token.viewerAuthorization())
+                .body(call.body());
         for (String name : ASKED) {
             if (call.headers().get(name) instanceof String value) {
-                connection.setRequestProperty(name, value);
+                request.header(name, value);
             }
         }
-        connection.setRequestProperty(
-                "Authorization", call.operator() ? token.authorization() : token.viewerAuthorization());
-        if (!List.of("GET", "HEAD").contains(call.method())) {
-            // With a fixed length it does not send the call a second time if the answer is lost.
-            connection.setFixedLengthStreamingMode(call.body().length);
-            connection.setDoOutput(true);
-            connection.getOutputStream().write(call.body());
-        }
-        return connection;
+        return request;
     }
 
     /** Stops soon after the limit. */
-    private static byte[] body(HttpURLConnection connection, int status, int limit, long end) throws IOException {
+    private static byte[] body(InputStream in, int limit, long end) throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
-        try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-            byte[] piece = new byte[8 << 10];
-            for (int read; in != null && body.size() <= limit && (read = in.read(piece)) >= 0; ) {
-                body.write(piece, 0, read);
-                if (System.nanoTime() - end > 0) {
-                    throw new SocketTimeoutException();
-                }
+        byte[] piece = new byte[8 << 10];
+        for (int read; body.size() <= limit && (read = in.read(piece)) >= 0; ) {
+            body.write(piece, 0, read);
+            if (System.nanoTime() - end > 0) {
+                throw new SocketTimeoutException();
             }
         }
         return body.toByteArray();

@@ -1,11 +1,10 @@
 package io.aion.broker.reconciler;
 
+import io.aion.spring.ServiceAnswer;
+import io.aion.spring.ServiceRequest;
 import io.aion.topology.StuckQueue;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -13,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Asks the board of status-kanban which queues are stuck. Only the board reads the log, and so knows how long a handler usually
@@ -52,19 +50,11 @@ public final class StuckQueuePoller implements AutoCloseable {
     }
 
     private List<StuckQueue> ask() {
-        try {
-            // The JDK's HttpClient would keep threads and buffers between the calls.
-            HttpURLConnection call = (HttpURLConnection)
-                    URI.create(address + "/api/board/stuck").toURL().openConnection(Proxy.NO_PROXY);
-            call.setConnectTimeout(EVERY_MILLIS);
-            call.setReadTimeout(EVERY_MILLIS);
-            call.setInstanceFollowRedirects(false);
-
-            try (InputStream in = call.getInputStream()) {
-                List<StuckQueue> reports = List.of(JsonMapper.shared().readValue(in, StuckQueue[].class));
-                failures = 0;
-                return reports;
-            }
+        try (ServiceAnswer answer =
+                new ServiceRequest("GET", address + "/api/board/stuck", Duration.ofMillis(EVERY_MILLIS)).send()) {
+            List<StuckQueue> reports = List.of(answer.accepted().json(StuckQueue[].class));
+            failures = 0;
+            return reports;
         } catch (IOException | RuntimeException e) {
             // After a minute: status-kanban may start later than the broker.
             if (++failures == 60_000 / EVERY_MILLIS) {

@@ -5,15 +5,15 @@ import io.aion.avis.logs.lines.LogLine;
 import io.aion.avis.logs.store.Intake;
 import io.aion.avis.logs.store.LogWriter;
 import io.aion.json.JsonErrors;
+import io.aion.spring.ServiceAnswer;
+import io.aion.spring.ServiceRequest;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.OutputStream;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,15 +24,14 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Has the service broker tell what microservices print, from where it is stored on. One answer without an end, read by one
- * thread that sleeps while nothing is printed: {@code HttpURLConnection}, because each {@code HttpClient} has a thread that
- * never sleeps long.
+ * thread that sleeps while nothing is printed.
  */
 public final class OutputFeed implements AutoCloseable {
 
     private static final String CALL = "/api/output/lines";
-    private static final int CONNECT_MILLIS = 2_000;
+    private static final Duration CONNECT_WITHIN = Duration.ofSeconds(2);
     /** The broker says something every 10 s. */
-    private static final int SILENCE_MILLIS = 30_000;
+    private static final Duration SILENCE = Duration.ofSeconds(30);
 
     private final BrokerLocation broker;
     private final LogWriter writer;
@@ -75,9 +74,12 @@ public final class OutputFeed implements AutoCloseable {
         if (address.isEmpty()) {
             return;
         }
-        HttpURLConnection call = open(address.get());
-        try (BufferedReader lines =
-                new BufferedReader(new InputStreamReader(call.getInputStream(), StandardCharsets.UTF_8))) {
+        ServiceRequest request = new ServiceRequest("POST", address.get() + CALL, SILENCE)
+                .connectWithin(CONNECT_WITHIN)
+                .json(new Begin(reached));
+        try (ServiceAnswer answer = request.send()) {
+            BufferedReader lines =
+                    new BufferedReader(new InputStreamReader(answer.accepted().body(), StandardCharsets.UTF_8));
             for (String line = lines.readLine(); line != null && !intake.isClosed(); line = lines.readLine()) {
                 intake.works();
                 if (!line.isEmpty()) {
@@ -86,26 +88,7 @@ public final class OutputFeed implements AutoCloseable {
             }
         } catch (JacksonException e) {
             throw new IOException(JsonErrors.describe(e), e);
-        } finally {
-            call.disconnect();
         }
-    }
-
-    private HttpURLConnection open(URI address) throws IOException {
-        byte[] body = json.writeValueAsBytes(new Begin(reached));
-        HttpURLConnection call =
-                (HttpURLConnection) URI.create(address + CALL).toURL().openConnection(Proxy.NO_PROXY);
-        call.setConnectTimeout(CONNECT_MILLIS);
-        call.setReadTimeout(SILENCE_MILLIS);
-        call.setInstanceFollowRedirects(false);
-        call.setRequestMethod("POST");
-        call.setRequestProperty("Content-Type", "application/json");
-        call.setFixedLengthStreamingMode(body.length);
-        call.setDoOutput(true);
-        try (OutputStream out = call.getOutputStream()) {
-            out.write(body);
-        }
-        return call;
     }
 
     private void take(PrintedOutput printed) throws InterruptedException {

@@ -1,0 +1,39 @@
+package io.aion.avis.gateway;
+
+import io.aion.spring.Problem;
+import java.util.HashSet;
+import java.util.Set;
+
+/** The calls that the gateway is handing on, each on its own virtual thread. */
+final class RelayedCalls {
+
+    private final int most;
+    private final Set<Thread> threads = new HashSet<>();
+    private boolean closed;
+
+    RelayedCalls(int most) {
+        this.most = most;
+    }
+
+    /** For the call of this thread, which must {@link #leave} afterwards. */
+    synchronized void enter() {
+        if (closed) {
+            throw Problem.unavailable("avis-backend is stopping");
+        }
+        if (threads.size() == most) {
+            throw Problem.unavailable("avis-backend hands on " + most + " calls already, as many as"
+                    + " aion.avis-backend.gateway.calls allows; close a page");
+        }
+        threads.add(Thread.currentThread());
+    }
+
+    synchronized void leave() {
+        threads.remove(Thread.currentThread());
+    }
+
+    /** Ends what is under way: event streams would never end by themselves. */
+    synchronized void close() {
+        closed = true;
+        threads.forEach(Thread::interrupt);
+    }
+}
