@@ -9,6 +9,8 @@ import io.aion.avis.logs.lines.Output;
 import io.aion.avis.logs.store.LogWriter;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
+import io.aion.testing.OnMongoDb;
+import io.aion.testing.TestMongo;
 import java.io.BufferedReader;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -31,6 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Stored lines, as the page asks for them. */
 @Timeout(60)
+@OnMongoDb
 class LogsTest {
 
     private static final long BEGIN = Instant.parse("2026-01-31T10:00:00Z").toEpochMilli();
@@ -45,7 +48,7 @@ class LogsTest {
     @BeforeAll
     static void start() throws Exception {
         store = EmbeddedStore.open(StoreOptions.inMemory());
-        service = new Service(Composed.class, home, "--aion.mongodb.url=" + store.url() + "/logs");
+        service = new Service(Composed.class, home, "--aion.mongodb.url=" + TestMongo.insteadOf(store.url()) + "/logs");
         List<LogLine> lines = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
             lines.add(line("reader", i % 10 == 0 ? Level.ERROR : Level.INFO, i, "read Label " + i));

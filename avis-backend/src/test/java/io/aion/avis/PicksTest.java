@@ -12,6 +12,8 @@ import io.aion.spring.erase.Person;
 import io.aion.spring.erase.Wanted;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
+import io.aion.testing.OnMongoDb;
+import io.aion.testing.TestMongo;
 import java.io.BufferedReader;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -39,6 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Picks, as the page asks for them and changes them. */
 @Timeout(60)
+@OnMongoDb
 class PicksTest {
 
     @TempDir
@@ -50,7 +53,8 @@ class PicksTest {
     @BeforeAll
     static void start() {
         store = EmbeddedStore.open(StoreOptions.inMemory());
-        service = new Service(Composed.class, home, "--aion.mongodb.url=" + store.url() + "/picks");
+        service =
+                new Service(Composed.class, home, "--aion.mongodb.url=" + TestMongo.insteadOf(store.url()) + "/picks");
     }
 
     @AfterAll

@@ -8,6 +8,9 @@ import io.aion.avis.logs.lines.Output;
 import io.aion.avis.logs.store.LineErasure;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
+import io.aion.testing.OnMongoDb;
+import io.aion.testing.TestMongo;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@OnMongoDb
 class LineErasureTest {
 
     private static LogLine line(String service, long at, String text) {
@@ -36,7 +40,8 @@ class LineErasureTest {
     @Test
     void linesGoWhileOthersComeAndAfterARestartTheyAreStillGone() throws Exception {
         try (EmbeddedStore server = EmbeddedStore.open(StoreOptions.inMemory())) {
-            try (Logs logs = new Logs(server, "erase")) {
+            String url = TestMongo.insteadOf(server.url()) + "/erase";
+            try (Logs logs = new Logs(url, Clock.systemUTC())) {
                 LineErasure erasure = new LineErasure(logs.store, logs.index, logs.writer);
                 logs.writer
                         .write(List.of(
@@ -53,7 +58,7 @@ class LineErasureTest {
                 writer.join();
                 logs.writer.settled().get(30, TimeUnit.SECONDS);
             }
-            try (Logs again = new Logs(server, "erase")) {
+            try (Logs again = new Logs(url, Clock.systemUTC())) {
                 again.writer.loaded().get(30, TimeUnit.SECONDS);
                 assertThat(texts(again))
                         .hasSize(502)

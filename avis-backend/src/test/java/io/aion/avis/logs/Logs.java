@@ -27,7 +27,11 @@ final class Logs implements AutoCloseable {
     }
 
     Logs(EmbeddedStore server, String database, Clock clock) {
-        store = new LogStore(new LogStoreSettings(server.url() + "/" + database, Duration.ofSeconds(10)));
+        this(server.url() + "/" + database, clock);
+    }
+
+    Logs(String url, Clock clock) {
+        store = new LogStore(new LogStoreSettings(url, Duration.ofSeconds(10)));
         writer = new LogWriter(store, index, new Retention(Duration.ofDays(1).toMillis(), 100 << 20), clock, this::add);
         writer.start();
     }
