@@ -43,7 +43,7 @@ services:
     restart: unless-stopped
 
   mongo:
-    image: ${AION_MONGO_IMAGE:-mongo:8.0} # on a Raspberry Pi 4: mongo:4.4.18, the last one for its processor
+    image: ${AION_MONGO_IMAGE:-mongo:8.0} # on a Raspberry Pi 4: mongo:4.4.18, the last one for its processor; on Linux 6.19 to 7.0.13: mongo:7.0
     ports: ["127.0.0.1:27017:27017"]
     volumes:
       - mongo:/data/db

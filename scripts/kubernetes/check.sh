@@ -38,10 +38,22 @@ check() {
   if [ "$processor" = old ] && chooses_mongo; then
     say "  Its processor has neither AVX nor ARMv8.2; MongoDB 8.0 needs one of them. Using $old_mongo instead."
     mongo=$old_mongo
-    look "$(images_in "$manifest" | sed "s/^mongo:8.*/$mongo/")"
+    look "$(images_in "$manifest" | sed "s/^mongo:.*/$mongo/")"
+  elif images_in "$manifest" | grep -q '^mongo:8'; then
+    kernel_runs_mongo_8
   fi
   [ -z "$trouble" ] || fail "$trouble" "${advice[@]}"
   good "Node $node has all images, and all folders in /var/lib/aion/$namespace"
+}
+
+# kernel_runs_mongo_8: or ends with what to do. k8s/components/mongo-7.0 has the reason.
+kernel_runs_mongo_8() {
+  local kernel
+  kernel=$("$kubectl" get node "$node" -o 'jsonpath={.status.nodeInfo.kernelVersion}')
+  [[ $kernel =~ ^(6\.19|7\.0\.([0-9]|1[0-3]))([^0-9]|$) ]] || return 0
+  fail "Node $node has Linux $kernel. MongoDB 8.0 does not run on Linux 6.19 to 7.0.13. Nothing was applied." \
+    "  For a new AION, add the part mongo-7.0 and apply again:  make build-... WITH=mongo-7.0" \
+    "  MongoDB 7.0 can't read what 8.0 has stored. To keep that log, start the node with another kernel."
 }
 
 # chooses_mongo: MongoDB is to be there, and nobody has chosen which.

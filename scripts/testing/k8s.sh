@@ -213,7 +213,7 @@ test_k8s_certificates_are_made_and_renewed() {
   same "$(find "$own" -name '*.key' -not -path '*/secrets/*')" ""
 }
 
-# A kubectl that knows one node: its processor is $own/cpuinfo, its images are $own/has.
+# a_node CPUINFO IMAGES [KERNEL]: a kubectl that knows one such node.
 a_node() {
   local has="registry/aion-servicebroker redis:8.0 mongo:4.4.18 $2"
   mkdir -p "$own/bin"
@@ -224,6 +224,7 @@ case "\$*" in
   kustomize*) exec ${KUBECTL:-kubectl} "\$@" ;;
   *"get services"*) printf '{ip: "10.0.0.1", hostnames: ["rabbitmq"]}, ' ;;
   *"get events"*) ;;
+  *kernelVersion*) echo '${3:-6.1.0-37-amd64}' ;;
   *"get pod"*) i=0; echo "folders|registry/aion-servicebroker||Completed"
     for image in \$(sed -n 's/.* image: "\([^"]*\)".*/\1/p' "$own/pod"); do
       i=\$((i + 1))
@@ -265,6 +266,22 @@ test_k8s_chooses_the_mongodb_for_the_processor() {
   printf '%s\n' "      - image: registry/aion-servicebroker" "      - image: mongo:4.4.18" >"$manifest"
   (check 2>"$own/said" && same "$mongo" '') || bad "$(cat "$own/said")"
   has "$(cat "$project/k8s/base/mongo/statefulset.yaml")" "'$mongo_needs'"
+}
+
+test_k8s_refuses_mongodb_8_on_a_kernel_that_it_crashes_on() {
+  local kernel
+  for kernel in 6.19.14-200.fc43.x86_64 7.0.0-14-generic 7.0.13; do
+    a_node 'flags : avx' mongo:8.0 "$kernel"
+    refused check
+    has "$output" "WITH=mongo-7.0"
+  done
+  for kernel in 6.18.7 6.1.0-37-amd64 7.0.14 7.1.5-arch1-1; do
+    a_node 'flags : avx' mongo:8.0 "$kernel"
+    (check 2>"$own/said") || bad "$(cat "$own/said")"
+  done
+  a_node 'flags : avx' mongo:7.0 7.0.0-14-generic
+  sed -i s/mongo:8.0/mongo:7.0/ "$manifest"
+  (check 2>"$own/said") || bad "$(cat "$own/said")"
 }
 
 test_k8s_applies_the_mongodb_that_was_chosen() {
