@@ -24,9 +24,10 @@ case $(uname -s)-$(uname -m)-$(getconf LONG_BIT 2>/dev/null || echo 64) in
   *) jdk_url='' jdk_hash='' ;;
 esac
 
-# maven_program: mvn of the machine, else the one that was fetched.
+# maven_program: the one that was fetched, else mvn of the machine. The plugin for protobuf needs 3.8, and Ubuntu 22.04 has 3.6.
 maven_program() {
-  command -v mvn || { [ -x "$tools/maven/bin/mvn" ] && echo "$tools/maven/bin/mvn"; }
+  [ ! -x "$tools/maven/bin/mvn" ] || { echo "$tools/maven/bin/mvn" && return; }
+  [[ ! $(mvn --version 2>/dev/null) =~ Apache\ Maven\ 3\.[0-7]\. ]] && command -v mvn
 }
 
 # need_tools: a JDK and Maven are there when it returns. Asks once for both.
@@ -44,8 +45,8 @@ refuse_without() { # WHAT-JDK-SAID TOOL...
   local said=$1
   shift
   case " $* " in *" jdk "*) say "$said" ;; esac
-  case " $* " in *" maven "*) say "Maven is needed to build AION, and mvn is not on the path. This gets it:" \
-    "  sudo apt-get install maven        (or: sdk install maven)" ;; esac
+  case " $* " in *" maven "*) say "Maven 3.8 or newer is needed to build AION, and there is none on the path. This gets it:" \
+    "  sudo apt-get install maven        (Ubuntu 22.04 has an older one: sdk install maven, or AION_INSTALL=yes make build)" ;; esac
   exit 1
 }
 

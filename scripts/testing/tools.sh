@@ -34,12 +34,24 @@ test_tools_are_asked_for_not_taken() {
   has "$output" "sudo apt-get install maven"
 }
 
+test_tools_pass_over_a_maven_that_is_too_old() {
+  # shellcheck source=../building/tools.sh
+  . "$here/building/tools.sh"
+  tools=$own/tools PATH=$own:$PATH
+  maven_of() { printf '#!/bin/sh\necho "Apache Maven %s"\n' "$1" >"$own/mvn" && chmod +x "$own/mvn"; }
+  maven_of 3.6.3
+  refused maven_program
+  maven_of 3.10.1
+  same "$(maven_program)" "$own/mvn"
+}
+
 test_build_waits_for_another_one_of_the_clone() {
   command -v flock >/dev/null || { left_out "there is no flock"; return 0; }
   mkdir -p "$own"/{bin,project/module/target}
   cp -R "$here" "$own/project/"
   touch "$own/project/module/pom.xml"
-  printf '#!/bin/sh\necho begins >>%s\ntimeout 120 sh -c "until grep -qs under.way %s; do sleep 0.1; done"\necho ends >>%s\ntouch %s\n' "$own/built" "$own/first $own/second" "$own/built" "$own/project/module/target/module.jar" >"$own/bin/mvn"
+  # shellcheck disable=SC2016 # of that script
+  printf '#!/bin/sh\n[ "$1" != --version ] || exit 0\necho begins >>%s\ntimeout 120 sh -c "until grep -qs under.way %s; do sleep 0.1; done"\necho ends >>%s\ntouch %s\n' "$own/built" "$own/first $own/second" "$own/built" "$own/project/module/target/module.jar" >"$own/bin/mvn"
   chmod +x "$own/bin/mvn"
   local first second
   PATH=$own/bin:$PATH "$own/project/scripts/build" --if-needed module 2>"$own/first" &
