@@ -138,6 +138,22 @@ test_package_says_that_the_processor_is_another_one() {
   has "$output" "for linux/s390x, this machine is $(uname -s) $(uname -m)"
 }
 
+test_package_takes_the_file_of_aion_run_anywhere() {
+  mkdir -p "$own"/{bin,java/bin,scripts}
+  cp "$project/package/aion" "$own/bin/"
+  # shellcheck disable=SC2016 # of those scripts
+  printf '#!/bin/sh\nprintf "%%s|" "$@"\n' | tee "$own"/{java/bin/java,scripts/share-classes} >"$own/scripts/run"
+  chmod +x "$own"/{java/bin,scripts}/*
+  same "$("$own/bin/aion" run --ports 12000 "my file.yml" --for 5s)" "--ports|12000|--services|my file.yml|--for|5s|"
+  same "$("$own/bin/aion" run my.yml --ports 12000 -- echo --help)" "--services|my.yml|--ports|12000|--|echo|--help|"
+  refused "$own/bin/aion" run --port 12000
+  has "$output" "there is no option --port"
+  refused "$own/bin/aion" run a.yml b.yml
+  has "$output" "b.yml is a second one"
+  refused "$own/bin/aion" run a.yml --ports
+  has "$output" "--ports needs a value"
+}
+
 package_parts() {
   # shellcheck source=SCRIPTDIR/../../package/content.sh
   . "$project/package/content.sh"
