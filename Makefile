@@ -1,6 +1,6 @@
 # make help lists what there is. Recipes are scripts/*, which say more about themselves.
 .DEFAULT_GOAL := help
-.PHONY: help build clients lint test test-more test-long test-clients conformance system-test run format clean bench images docker-build docker-push package bundle build-single build-master build-worker apply apply-master apply-worker delete delete-master delete-worker status certificates directories backup restore
+.PHONY: help build clients lint test test-more test-mongodb test-long test-clients conformance system-test run format clean bench images docker-build docker-push package bundle build-single build-master build-worker apply apply-master apply-worker delete delete-master delete-worker status certificates directories backup restore
 MAKEFLAGS += --no-print-directory
 
 help: ## this list
@@ -22,8 +22,12 @@ lint: ## the usual linters on new code in every language, and its types; FIX=yes
 test: ## what shows a fault soonest: the tests of every part, on servers that it starts
 	@scripts/verify
 
-test-more: ## the rest: an older RabbitMQ, devices that are killed or full, new services in each language
+test-more: ## the rest: an older RabbitMQ, devices that are killed or full, new services in each language, the ready-mades
 	@scripts/verify --more
+	@scripts/verify -- sh -c 'microservices/test --tb=short && examples/camera-watch/run --test'
+
+test-mongodb: ## the log of kanban, the logs and erasure on a real MongoDB: the mongod of the path, or of AION_TEST_MONGOD
+	@scripts/verify --mongodb
 
 test-long: ## both, and the long forms: 20 rounds of each kill, a million documents, conformance, system-test
 	@scripts/verify --long

@@ -1,0 +1,130 @@
+"""Runs the suites of suites.toml that there is time for, and says at the end what ran, what failed and what was left out."""
+
+import argparse
+import contextlib
+import os
+import signal
+import subprocess
+import sys
+import time
+import tomllib
+from pathlib import Path
+
+from plan import Choice, Suite, Times, plan
+
+PROJECT = Path(__file__).resolve().parents[1]
+HOUR = 3600
+# CI is not told where a submission begins. One is made within three hours, and one that failed may be corrected twice.
+RECENT, EARLIER = 4 * HOUR, 14 * HOUR
+NOT_ON_THIS_MACHINE = 3  # exit code of .ci/install
+TIME_TO_TIDY = 60  # seconds in which a suite that is cut off ends its servers
+
+
+def note(text: str) -> None:
+    """One line of CI's own, among those of the suites."""
+    print(f"[ci] {text}", flush=True)
+
+
+def git(*arguments: str) -> str:
+    """What git prints."""
+    return subprocess.check_output(["git", *arguments], cwd=PROJECT, encoding="utf-8", errors="replace").strip()
+
+
+def commit_before(seconds: int) -> str:
+    """The newest commit that is this much older than HEAD. Empty if the clone has none."""
+    limit = int(git("log", "-1", "--format=%ct")) - seconds
+    return git("rev-list", "-1", "--first-parent", f"--min-age={limit}", "HEAD")
+
+
+def changed_since(commit: str) -> list[str]:
+    """The files that differ from that commit, committed or not; both names of a file that has moved. Without a commit, all files."""
+    tracked = git("diff", "-z", "--name-only", "--no-renames", commit, "--") if commit else git("ls-files", "-z")
+    return [*tracked.split("\0"), *git("ls-files", "-z", "--others", "--exclude-standard").split("\0")]
+
+
+def choose(suites: list[Suite], times: Times, since: str | None) -> list[Choice]:
+    """The plan for the state of this clone."""
+    base = since or commit_before(RECENT)
+    note(f"changes count since {git('log', '-1', '--format=%h (%s)', base) if base else 'the beginning'}")
+    earlier = [] if since else changed_since(commit_before(EARLIER))
+    return plan(suites, times, changed_since(base), earlier, turn=int(git("rev-list", "--count", base or "HEAD")))
+
+
+def run(command: list[str], limit: float) -> int | None:
+    """The exit code, or None if the command was cut off after `limit` seconds."""
+    process = subprocess.Popen(command, cwd=PROJECT, stdin=subprocess.DEVNULL, start_new_session=True)
+    try:
+        return process.wait(limit)
+    except subprocess.TimeoutExpired:
+        return None
+    finally:
+        if process.poll() is None:
+            end_group(process)
+
+
+def end_group(process: subprocess.Popen[bytes]) -> None:
+    """Asks all its processes to end, and kills those that stay."""
+    end = time.monotonic() + TIME_TO_TIDY
+    with contextlib.suppress(ProcessLookupError):
+        os.killpg(process.pid, signal.SIGTERM)
+        while time.monotonic() < end:
+            process.poll()
+            os.killpg(process.pid, 0)
+            time.sleep(0.1)
+        os.killpg(process.pid, signal.SIGKILL)
+    process.wait()
+
+
+def run_suite(suite: Suite, times: Times, began: float) -> tuple[str, str]:
+    """`passed`, `FAILED` or `left out`, and the words that go with it."""
+    if not times.may_start(suite, time.monotonic() - began):
+        return "left out", "this machine is less than half as fast as planned"
+    note(f"{suite.name}: {suite.command}")
+    installed = run([".ci/install", *suite.needs], times.whole_run - (time.monotonic() - began))
+    if installed == NOT_ON_THIS_MACHINE and not suite.always:
+        return "left out", "this machine can't run it; the reason stands above"
+    if installed != 0:
+        return "FAILED", "what it needs could not be installed"
+    start = time.monotonic()
+    code = run(["bash", "-c", suite.command], times.limit(suite, start - began))
+    took = f"{time.monotonic() - start:.0f} s (planned: {suite.seconds} s)"
+    if code is None:
+        return "FAILED", f"cut off after {took}"
+    return ("passed", took) if code == 0 else ("FAILED", f"ended with {code} after {took}")
+
+
+def main() -> int:
+    """The exit code: 1 if a suite has failed."""
+    began = time.monotonic()
+    table = tomllib.loads((PROJECT / ".ci/suites.toml").read_text("utf-8"))
+    times, suites = Times(**table["times"]), {name: Suite(name, **fields) for name, fields in table["suites"].items()}
+    parser = argparse.ArgumentParser(prog=".ci/run", description=__doc__)
+    parser.add_argument("names", nargs="*", metavar="SUITE", help=f"runs only these, of: {', '.join(suites)}")
+    parser.add_argument("--plan", action="store_true", help="prints what would run, and runs nothing")
+    parser.add_argument("--since", metavar="COMMIT", help="where the changes begin. Default: the last commit 4 hours or more before HEAD")
+    asked = parser.parse_args()
+    if unknown := [name for name in asked.names if name not in suites]:
+        parser.error(f"there is no suite {', '.join(unknown)}. There are: {', '.join(suites)}")
+    choices = [Choice(suites[name], True, "named") for name in asked.names] or choose(list(suites.values()), times, asked.since)
+    for choice in choices:
+        note(f"{'runs' if choice.runs else 'waits':6}{choice.suite.name:16}{choice.suite.seconds:5} s  {choice.reason}")
+    note(f"planned: {sum(choice.suite.seconds for choice in choices if choice.runs)} s")
+    if asked.plan:
+        return 0
+
+    outcomes = {choice.suite.name: run_suite(choice.suite, times, began) for choice in choices if choice.runs}
+    outcomes |= {choice.suite.name: ("left out", f"no time in this run; {choice.reason}") for choice in choices if not choice.runs}
+    note(f"after {time.monotonic() - began:.0f} s. `.ci/run SUITE` runs one alone:")
+    for name, (outcome, words) in outcomes.items():
+        note(f"{outcome:10}{name:16}{words}")
+    counted = [outcome for outcome, _ in outcomes.values()]
+    print(f"suites: {counted.count('passed')} passed, {counted.count('FAILED')} failed, {counted.count('left out')} skipped")
+    return int("FAILED" in counted)
+
+
+if __name__ == "__main__":
+    # The suite has a process group of its own, which `run` ends on the way out.
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
+    os.environ |= {"AION_INSTALL": "yes", "TESTCONTAINERS_RYUK_DISABLED": "true"}
+    os.environ.setdefault("TESTCONTAINERS_HOST_OVERRIDE", "localhost")
+    sys.exit(main())
