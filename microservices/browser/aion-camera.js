@@ -1,5 +1,19 @@
 // Sends this browser's camera and microphone to AION's ready-made microservice `browser`, or shows its live video. docs/guides/browser.md is the manual.
 // The syntax is that of 2017, so that an older browser gets as far as its sentence.
+// @ts-check
+
+/**
+ * @typedef {object} Options
+ * @property {string} [url]
+ * @property {string} [token]
+ * @property {(sentence: string, state: string) => void} [onStatus]
+ * @property {(metadata: object) => void} [onFrame]
+ * @property {HTMLVideoElement} [video]
+ *
+ * @typedef {{camera: string, microphone: boolean, pixels: number, sampleRate: number}} Settings
+ * @typedef {{tracks: MediaStreamTrack[], audio?: AudioContext, close(): void}} Devices
+ * @typedef {{label?: string, score?: number, box: number[]}} Box
+ */
 (function () {
   "use strict";
 
@@ -21,25 +35,33 @@
     unwanted: "No camera or microphone is wanted here: the setting 'camera' or 'microphone' is missing.",
     full: "Too many screens are connected, and this one joins when another leaves.",
   };
+  /** @typedef {keyof typeof SENTENCES} State */
+  /** @type {Record<number, State>} */
   const CLOSE_CODES = { 4401: "token", 4403: "origin", 4404: "unwanted", 4429: "full" };
   const RETRY_MS = 2000;
   const QUIET_MS = 8000; // four missed heartbeats
   const SILENT_MS = 5000; // without a frame
   const MAX_UNSENT = 256 * 1024; // bytes; beyond it, sound is dropped
-  const scriptUrl = document.currentScript ? document.currentScript.src : location.href;
+  const scriptUrl = document.currentScript instanceof HTMLScriptElement ? document.currentScript.src : location.href;
 
-  /** Keeps a WebSocket open. `handlers` has a function for each type of message, and `picture` for binary ones. */
+  /**
+   * Keeps a WebSocket open.
+   * @param {string} path
+   * @param {Options} options
+   * @param {Record<string, (message: any, socket: WebSocket) => unknown>} handlers one for each type of message, and `picture` for binary ones
+   */
   function connect(path, options, handlers) {
     const url = new URL(path, options.url || scriptUrl);
     url.protocol = url.protocol.replace("http", "ws");
     url.search = "token=" + encodeURIComponent(options.token || "");
-    let socket, timer, state;
+    let /** @type {WebSocket | null} */ socket, /** @type {number} */ timer, /** @type {State} */ state;
     const link = {
+      /** @param {State} next */
       say(next) {
         if (next !== state && options.onStatus) options.onStatus(SENTENCES[next], next);
         state = next;
       },
-      is: (some) => state === some,
+      is: (/** @type {State} */ some) => state === some,
       close() {
         clearTimeout(timer);
         if (!socket) return;
@@ -47,7 +69,7 @@
         socket.close();
         socket = null;
       },
-      /** Says why, and connects again. */
+      /** Says why, and connects again. @param {State} why */
       fail(why) {
         if (!socket) return;
         link.close();
@@ -60,12 +82,12 @@
       timer = setTimeout(link.fail, QUIET_MS, "offline");
     }
     function open() {
-      socket = new WebSocket(url.href);
+      const opened = (socket = new WebSocket(url.href));
       socket.onclose = (event) => link.fail(CLOSE_CODES[event.code] || "offline");
       socket.onmessage = ({ data }) => {
         expectMessage();
         const message = typeof data === "string" ? JSON.parse(data) : { type: "picture", blob: data };
-        if (handlers[message.type]) handlers[message.type](message, socket);
+        if (handlers[message.type]) handlers[message.type](message, opened);
       };
       expectMessage();
     }
@@ -74,12 +96,13 @@
     return link;
   }
 
+  /** @param {Options} options @param {State} why */
   function refuse(options, why) {
     if (options.onStatus) options.onStatus(SENTENCES[why], why);
     return () => {};
   }
 
-  /** A binary message: a letter for its kind, then the bytes. */
+  /** A binary message: a letter for its kind, then the bytes. @param {string} letter @param {Uint8Array} bytes */
   function binary(letter, bytes) {
     const message = new Uint8Array(1 + bytes.length);
     message[0] = letter.charCodeAt(0);
@@ -87,11 +110,14 @@
     return message;
   }
 
+  const penOf = (/** @type {HTMLCanvasElement} */ canvas) => /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d"));
+
+  /** @param {HTMLVideoElement} video @param {HTMLCanvasElement} canvas @param {number} pixels */
   function jpeg(video, canvas, pixels) {
     const scale = Math.min(1, pixels / Math.max(video.videoWidth, video.videoHeight));
     canvas.width = Math.round(video.videoWidth * scale);
     canvas.height = Math.round(video.videoHeight * scale);
-    canvas.getContext("2d").drawImage(video, 0, 0, canvas.width, canvas.height);
+    penOf(canvas).drawImage(video, 0, 0, canvas.width, canvas.height);
     // Not toBlob, which waits until the page is idle.
     const text = atob(canvas.toDataURL("image/jpeg", 0.8).split(",")[1]);
     const bytes = new Uint8Array(text.length);
@@ -99,13 +125,20 @@
     return bytes;
   }
 
-  /** Opens what the settings ask for, and plays the camera in `video`. */
+  /**
+   * Opens what the settings ask for, and plays the camera in `video`.
+   * @param {Settings} settings
+   * @param {HTMLVideoElement} video
+   * @param {string} workletUrl
+   * @param {(bytes: Uint8Array) => unknown} onSamples
+   */
   async function openDevices(settings, video, workletUrl, onSamples) {
     const facingMode = settings.camera === "back" ? "environment" : "user";
     const camera = settings.camera !== "none" && { facingMode, width: settings.pixels };
     // A model wants the sound as it is, not as it is cleaned for a call.
     const microphone = settings.microphone && { echoCancellation: false, noiseSuppression: false, autoGainControl: false };
     const stream = await navigator.mediaDevices.getUserMedia({ video: camera, audio: microphone });
+    /** @type {Devices} */
     const devices = {
       tracks: stream.getTracks(),
       close() {
@@ -118,6 +151,7 @@
       if (microphone) {
         const audio = (devices.audio = new AudioContext());
         await audio.audioWorklet.addModule(workletUrl);
+        /** @type {AudioWorkletNodeOptions} */
         const mono = { channelCount: 1, channelCountMode: "explicit", processorOptions: { rate: settings.sampleRate } };
         const worklet = new AudioWorkletNode(audio, "aion-microphone", mono);
         worklet.port.onmessage = ({ data }) => onSamples(new Uint8Array(data.buffer));
@@ -131,7 +165,10 @@
     return devices;
   }
 
-  /** Sends camera and microphone, as the microservice's settings say. Options: url, token, onStatus, video. Returns a function that stops it. */
+  /**
+   * Sends camera and microphone, as the microservice's settings say. Returns a function that stops it.
+   * @param {Options} options url, token, onStatus, video
+   */
   function send(options = {}) {
     if (window.isSecureContext === false) return refuse(options, "insecure");
     if (!navigator.mediaDevices) return refuse(options, "old");
@@ -139,16 +176,18 @@
     const canvas = document.createElement("canvas");
     const workletUrl = new URL("microphone.js", scriptUrl).href;
     // The devices stay open across connections, or some browsers would ask for permission each time.
-    let opening, devices, settings, sender, wakeLock;
+    let /** @type {Promise<Devices>} */ opening, /** @type {Devices | null} */ devices, /** @type {Settings | null} */ settings;
+    let /** @type {WebSocket} */ sender, /** @type {WakeLockSentinel} */ wakeLock;
     const release = () => opening && opening.then((opened) => opened.close()).catch(() => {});
-    const usable = () => devices.tracks.every((track) => track.readyState === "live" && !track.muted);
+    const usable = () => devices && devices.tracks.every((track) => track.readyState === "live" && !track.muted);
     const resume = () => devices && devices.audio && devices.audio.state !== "closed" && devices.audio.resume();
+    /** @param {Uint8Array} bytes */
     const sendSamples = (bytes) => sender && sender.readyState === WebSocket.OPEN && sender.bufferedAmount < MAX_UNSENT && sender.send(binary("S", bytes));
 
     function check() {
       if (!sender || sender.readyState !== WebSocket.OPEN) return;
       if (!usable()) return link.fail("unavailable");
-      link.say(devices.audio && devices.audio.state !== "running" ? "touch" : "sending");
+      link.say(devices && devices.audio && devices.audio.state !== "running" ? "touch" : "sending");
       // A phone turns its camera off with its screen.
       if (navigator.wakeLock && (!wakeLock || wakeLock.released)) navigator.wakeLock.request("screen").then((lock) => (wakeLock = lock), () => {});
     }
@@ -161,13 +200,13 @@
           settings = wanted;
           devices = null;
           if (!link.is("denied") && !link.is("unavailable")) link.say("asking");
-          opening = openDevices(settings, video, workletUrl, sendSamples);
+          opening = openDevices(wanted, video, workletUrl, sendSamples);
         }
         try {
           devices = await opening;
         } catch (error) {
           settings = null;
-          return link.fail(error.name === "NotAllowedError" ? "denied" : "unavailable");
+          return link.fail(/** @type {Error} */ (error).name === "NotAllowedError" ? "denied" : "unavailable");
         }
         if (!usable()) link.fail("unavailable");
         else if (socket.readyState === WebSocket.OPEN) socket.send("ready");
@@ -180,7 +219,7 @@
       alive: check,
       frame(_, socket) {
         if (video.paused) video.play().catch(() => {});
-        if (usable() && video.videoWidth) socket.send(binary("F", jpeg(video, canvas, settings.pixels)));
+        if (settings && usable() && video.videoWidth) socket.send(binary("F", jpeg(video, canvas, settings.pixels)));
         else link.fail("unavailable");
       },
     });
@@ -193,7 +232,10 @@
     };
   }
 
-  /** Each box is `{label, score, box: [left, top, right, bottom]}`, with its sides as fractions of the picture. */
+  /**
+   * @param {CanvasRenderingContext2D} pen
+   * @param {Box[]} boxes each `box` is `[left, top, right, bottom]`, as fractions of the picture
+   */
   function drawBoxes(pen, boxes) {
     const { width, height } = pen.canvas;
     const size = Math.max(12, Math.round(width / 45));
@@ -210,10 +252,14 @@
     }
   }
 
-  /** Draws the live video with its boxes into a canvas. Options: url, token, onStatus, onFrame. Returns a function that stops it. */
+  /**
+   * Draws the live video with its boxes into a canvas. Returns a function that stops it.
+   * @param {HTMLCanvasElement} canvas
+   * @param {Options} options url, token, onStatus, onFrame
+   */
   function watch(canvas, options = {}) {
     if (!window.createImageBitmap) return refuse(options, "old");
-    let metadata, shownAt;
+    let /** @type {{boxes?: Box[]}} */ metadata, /** @type {number} */ shownAt;
     const link = connect("watch", options, {
       start: () => (shownAt = performance.now()),
       alive: () => performance.now() - shownAt > SILENT_MS && link.say("silent"),
@@ -224,7 +270,7 @@
         socket.send("next");
         if (!picture) return;
         Object.assign(canvas, { width: picture.width, height: picture.height });
-        const pen = canvas.getContext("2d");
+        const pen = penOf(canvas);
         pen.drawImage(picture, 0, 0);
         picture.close();
         if (Array.isArray(metadata.boxes)) drawBoxes(pen, metadata.boxes);
@@ -236,5 +282,5 @@
     return link.close;
   }
 
-  window.AionCamera = { send, watch };
+  Object.assign(window, { AionCamera: { send, watch } });
 })();

@@ -19,10 +19,11 @@ test_lint_finds_faults_in_new_files_only() {
   [ "$languages" -eq 4 ] || left_out "$(grep -o '[^ ]*: left out.*' <<<"$output")"
   has "$output" "app/merged.md:1:<<<<<<< HEAD"
   lacks "$output" app/older
+  lacks "$output" app/checked-older
   lacks "$output" app/moved.sh
   found_by "Python" "app/newer.py:1:8: F401" "app/newer.py:4: error: Incompatible return value" "app/test_newer.py:1:8: F401"
   lacks "$output" "app/test_newer.py:4" # a test needs no types
-  found_by "JavaScript" "app/newer.js:1:1: 'missing' is not defined" "app/newer.ts(1,14): error TS2322"
+  found_by "JavaScript" "app/newer.js:1:1: 'missing' is not defined" "app/newer.ts(1,14): error TS2322" "app/checked-newer.js(3,14): error TS2322"
   found_by "Go" "app/newer.go:4:2: self-assignment of n" "app/newer.go:3:6: func newerOne is unused"
   found_by "Shell" "app/newer.sh:2:6: note: Double quote" "app/newer:2:6: note: Double quote"
 
@@ -50,13 +51,14 @@ a_project_to_lint() {
   git -C "$own/project" init -q
   echo .run >"$own/project/.gitignore"
   printf 'module app\n\ngo 1.19\n' >"$app/go.mod"
-  echo '{ "compilerOptions": { "strict": true, "types": [] } }' >"$app/tsconfig.json"
+  echo '{ "compilerOptions": { "strict": true, "allowJs": true, "noEmit": true, "types": [] } }' >"$app/tsconfig.json"
 }
 
 faulty() { # NAME
   printf 'import os\n\ndef %s(n: int) -> str:\n    return n\n' "$1" >"$app/$1.py"
   printf 'import os\n\n\ndef test_%s():\n    pass\n' "$1" >"$app/test_$1.py"
   printf 'missing("%s");\n' "$1" >"$app/$1.js"
+  printf '// @ts-check\n/** @type {number} */\nexport const %s = "text";\n' "$1" >"$app/checked-$1.js"
   printf 'export const %s: number = "text";\n' "$1" >"$app/$1.ts"
   printf 'package app\n\nfunc %sOne(n int) {\n\tn = n\n}\n' "$1" >"$app/$1.go"
   printf '#!/bin/sh\necho $%s\n' "$1" | tee "$app/$1" >"$app/$1.sh"
