@@ -1,105 +1,98 @@
-"""Reads the registers of a Modbus TCP device in a cycle, and writes those that the settings allow."""
+"""Reads the registers of Modbus devices in a cycle, and writes those that the settings allow."""
 
-import logging
-import re
-import socket
-import struct
-from collections.abc import Mapping
-from decimal import Decimal
-from typing import Any
+import contextlib
+import functools
+import math
+from collections import Counter
+from collections.abc import Callable, Mapping
+from typing import NamedTuple
 
-from pymodbus.client import ModbusTcpClient
-from pymodbus.exceptions import ModbusException, ModbusIOException
-from readymade.machine import ANSWER_LIMIT, Machine
-from readymade.memory import TYPES, MemoryConnection, Point
-from readymade.retry import TryLater
+from addresses import point
+from functions import read_bytes, write_bytes
+from line import Line, speaks_rtu, subject
+from options import ModbusSettings, UnitSettings
+from readymade.layouts import Point
+from readymade.machine import run_machine
+from readymade.machine_connection import SharedConnection, Unit
+from readymade.memory import BlockReader
+from readymade.schema import schema_of
 from readymade.service import Service
-from readymade.settings import Settings, load
-from readymade.values import ValueRefused, writables
-
-MAX_BYTES = 250  # 125 registers, the most that one answer holds
-ADDRESSES = 65_536
-AREAS = {"0": "coil", "1": "discrete", "3": "input", "4": "holding"}
-# Bytes of one address in a Point.
-WIDTHS = {"coil": 1, "discrete": 1, "input": 2, "holding": 2}
-ADDRESS = re.compile(r"(?:([a-z]+) +(\w+)|(\d)(\d+))(?:\.(\d+))?(?: +(\w+)(?:\[(\d+)\])?)?(?: *\* *(\S+))?")
-ILLEGAL_FUNCTION = 1
-# Exception codes of the Modbus application protocol, section 7.
-REFUSALS = {1: "illegal function", 2: "illegal data address", 3: "illegal data value", 4: "server device failure"}
-DELAYS = {5: "is busy", 6: "is busy", 10: "is a gateway without a path to this 'unit'", 11: "is a gateway whose 'unit' does not answer"}
+from readymade.settings import load
+from readymade.tags import with_tags
+from readymade.values import Reading, ValueRefused, writables
+from tag_list import dialect
 
 
-def point(text: str, order: str) -> Point:
-    """Of an address that the schema has accepted. `40001` counts from 1, `holding 0` from 0."""
-    area, offset, digit, number, bit, kind, length, factor = ADDRESS.fullmatch(text).groups()  # type: ignore[union-attr]
-    address = int(offset, 16 if "x" in offset else 10) if area else int(number) - 1
-    area = area or AREAS[digit]
-    width = WIDTHS[area]
-    code = "?" if bit or width == 1 else TYPES[(kind or "UINT").upper()]
-    size = int(length) + int(length) % 2 if length else max(struct.calcsize(f">{code}"), width)
-    return Point(area, address * width, size, code, int(bit or 0), Decimal(factor) if factor else None, order)
+class Device(NamedTuple):
+    """The Modbus side of a unit. It outlasts connections, so that the reader keeps what it has learnt."""
+
+    id: int
+    reader: BlockReader
+    writes: Mapping[str, Point]
 
 
-class ModbusConnection(MemoryConnection):
-    """Connects at once."""
+class ModbusConnection:
+    """A MachineConnection. Connects at once."""
 
-    def __init__(self, settings: Settings, reads: Mapping[str, Point], writes: Mapping[str, Point]) -> None:
-        super().__init__(reads, writes, MAX_BYTES)
-        self._unit = settings["unit"]
-        self._client = ModbusTcpClient(settings["host"], port=settings["port"], timeout=ANSWER_LIMIT, retries=0)
-        # pymodbus would only log why it can't connect.
-        self._client.socket = socket.create_connection((settings["host"], settings["port"]), ANSWER_LIMIT)
+    def __init__(self, settings: ModbusSettings, devices: Mapping[Unit, Device]) -> None:
+        self._line = Line(settings)
+        self._devices = devices
 
-    def read_bytes(self, area: str, start: int, size: int) -> bytes:
-        client, width = self._client, WIDTHS[area]
-        functions = {"coil": client.read_coils, "discrete": client.read_discrete_inputs, "input": client.read_input_registers}
-        answer = _accepted(self._ask(functions.get(area, client.read_holding_registers), start // width, count=size // width))
-        data = bytes(answer.bits[:size]) if width == 1 else struct.pack(f">{len(answer.registers)}H", *answer.registers)
-        if len(data) != size:
-            raise ValueRefused("the answer has another length than was asked for")
-        return data
+    def read(self, unit: Unit, spare: float) -> list[Reading]:
+        device = self._devices[unit]
 
-    def write_bytes(self, point: Point, data: bytes) -> None:
-        if point.area == "coil":
-            _accepted(self._ask(self._client.write_coil, point.start, value=bool(data[0])))
-            return
-        address, registers = point.start // 2, list(struct.unpack(f">{len(data) // 2}H", data))
-        # Some devices have only function 6, others only 16.
-        answer = self._ask(self._client.write_register, address, value=registers[0]) if len(registers) == 1 else None
-        if answer is None or (answer.isError() and answer.exception_code == ILLEGAL_FUNCTION):
-            answer = self._ask(self._client.write_registers, address, values=registers)
-        _accepted(answer)
+        def fetch(table: str, start: int, size: int) -> bytes:
+            nonlocal spare
+            wait, spare = spare, math.inf  # once it has answered, it is as good as the others
+            return read_bytes(self._line, device.id, table, start, size, wait)
+
+        return [device.reader.read(fetch)]
+
+    def prepare(self, unit: Unit, name: str, value: object) -> Callable[[], None]:
+        device = self._devices[unit]
+        target = device.writes[name]
+        data = target.layout.encode(value)
+        # A refusal is an answer too: some registers can only be written.
+        with contextlib.suppress(ValueRefused):
+            read_bytes(self._line, device.id, target.area, target.start, target.layout.size)
+        return lambda: write_bytes(self._line, device.id, target.area, target.start, data)
 
     def close(self) -> None:
-        self._client.close()
-
-    def _ask(self, function: Any, address: int, **arguments: Any) -> Any:
-        if address >= ADDRESSES:
-            raise ValueRefused(f"Modbus has only {ADDRESSES} addresses")
-        try:
-            return function(address, device_id=self._unit, **arguments)
-        except ModbusIOException:
-            raise TryLater(f"gives no valid answer within {ANSWER_LIMIT:.0f} s (check 'port' and 'unit')") from None
-        except ModbusException:
-            raise TryLater("has closed the connection") from None
+        self._line.close()
 
 
-def _accepted(answer: Any) -> Any:
-    if not answer.isError():
-        return answer
-    code = answer.exception_code
-    if code in DELAYS:
-        raise TryLater(DELAYS[code])
-    raise ValueRefused(f"{REFUSALS.get(code, 'refused')} (exception {code})")
+def devices_of(settings: ModbusSettings) -> dict[Unit, Device]:
+    """A key of an entry of `units` replaces the one beside `units`. Ends the process for faults that the schema can't see."""
+    several, devices = "units" in settings, {}
+    shared = _to_read(settings)
+    for entry in settings.get("units", [UnitSettings(unit=settings["unit"])]):
+        id, order = entry["unit"], entry.get("order", settings["order"])
+        name = entry.get("name", str(id)) if several else ""
+        called = f"unit {id}{f' ({name})' if 'name' in entry else ''} of " if several or "serial" in settings else ""
+        read = _to_read(entry) if "read" in entry or "tags" in entry else shared
+        unit = Unit(called + subject(settings), read, writables(entry.get("write", settings.get("write", {}))), name)
+        reader = BlockReader({key: point(text, order) for key, text in unit.read.items()}, 2 * settings["blockSize"])
+        devices[unit] = Device(id, reader, {key: point(one.address, order) for key, one in unit.write.items()})
+    faults = [f"'units' has the name '{name}' more than once" for name, count in Counter(unit.name for unit in devices).items() if count > 1]
+    faults += [f"{unit.subject} has neither 'read' nor 'write'" for unit in devices if not unit.read and not unit.write]
+    if several and settings["unit"] != 1:
+        faults.append("'unit' has no effect beside 'units'; make it an entry there")
+    if speaks_rtu(settings) and any(device.id == 0 for device in devices.values()):
+        faults.append("with RTU, 'unit' must not be 0: every device on the wire takes such a write, and none answers")
+    if faults:
+        raise SystemExit("; ".join(faults))
+    return devices
+
+
+def _to_read(keys: ModbusSettings | UnitSettings) -> dict[str, str]:
+    read, tags = keys.get("read", {}), keys.get("tags")
+    return with_tags(read, tags["file"], schema_of(__file__), functools.partial(dialect, tags)) if tags else read
 
 
 def main() -> None:
-    settings, service = load(__file__), Service()
-    logging.getLogger("pymodbus").setLevel(logging.CRITICAL)
-    reads = {name: point(text, settings["order"]) for name, text in settings.get("read", {}).items()}
-    writes = {name: point(one.address, settings["order"]) for name, one in writables(settings).items()}
-    name = f"the Modbus device {settings['host']}:{settings['port']}"
-    Machine(service, settings, name, lambda: ModbusConnection(settings, reads, writes)).run()
+    settings, service = load(__file__, ModbusSettings), Service()
+    devices = devices_of(settings)
+    run_machine(service, settings, SharedConnection(subject(settings), lambda: ModbusConnection(settings, devices)), list(devices))
 
 
 if __name__ == "__main__":

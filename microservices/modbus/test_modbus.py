@@ -1,9 +1,6 @@
 """Against the simulator, which is pymodbus's server. These tests also cover the rules that `s7` and `opcua` share with it."""
 
-import json
-import re
 import time
-from pathlib import Path
 
 import pytest
 from aion import ids
@@ -63,6 +60,15 @@ def test_each_form_of_address_and_type_is_read_in_few_requests(device, plc, prox
     assert metadata.pop("machine")["faults"] == {}
     assert metadata == {name: value for name, (_, value) in read.items()}
     assert len(requests) == 4
+
+
+def test_a_list_of_400_registers_is_read(device, plc, proxy, tmp_path):
+    plc.write_registers(499, [213])
+    (tmp_path / "meter.csv").write_text("Name;Register;Type;Factor\n" + "".join(f"v{n};{101 + n};S16;0,1\n" for n in range(400)))
+    start(device, proxy, tags={"file": str(tmp_path / "meter.csv"), "table": "holding", "countsFrom": 1})
+    metadata = device.take()["metadata"]
+    assert metadata.pop("machine")["faults"] == {}
+    assert metadata == {f"v{n}": 21.3 if n == 399 else 0 for n in range(400)}
 
 
 @pytest.mark.parametrize(("order", "stored"), [("CDAB", [0x0304, 0x0102]), ("BADC", [0x0201, 0x0403]), ("DCBA", [0x0403, 0x0201])])
@@ -195,13 +201,3 @@ def test_a_write_survives_a_closed_connection_but_is_never_repeated(device, plc,
     start(device, proxy, **settings)
     assert "delivered before" in until(lambda: dict([device.dead()]).get(redelivered))
     assert registers(plc, 10, 1) == [3]
-
-
-def test_the_schema_refuses_what_cannot_work():
-    keys = json.loads(Path(__file__).with_name("settings.json").read_text())["properties"]
-    wrong = {
-        "read": ["40000", "4001", "20001", "00001 INT", "40001.16", "40001 BYTE", "40001 BOOL", "40001 STRING", "40001 * 0", "40001 INT 0..5"],
-        "write": ["30001", "discrete 1", "40001.3", "40001 STRING[2] 0..5", "40001 INT 0.."],
-    }
-    for key, addresses in wrong.items():
-        assert [one for one in addresses if re.fullmatch(keys[key]["additionalProperties"]["pattern"], one)] == []

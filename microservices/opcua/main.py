@@ -1,29 +1,32 @@
 """Reads nodes of an OPC UA server in a cycle or by subscription, fetches their history after a break, and writes those that the settings allow."""
 
+import functools
 import heapq
 import itertools
-import logging
-import threading
-from collections import deque
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterator
 from datetime import UTC, datetime
 from operator import attrgetter
-from typing import Any
 
 from asyncua import Node, ua
+from asyncua.common.subscription import Subscription
 from asyncua.common.ua_utils import data_type_to_variant_type
-from readymade.machine import Machine, RetryTimer
-from readymade.retry import TIMEOUT, TryLater, log
+from changes import Changes
+from decoder import Decoder
+from limits import MONITOR, READ, OperationLimit
+from namespaces import Namespaces
+from readymade.machine import run_machine
+from readymade.machine_connection import RetryTimer, SharedConnection, Unit
+from readymade.retry import TIMEOUT, log
+from readymade.schema import schema_of
 from readymade.service import Service
-from readymade.settings import Settings, load
+from readymade.settings import load
+from readymade.tags import with_tags
 from readymade.values import Reading, Unreadable, ValueRefused, fitted, writables
-from samples import LatestSamples, Sample, grouped, sample
-from session import Certificates, call, close_session, open_session
+from samples import LatestSamples, Sample, grouped
+from session import Certificates, OpcUaSettings, call, close_session, open_session, subject
 
-NODES_PER_REQUEST = 100  # small servers refuse more
 HISTORY_PAGE = 200  # values of one node in one answer, and readings in one step
 SERVER_QUEUE = 100  # changes of one node that the server keeps between two notifications
-MAX_WAITING = 50_000  # changes in memory while RabbitMQ takes none; beyond that, the history has to fill the gap
 LONGEST_PUBLISHING = 1_000  # milliseconds
 # Format characters of `struct` for the types that can be written.
 CODES = {"Boolean": "?", "SByte": "b", "Byte": "B", "Int16": "h", "UInt16": "H", "Int32": "i", "UInt32": "I", "Int64": "q", "UInt64": "Q"}
@@ -31,66 +34,29 @@ CODES |= {"Float": "f", "Double": "d", "String": "s"}
 BY_TIME = attrgetter("time")
 
 
-def _chunks(names: Iterable[str]) -> list[list[str]]:
-    whole = list(names)
-    return [whole[at : at + NODES_PER_REQUEST] for at in range(0, len(whole), NODES_PER_REQUEST)]
-
-
-class Changes:
-    """Collects the notifications of a subscription. asyncua calls it on its own thread."""
-
-    def __init__(self, nodes: dict[str, Node]) -> None:
-        self._names: dict[Node, list[str]] = {}
-        for name, node in nodes.items():
-            self._names.setdefault(node, []).append(name)
-        self._waiting: deque[Sample] = deque()
-        self._silent = set(nodes)
-        self._ended = ""
-        self.complete = threading.Event()
-        """Set when each name has had a sample."""
-
-    def add(self, one: Sample) -> None:
-        if len(self._waiting) >= MAX_WAITING:
-            self._ended = "sends changes faster than the next service takes them"
-        if not self._ended:
-            self._waiting.append(one)
-        self._silent.discard(one.name)
-        if not self._silent:
-            self.complete.set()
-
-    async def take(self) -> list[Sample]:
-        """All that wait, in the order of arrival. On asyncua's thread, so that it does not divide a notification."""
-        if self._ended and not self._waiting:
-            raise TryLater(self._ended)
-        return [self._waiting.popleft() for _ in range(len(self._waiting))]
-
-    def datachange_notification(self, node: Node, _value: Any, data: Any) -> None:
-        for name in self._names[node]:
-            self.add(sample(name, data.monitored_item.Value))
-
-    def status_change_notification(self, _status: Any) -> None:
-        self._ended = "has stopped answering: the subscription has ended"
-
-
 class OpcUaConnection:
     """A MachineConnection. Connects at once."""
 
-    def __init__(self, settings: Settings, certificates: Certificates | None, latest: LatestSamples) -> None:
+    def __init__(self, settings: OpcUaSettings, certificates: Certificates | None, latest: LatestSamples, namespaces: Namespaces) -> None:
         self._settings = settings
+        self._addresses = settings.get("read", {})
         self._latest = latest
+        self._namespaces = namespaces
         self._together = settings["every"] / 2000
         self._client = call(open_session(settings, certificates))
-        self._nodes = {name: self._client.get_node(address) for name, address in settings.get("read", {}).items()}
-        self._writes = {name: self._client.get_node(one.address) for name, one in writables(settings).items()}
-        self._changes = Changes(self._nodes)
-        self._subscription: Any = None
+        self._decoder = Decoder(self._client)
+        self._nodes: dict[str, Node] = {}
+        self._unresolved: dict[str, Unreadable] = {}
+        self._changes = Changes(self._addresses)
+        self._subscription: Subscription | None = None
         self._refused: list[str] = []
+        self._polled: list[str] = []
         self._retry = RetryTimer()
         self._missed: Iterator[list[Sample]] | None = None
         self._first: dict[str, Sample] = {}
         self._later: list[Sample] = []
 
-    def read(self) -> list[Reading]:
+    def read(self, _unit: Unit, _spare: float) -> list[Reading]:
         """First the history since the last connection, then the present."""
         latest = self._latest
         latest.save(at_once=False)
@@ -99,63 +65,99 @@ class OpcUaConnection:
         if groups := list(itertools.islice(self._missed, HISTORY_PAGE)):
             return [latest.reading(group, group[-1].time, history=True) for group in groups]
         first, self._first = list(self._first.values()), {}
+        if not first and (self._refused or self._unresolved) and self._retry.due():
+            self._resolve()
+            self._subscribe(self._refused)
         if not self._subscription:
-            return [latest.reading(first or self._read_all(), datetime.now(UTC))]
+            return [latest.reading(first or self._read(self._addresses), datetime.now(UTC))]
         if first:
             return [latest.reading(first, max(map(BY_TIME, first)))]
-        if self._refused and self._retry.due():
-            self._subscribe(self._refused)
-        changes, self._later = self._later or call(self._changes.take()), []
+        changes, self._later = self._later or self._take_changes(), []
+        changes += [one for one in self._read(self._polled) if one.value != latest.samples[one.name].value]
         return [latest.reading(group, group[-1].time) for group in grouped(_in_order(changes), self._together)]
 
-    def prepare(self, name: str, value: Any) -> Callable[[], None]:
+    def prepare(self, unit: Unit, name: str, value: object) -> Callable[[], None]:
         """Asks for the node's type, because a server takes no other."""
-        node = self._writes[name]
-        data_type = call(self._client.read_attributes([node], ua.AttributeIds.DataType))[0]
+        node_id = self._node_ids()[name, unit.write[name].address]
+        if isinstance(node_id, Unreadable):
+            raise ValueRefused(node_id.reason)
+        node = self._client.get_node(node_id)
+        data_type, rank = (call(self._client.read_attributes([node], one))[0] for one in (ua.AttributeIds.DataType, ua.AttributeIds.ValueRank))
         _check(data_type.StatusCode)
         kind = call(data_type_to_variant_type(self._client.get_node(data_type.Value.Value)))
         if kind.name not in CODES:
             raise ValueRefused(f"AION can't write the type {kind.name}")
-        # Without a timestamp, which many PLCs refuse.
-        data = ua.DataValue(ua.Variant(fitted(value, CODES[kind.name]), kind))
+        if isinstance(rank.Value.Value, int) and rank.Value.Value >= 0:
+            raise ValueRefused("it is an array, which one value would replace")
+        # Without a status and a timestamp, which open62541 and many PLCs refuse.
+        data = ua.DataValue(ua.Variant(fitted(value, CODES[kind.name]), kind), StatusCode=None)
         return lambda: _check(call(self._client.write_values([node], [data], raise_on_partial_error=False))[0])
 
     def close(self) -> None:
         call(close_session(self._client))
 
+    def _node_ids(self) -> dict[tuple[str, str], ua.NodeId | Unreadable]:
+        return self._namespaces.resolve(call(self._client.get_namespace_array()))
+
+    def _resolve(self) -> None:
+        """A server that has just started may add its namespaces later."""
+        ids = self._node_ids()
+        found = {name: ids[name, address] for name, address in self._addresses.items()}
+        self._unresolved = {name: one for name, one in found.items() if isinstance(one, Unreadable)}
+        self._nodes = {name: self._client.get_node(one) for name, one in found.items() if name not in self._unresolved}
+
+    @functools.cached_property
+    def _read_limit(self) -> OperationLimit:
+        return OperationLimit(self._client, READ)
+
     def _begin(self) -> Iterator[list[Sample]]:
         """Takes the first sample of each name, and returns what the history has before them."""
+        self._resolve()
         readable = 1 << ua.AccessLevel.HistoryRead
-        levels = self._read_all(ua.AttributeIds.AccessLevel)
+        levels = self._read(self._addresses, ua.AttributeIds.AccessLevel)
         self._latest.with_history = {one.name for one in levels if isinstance(one.value, int) and one.value & readable}
-        for one in self._first_notifications() if self._settings["onlyChanges"] else self._read_all():
+        for one in self._first_notifications() if self._settings["onlyChanges"] else self._read(self._addresses):
             if self._first.setdefault(one.name, one) is not one:
                 self._later.append(one)
         known = self._latest.samples
         streams = [self._history(known[name], now) for name, now in self._first.items() if name in known and name in self._latest.with_history]
         return grouped(heapq.merge(*streams, key=BY_TIME), self._together)
 
-    def _read_all(self, attribute: ua.AttributeIds = ua.AttributeIds.Value) -> list[Sample]:
-        samples: list[Sample] = []
-        for names in _chunks(self._nodes):
-            samples += map(sample, names, call(self._client.read_attributes([self._nodes[name] for name in names], attribute)))
-        return samples
+    def _read(self, names: Collection[str], attribute: ua.AttributeIds = ua.AttributeIds.Value) -> list[Sample]:
+        return [self._decoder.sample(name, data) for name, data in self._read_raw(names, attribute).items()]
+
+    def _read_raw(self, names: Collection[str], attribute: ua.AttributeIds = ua.AttributeIds.Value) -> dict[str, ua.DataValue | Unreadable]:
+        asked = [name for name in names if name in self._nodes]
+        answers = self._read_limit.ask(lambda nodes: self._client.read_attributes(nodes, attribute), [self._nodes[name] for name in asked])
+        return dict(zip(asked, answers, strict=True)) | {name: self._unresolved[name] for name in names if name in self._unresolved}
 
     def _first_notifications(self) -> list[Sample]:
         self._subscription = call(self._client.create_subscription(min(self._settings["every"], LONGEST_PUBLISHING), self._changes))
-        self._subscribe(self._nodes)
+        self._subscribe(self._addresses)
         self._changes.complete.wait(TIMEOUT)
-        return call(self._changes.take())
+        return self._take_changes()
 
-    def _subscribe(self, wanted: Iterable[str]) -> None:
-        self._refused = []
-        for names in _chunks(wanted):
-            nodes = [self._nodes[name] for name in names]
-            results = call(self._subscription.subscribe_data_change(nodes, queuesize=SERVER_QUEUE, sampling_interval=self._settings["every"]))
-            for name, result in zip(names, results, strict=True):
-                if isinstance(result, ua.StatusCode):
-                    self._refused.append(name)
-                    self._changes.add(Sample(datetime.now(UTC), name, Unreadable(result.name)))
+    def _take_changes(self) -> list[Sample]:
+        return [self._decoder.sample(name, data) for name, data in call(self._changes.take())]
+
+    def _subscribe(self, names: Collection[str]) -> None:
+        if not self._subscription:
+            return
+        refused = {name: self._unresolved[name] for name in names if name in self._unresolved}
+        asked, beyond_limit = [name for name in names if name in self._nodes], []
+        for name in asked:
+            self._changes.expect(name, self._nodes[name])
+        request = functools.partial(self._subscription.subscribe_data_change, queuesize=SERVER_QUEUE, sampling_interval=self._settings["every"])
+        for name, result in zip(asked, OperationLimit(self._client, MONITOR).ask(request, [self._nodes[name] for name in asked]), strict=True):
+            if result == ua.StatusCode(ua.StatusCodes.BadTooManyMonitoredItems):
+                beyond_limit.append(name)
+            elif isinstance(result, ua.StatusCode):
+                refused[name] = Unreadable(result.name)
+        if beyond_limit:
+            log.warning("%s watches no more nodes, so AION reads %d of them in each cycle instead", subject(self._settings), len(beyond_limit))
+        self._refused, self._polled = list(refused), self._polled + beyond_limit
+        for name, data in (refused | self._read_raw(beyond_limit)).items():
+            self._changes.add(name, data)
 
     def _history(self, known: Sample, now: Sample) -> Iterator[Sample]:
         """The samples after `known`, up to and including `now`."""
@@ -177,7 +179,7 @@ class OpcUaConnection:
             call(self._client.nodes.server_state.read_value())  # raises if the session has ended: the next one asks again
             log.warning("the OPC UA server gives no history of '%s': %s; the break leaves a gap", name, ua.StatusCode(error.code).name)
             return []
-        return [sample(name, data) for data in getattr(result.HistoryData, "DataValues", None) or []]
+        return [self._decoder.sample(name, data) for data in getattr(result.HistoryData, "DataValues", None) or []]
 
 
 def _in_order(changes: list[Sample]) -> Iterator[Sample]:
@@ -194,12 +196,18 @@ def _check(status: ua.StatusCode | None) -> None:
 
 
 def main() -> None:
-    settings, service = load(__file__), Service()
-    logging.getLogger("asyncua").setLevel(logging.CRITICAL)
+    settings, service = load(__file__, OpcUaSettings), Service()
     certificates = Certificates(settings) if "certificate" in settings else None
-    latest = LatestSamples(service.here.data_path / ".latest", settings.get("read", {}))
-    name = f"the OPC UA server {settings['url']}"
-    Machine(service, settings, name, lambda: OpcUaConnection(settings, certificates, latest)).run(latest.save)
+    if "tags" in settings:
+        settings["read"] = with_tags(
+            settings.get("read", {}), settings["tags"]["file"], schema_of(__file__), lambda _: lambda row: row.get("address", "")
+        )
+    unit = Unit(subject(settings), settings.get("read", {}), writables(settings.get("write", {})))
+    latest = LatestSamples(service.here.data_path / ".latest", unit.read)
+    addresses = [*unit.read.items(), *((name, one.address) for name, one in unit.write.items())]
+    namespaces = Namespaces(service.here.data_path / ".namespaces", settings["url"], addresses)
+    connection = SharedConnection(unit.subject, lambda: OpcUaConnection(settings, certificates, latest, namespaces))
+    run_machine(service, settings, connection, [unit], latest.save)
 
 
 if __name__ == "__main__":

@@ -1,19 +1,15 @@
 """Single values of OPC UA with their times, and how they become readings."""
 
-import base64
 import json
 import os
 import time
-import uuid
 from collections.abc import Iterable, Iterator, Mapping
-from datetime import UTC, datetime
+from datetime import datetime
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from asyncua import ua
 from readymade.retry import log
-from readymade.template import as_text
-from readymade.values import Reading, Unreadable, ValueRefused, finite
+from readymade.values import Reading, plain
 
 SAVE_EVERY = 10.0  # seconds; spares flash memory, and a crash repeats this much history
 
@@ -23,37 +19,7 @@ class Sample(NamedTuple):
 
     time: datetime
     name: str
-    value: Any
-
-
-def sample(name: str, data: ua.DataValue) -> Sample:
-    """Of a server's answer. Its value is JSON, or Unreadable."""
-    at = data.SourceTimestamp or data.ServerTimestamp or datetime.now(UTC)
-    if data.StatusCode is not None and not data.StatusCode.is_good():
-        return Sample(at, name, Unreadable(data.StatusCode.name))
-    try:
-        return Sample(at, name, _json(data.Value.Value, data.Value.VariantType) if data.Value else None)
-    except ValueRefused as refusal:
-        return Sample(at, name, Unreadable(str(refusal)))
-
-
-def _json(value: Any, kind: ua.VariantType) -> Any:
-    match value:
-        case None | bool() | int() | str():
-            return value
-        case float():
-            return finite(value, kind == ua.VariantType.Float)
-        case list():
-            return [_json(inner, kind) for inner in value]
-        case datetime():
-            return as_text(value)
-        case bytes():
-            return base64.b64encode(value).decode()
-        case uuid.UUID():
-            return str(value)
-        case ua.LocalizedText():
-            return value.Text
-    raise ValueRefused(f"AION can't read the type {kind.name}; of a structure, name the nodes of its members")
+    value: object
 
 
 def grouped(samples: Iterable[Sample], seconds: float) -> Iterator[list[Sample]]:
@@ -96,17 +62,22 @@ class LatestSamples:
         if not self.with_history or not (at_once or time.monotonic() - self._saved_at >= SAVE_EVERY):
             return
         kept = (one for one in self.samples.values() if one.name in self.with_history)
-        text = json.dumps({one.name: (self._addresses[one.name], one.time.isoformat(), one.value) for one in kept}, default=lambda _: None)
+        text = json.dumps({one.name: (self._addresses[one.name], one.time.isoformat(), plain(one.value)) for one in kept})
         if text in (self._saved, "{}"):
             return
         self._saved_at = time.monotonic()
         try:
-            self._file.parent.mkdir(parents=True, exist_ok=True)
-            with open(part := self._file.with_suffix(".part"), "w") as file:
-                file.write(text)
-                file.flush()
-                os.fsync(file.fileno())
-            part.replace(self._file)
+            replace_file(self._file, text)
             self._saved = text
         except OSError as error:
             log.warning("%s can't be written, so a restart may repeat history: %s", self._file, error)
+
+
+def replace_file(file: Path, text: str) -> None:
+    """After a power cut, the file has the old text or the new one. Raises OSError."""
+    file.parent.mkdir(parents=True, exist_ok=True)
+    with open(part := file.with_suffix(".part"), "w") as output:
+        output.write(text)
+        output.flush()
+        os.fsync(output.fileno())
+    part.replace(file)

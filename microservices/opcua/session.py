@@ -2,18 +2,19 @@
 
 import asyncio
 import functools
+import logging
 import threading
 from collections.abc import Coroutine
-from typing import Any, TypeVar
+from typing import Any, Literal, NotRequired, TypedDict, TypeVar
 
 from asyncua import Client, ua
 from asyncua.crypto import security_policies
 from cryptography import x509
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import rsa
-from readymade.machine import ANSWER_LIMIT
+from readymade.machine import MachineSettings
+from readymade.machine_connection import ANSWER_LIMIT
 from readymade.retry import TIMEOUT, TryLater
-from readymade.settings import Settings
 
 SESSION_MILLISECONDS = 30_000  # a PLC has few sessions, and keeps that of a cut connection for so long
 WATCHDOG = 10.0  # seconds between two probes of a connection, and for the answer to one
@@ -28,8 +29,34 @@ WRONG_USER = ("BadUserAccessDenied", "BadIdentityTokenRejected", "BadIdentityTok
 T = TypeVar("T")
 
 
+class Tags(TypedDict):
+    """A CSV file of values to read."""
+
+    file: str
+
+
+class OpcUaSettings(MachineSettings):
+    """The keys of settings.json, with their defaults filled in."""
+
+    url: str
+    tags: NotRequired[Tags]
+    username: NotRequired[str]
+    password: NotRequired[str]
+    certificate: NotRequired[str]
+    privateKey: NotRequired[str]
+    serverCertificate: NotRequired[str]
+    policy: str
+    mode: str
+
+
+def subject(settings: OpcUaSettings) -> str:
+    """What sentences call the server."""
+    return f"the OPC UA server {settings['url']}"
+
+
 @functools.cache
 def _loop() -> asyncio.AbstractEventLoop:
+    logging.getLogger("asyncua").setLevel(logging.CRITICAL)
     loop = asyncio.new_event_loop()
     threading.Thread(target=loop.run_forever, daemon=True).start()
     return loop
@@ -43,8 +70,8 @@ def call(request: Coroutine[Any, Any, T]) -> T:
 class Certificates:
     """Those of the settings, in DER. Ends the process if one is wrong."""
 
-    def __init__(self, settings: Settings) -> None:
-        own, server = (_certificate(settings, name) for name in ("certificate", "serverCertificate"))
+    def __init__(self, settings: OpcUaSettings) -> None:
+        own, server = _certificate(settings, "certificate"), _certificate(settings, "serverCertificate")
         try:
             key = serialization.load_pem_private_key(settings["privateKey"].encode(), None)
         except (TypeError, ValueError):
@@ -54,21 +81,40 @@ class Certificates:
         names = [one.value for one in own.extensions if isinstance(one.value, x509.SubjectAlternativeName)]
         uris = names[0].get_values_for_type(x509.UniformResourceIdentifier) if names else []
         if not uris:
-            raise SystemExit("the setting 'certificate' has no URI in its subjectAltName, which OPC UA needs; docs/ready-made/machines.md shows how to make one")
+            raise SystemExit(
+                "the setting 'certificate' has no URI in its subjectAltName, which OPC UA needs; docs/ready-made/machines.md shows how to make one"
+            )
         der = serialization.Encoding.DER
         self.uri: str = uris[0]
         self.own, self.server = own.public_bytes(der), server.public_bytes(der)
         self.key = key.private_bytes(der, serialization.PrivateFormat.PKCS8, serialization.NoEncryption())
 
 
-def _certificate(settings: Settings, name: str) -> x509.Certificate:
+def _certificate(settings: OpcUaSettings, name: Literal["certificate", "serverCertificate"]) -> x509.Certificate:
     try:
         return x509.load_pem_x509_certificate(settings[name].encode())
     except ValueError:
         raise SystemExit(f"the setting '{name}' is not a certificate in PEM; write ${{secret:name}}, and put the file into that secret") from None
 
 
-async def open_session(settings: Settings, certificates: Certificates | None) -> Client:
+class _Client(Client):
+    async def open_secure_channel(self, renew: bool = False) -> None:
+        """Servers refuse a certificate with an error, by closing, or with a ServiceFault, for which asyncua has only an AssertionError."""
+        if renew or self.security_policy.Mode == ua.MessageSecurityMode.None_:
+            return await super().open_secure_channel(renew)
+        protocol = self.uaclient.protocol
+        deliver = protocol._call_callback
+        protocol._call_callback = lambda request, body: protocol.check_answer(body, "") and deliver(request, body)
+        try:
+            await super().open_secure_channel()
+        except (ua.UaStatusCodeError, ConnectionError) as error:
+            reason = ua.StatusCode(error.code).name if isinstance(error, ua.UaStatusCodeError) else "it closes the connection"
+            raise TryLater(f"refuses the secure channel: {reason} (it must trust 'certificate')") from None
+        finally:
+            protocol._call_callback = deliver
+
+
+async def open_session(settings: OpcUaSettings, certificates: Certificates | None) -> Client:
     """A new client, which never reconnects: asyncua's own reconnecting can end subscriptions silently. Raises TryLater if it is refused."""
     policy = POLICIES[settings["policy"]] if certificates else security_policies.SecurityPolicyNone
     mode = ua.MessageSecurityMode[settings["mode"] if certificates else "None_"]
@@ -78,7 +124,7 @@ async def open_session(settings: Settings, certificates: Certificates | None) ->
         offers = sorted({f"{one.SecurityPolicyUri.rpartition('#')[2]} with {one.SecurityMode.name.strip('_')}" for one in endpoints})
         raise TryLater(f"offers only {', '.join(offers)} (check 'certificate', 'policy' and 'mode')")
     # A small PLC needs seconds for the RSA of a new session.
-    client = Client(settings["url"], TIMEOUT, watchdog_intervall=WATCHDOG)
+    client = _Client(settings["url"], TIMEOUT, watchdog_intervall=WATCHDOG)
     client.name = client.description = "AION"
     client.session_timeout = SESSION_MILLISECONDS
     if "username" in settings:

@@ -2,12 +2,17 @@
 
 import subprocess
 from datetime import UTC, datetime, timedelta
+from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
 from asyncua import sync, ua
+from asyncua.common import structures104
+from asyncua.common.utils import ServiceError
 from asyncua.crypto.permission_rules import User, UserRole
-from conftest import Proxy, free_port, installed, simulator, until
+from conftest import PATIENCE, Proxy, free_port, installed, listens, simulator, until
+from conftest import server as started
+from namespaces import Namespaces
 
 KINDS = ua.VariantType
 BEGIN = datetime(2026, 1, 1, tzinfo=UTC)
@@ -64,7 +69,7 @@ def plc(pems):
         return count
 
     with server:
-        yield SimpleNamespace(port=port, url=f"opc.tcp://127.0.0.1:{port}", add=add, historized=historized)
+        yield SimpleNamespace(server=server, port=port, url=f"opc.tcp://127.0.0.1:{port}", add=add, historized=historized)
 
 
 def test_the_simulator_is_read_and_written(device):
@@ -84,30 +89,110 @@ def test_types_faults_and_a_node_that_comes_later(device, plc):
         "text": (ua.LocalizedText("温度"), None, "温度"),
         "bytes": (b"\xff", None, "/w=="),
         "nan": (float("nan"), None, None),
-        "structure": (ua.Range(0, 1), None, None),
+        "range": (ua.Range(0, 1), None, {"Low": 0, "High": 1}),
+        "zones": ([180.0, float("nan"), 182.0], None, [180, None, 182]),
     }
     for name, (value, kind, _) in values.items():
         plc.add(name, value, kind)
-    device.start("opcua", {"url": plc.url, "read": {name: f"ns=1;s={name}" for name in [*values, "later"]}, "every": 20, "onlyChanges": True})
+    uncertain = ua.StatusCode(ua.StatusCodes.UncertainEngineeringUnitsExceeded)
+    plc.add("level", 0.0).write_value(ua.DataValue(ua.Variant(101.5), uncertain))
+    plc.server.nodes.objects.add_variable(ua.ByteStringNodeId(b"\xff\x00", 1), "opaque", 3)
+    read = {name: f"ns=1;s={name}" for name in [*values, "level"]} | {"opaque": "ns=1;b=/wA=", "later": "ns=1;s=later", "late": "nsu=urn:late;i=1"}
+    device.start("opcua", {"url": plc.url, "read": read, "every": 20, "onlyChanges": True})
     metadata = device.take_where(lambda got: got["real"])
     faults = metadata.pop("machine")["faults"]
-    assert metadata == {name: expected for name, (_, _, expected) in values.items()} | {"later": None}
-    assert "NaN" in faults["nan"] and "members" in faults["structure"] and faults["later"] == "BadNodeIdUnknown"
+    assert metadata == {name: expected for name, (_, _, expected) in values.items()} | {"level": 101.5, "opaque": 3, "later": None, "late": None}
+    assert faults == {
+        "nan": "it is NaN, which is no number",
+        "zones": "at 1, it is NaN, which is no number",
+        "level": uncertain.name,
+        "later": "BadNodeIdUnknown",
+        "late": "the server has no namespace urn:late",
+    }
     plc.add("later", 5)
-    assert device.take_where(lambda got: got["later"] == 5)["real"] == 21.3
+    plc.server.nodes.objects.add_variable(ua.NodeId(1, plc.server.register_namespace("urn:late")), "late", 6)
+    assert device.take_where(lambda got: got["later"] == 5 and got["late"] == 6)["real"] == 21.3
     assert device.log.count("'later'") == 1
 
 
-def test_a_write_has_the_type_of_its_node(device, plc):
+def test_a_write_has_the_type_of_its_node_and_no_status(device, plc):
     speed = plc.add("speed", 0, KINDS.Int16, writable=True)
     plc.add("fixed", 0)
-    device.start("opcua", {"url": plc.url, "write": {name: f"ns=1;s={name}" for name in ("speed", "fixed", "absent")}, "maxAge": 3600})
-    for metadata, reason in [({"speed": 40000}, "does not fit"), ({"speed": 1, "absent": 1}, "BadNodeIdUnknown"), ({"fixed": 1}, "AccessDenied")]:
-        device.put(metadata)
-        assert reason in device.dead()[1]
-    assert speed.read_value() == 0
-    device.handled(device.put({"speed": 12.0}))
+    plc.add("recipe", [1, 2], KINDS.Int16, writable=True).write_value_rank(1)
+    sent = []
+    with Proxy(plc.port) as proxy:
+        proxy.cut_after = sent.append
+        write = {name: f"ns=1;s={name}" for name in ("speed", "fixed", "absent", "recipe")}
+        device.start("opcua", {"url": f"opc.tcp://127.0.0.1:{proxy.port}", "write": write, "maxAge": 3600})
+        refused = {
+            "does not fit": {"speed": 40000},
+            "BadNodeIdUnknown": {"speed": 1, "absent": 1},
+            "AccessDenied": {"fixed": 1},
+            "array": {"recipe": 1},
+        }
+        for reason, metadata in refused.items():
+            device.put(metadata)
+            assert reason in device.dead()[1]
+        assert speed.read_value() == 0
+        device.handled(device.put({"speed": 12.0}))
     assert speed.read_data_value().Value == ua.Variant(12, KINDS.Int16)
+    assert any(request.endswith(bytes([1, KINDS.Int16.value, 12, 0])) for request in sent)  # the mask 1 says that only a value follows
+
+
+def test_structures_within_the_limits_of_a_server(device, plc, monkeypatch):
+    server, field = plc.server, structures104.new_struct_field
+    axis = sync.new_struct(server, 1, "Axis", [field("Speed", KINDS.Float), field("Note", KINDS.String, optional=True)])[0]
+    sync.new_struct(server, 1, "Robot", [field("Name", KINDS.String), field("Axes", axis.nodeid, array=True)])
+    server.load_data_type_definitions()
+    plc.add("robot", ua.Robot("R1", [ua.Axis(Speed=21.3), ua.Axis(Speed=float("inf"), Note="hot")]))
+    unwatched = [plc.add(f"many{n}", n) for n in range(4)][-1]
+    server.get_node(ua.ObjectIds.Server_ServerCapabilities_OperationLimits_MaxNodesPerRead).write_value(2, KINDS.UInt32)
+    inner, sizes = server.aio_obj.iserver, []
+    read, monitor = inner.attribute_service.read, inner.subscription_service.create_monitored_items
+
+    async def monitor_few(request):
+        """A limit for one call that is not announced, and one node too many."""
+        if len(request.ItemsToCreate) > 1:
+            raise ServiceError(ua.StatusCodes.BadTooManyOperations)
+        if request.ItemsToCreate[0].ItemToMonitor.NodeId == unwatched.nodeid:
+            return [ua.MonitoredItemCreateResult(ua.StatusCode(ua.StatusCodes.BadTooManyMonitoredItems))]
+        return await monitor(request)
+
+    monkeypatch.setattr(inner.attribute_service, "read", lambda request: sizes.append(len(request.NodesToRead)) or read(request))
+    monkeypatch.setattr(inner.subscription_service, "create_monitored_items", monitor_few)
+    names = ["robot", *(f"many{n}" for n in range(4))]
+    device.start("opcua", {"url": plc.url, "read": {name: f"ns=1;s={name}" for name in names}, "every": 20, "onlyChanges": True})
+    first = device.take()["metadata"]
+    assert first["robot"] == {"Name": "R1", "Axes": [{"Speed": 21.3, "Note": None}, {"Speed": None, "Note": "hot"}]}
+    assert first["machine"]["faults"] == {"robot": "at Axes, at 1, at Speed, it is infinite, which is no number"}
+    assert [first[name] for name in names[1:]] == [0, 1, 2, 3] and max(sizes) == 2
+    unwatched.write_value(7)
+    device.take_where(lambda values: values["many3"] == 7)
+
+
+def test_look_browses_below_a_node(plc):
+    space = plc.server.register_namespace("urn:line")
+    line = plc.server.nodes.objects.add_object(ua.NodeId("Line", space), "Line")
+    for machine, degrees in (("Press", 40.0), ("Oven", 850.0)):
+        line.add_object(ua.NodeId(machine, space), machine).add_variable(ua.NodeId(f"{machine} #1", space), "T.1", degrees)
+    command = [Path(__file__).parent.with_name("run"), "--look", "opcua", "--url", plc.url, "nsu=urn:line;s=Line"]
+    assert subprocess.check_output(command, text=True, timeout=PATIENCE).splitlines() == [
+        "read:",
+        '  Press_T_1: "nsu=urn:line;s=Press #1"  # 40.0',
+        '  Oven_T_1: "nsu=urn:line;s=Oven #1"    # 850.0',
+    ]
+
+
+def test_an_index_keeps_its_meaning_across_restarts(tmp_path, caplog):
+    def resolved(address, *uris):
+        return Namespaces(tmp_path / ".namespaces", "opc.tcp://plc", [("t", address)]).resolve(["ua", "own", *uris])["t", address]
+
+    assert resolved("ns=2;s=T", "urn:press", "urn:oven") == ua.NodeId("T", 2) and not caplog.text
+    assert resolved("ns=2;s=T", "urn:oven", "urn:press") == ua.NodeId("T", 3)
+    assert "urn:press has moved from ns=2 to ns=3" in caplog.text
+    assert resolved("ns=2;s=T", "urn:oven").reason == "the server has no namespace urn:press; if urn:oven is right now, write that after nsu="
+    assert resolved("nsu=urn:a%3Bb;s=T;1", "urn:oven", "urn:a;b") == ua.NodeId("T;1", 3)
+    assert resolved("ns=2;s=T", "urn:oven") == ua.NodeId("T", 2)
 
 
 @pytest.mark.parametrize("subscribe", [True, False])
@@ -167,3 +252,29 @@ def test_security(device, plc, pems, changed, sentence):
             # The name of the user shows whether messages are encrypted.
             assert (b"press" in b"".join(sent)) == (changed.get("mode") == "Sign")
     assert b"sesame" not in b"".join(sent)
+
+
+def test_against_node_opcua(device, pems, tmp_path):
+    """A second implementation. Installing it takes longer than all these tests, so it runs only where it is installed."""
+    node = installed("node", "nodejs")
+    if subprocess.run([node, "-e", "require.resolve('node-opcua')"], capture_output=True, check=False).returncode:
+        pytest.skip("left out: there is no node-opcua (npm install --prefix FOLDER node-opcua@2.182.2, and NODE_PATH=FOLDER/node_modules)")
+    port = free_port()
+    command, url = [node, Path(__file__).with_name("test_node_opcua.cjs"), str(port), tmp_path], f"opc.tcp://127.0.0.1:{port}"
+    read = {"index": "ns=4;s=Temperature", "uri": "nsu=urn:press;s=Temperature"} | {name: f"nsu=urn:press;s={name}" for name in ("Level", "Scan")}
+    with started([*command, "press", "oven"], lambda: listens(port)):
+        device.start("opcua", {"url": url, "read": read, "write": {"set": "ns=4;s=Temperature"}, "every": 100, "onlyChanges": True, "maxAge": 3600})
+        first = device.take_where(lambda values: values["Scan"])
+        assert first.pop("machine")["faults"] == {"Level": "UncertainEngineeringUnitsExceeded"}
+        sighting = {"Antenna": 1, "Strength": -60, "Timestamp": "1970-01-01T00:00:01.000Z", "CurrentPowerLevel": 3}
+        scan = {"CodeType": "EPC", "ScanData": {"String": "A7"}, "Timestamp": sighting["Timestamp"], "Location": None, "Sighting": [sighting]}
+        assert first == {"index": 40, "uri": 40, "Level": 101.5, "Scan": scan}
+    with started([*command, "oven", "press"], lambda: listens(port)):
+        device.logs("urn:press has moved from ns=4 to ns=5")
+        device.put({"set": 41})
+        last = device.take_where(lambda values: 40 not in (values["index"], values["uri"]))
+        assert (last["index"], last["uri"], last["Scan"]) == (41, 41, scan)
+        device.stop()
+        own = {"certificate": pems["device.pem"], "privateKey": pems["device.key"]}
+        device.start("opcua", {"url": url, "read": read, "serverCertificate": (tmp_path / "pki/own/certs/certificate.pem").read_text(), **own})
+        device.logs("refuses the secure channel: BadSecurityChecksFailed (it must trust 'certificate')")

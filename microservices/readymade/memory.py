@@ -1,95 +1,28 @@
-"""Machines whose values are bytes at addresses, as with Modbus and S7: their types, and reading in blocks."""
+"""Reading in blocks, for machines whose values are bytes at addresses, as with Modbus and S7."""
 
 import contextlib
-import struct
-from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
 from datetime import UTC, datetime
-from decimal import Decimal
-from typing import Any
 
-from readymade.machine import RetryTimer
-from readymade.values import Reading, Unreadable, ValueRefused, finite, fitted, number
+from readymade.layouts import Point
+from readymade.machine_connection import AskAgain, NoAnswer, RetryTimer
+from readymade.values import Reading, Unreadable, ValueRefused
 
 MAX_GAP = 20  # bytes between two values of a block; reading them costs less than another request
-
-# The names of IEC 61131-3, then those of Modbus manuals, with their format characters of `struct`.
-TYPES = {"BOOL": "?", "SINT": "b", "INT": "h", "DINT": "i", "LINT": "q", "USINT": "B", "UINT": "H", "UDINT": "I", "ULINT": "Q"}
-TYPES |= {"BYTE": "B", "WORD": "H", "DWORD": "I", "LWORD": "Q", "REAL": "f", "LREAL": "d", "TIME": "i", "STRING": "s"}
-TYPES |= {"INT16": "h", "INT32": "i", "INT64": "q", "UINT16": "H", "UINT32": "I", "UINT64": "Q", "FLOAT32": "f", "FLOAT64": "d"}
-
-
-@dataclass(frozen=True)
-class Point:
-    """Where a value is, and how its bytes are to be understood."""
-
-    area: str
-    start: int
-    """In bytes."""
-    size: int
-    code: str
-    """A value of TYPES."""
-    bit: int = 0
-    factor: Decimal | None = None
-    order: str = "ABCD"
-    """How the machine stores the bytes of a number, where A is the most significant."""
-    counted: bool = False
-    """A text begins with its capacity and its length, as in S7. Otherwise it is filled up with zeros."""
-
-    @property
-    def end(self) -> int:
-        """The first byte after it."""
-        return self.start + self.size
-
-    def decode(self, data: bytes) -> Any:
-        """The value of its bytes. Raises ValueRefused for NaN and infinity."""
-        data = self._reordered(data)
-        if self.code == "?":
-            return bool(int.from_bytes(data) >> self.bit & 1)
-        if self.code == "s":
-            return (data[2 : 2 + data[1]] if self.counted else data.partition(b"\0")[0]).decode("latin-1")
-        value = struct.unpack(f">{self.code}", data)[0]
-        if isinstance(value, float):
-            value = finite(value, self.code == "f")
-        return finite(float(Decimal(str(value)) * self.factor), False) if self.factor else value
-
-    def encode(self, value: Any) -> bytes:
-        """Its bytes for this value; for a bit, one byte with 0 or 1. Raises ValueRefused."""
-        if self.factor:
-            stored = Decimal(str(number(value))) / self.factor
-            try:
-                return self._reordered(struct.pack(f">{self.code}", fitted(int(stored) if stored == int(stored) else float(stored), self.code)))
-            except ValueRefused as refusal:
-                raise ValueRefused(f"divided by {self.factor}, {refusal}") from None
-        value = fitted(value, self.code)
-        return self._reordered(self._text(value) if self.code == "s" else struct.pack(f">{self.code}", value))
-
-    def _text(self, text: str) -> bytes:
-        capacity = self.size - 2 if self.counted else self.size
-        if len(text) > capacity or max(text, default="") > "\xff":
-            raise ValueRefused(f"it takes at most {capacity} characters of Latin-1")
-        return (bytes([capacity, len(text)] if self.counted else []) + text.encode("latin-1")).ljust(self.size, b"\0")
-
-    def _reordered(self, data: bytes) -> bytes:
-        """From the machine's order to ABCD, and back."""
-        if self.order == "ABCD":
-            return data
-        step = -1 if self.order in ("BADC", "DCBA") else 1
-        words = [data[at : at + 2][::step] for at in range(0, len(data), 2)]
-        return b"".join(reversed(words) if self.order in ("CDAB", "DCBA") and self.code != "s" else words)
-
+UNANSWERED = "it does not answer for this address, though it does for others"
 
 Block = list[tuple[str, Point]]
 """Named values that one request reads, in the order of their addresses."""
+Fetch = Callable[[str, int, int], bytes]
+"""One request for an area, a start and a size in bytes. Raises ValueRefused if the machine lacks one of them, and NoAnswer."""
 
 
-def plan_blocks(points: Mapping[str, Point], max_bytes: int) -> list[Block]:
+def plan_blocks(points: Mapping[str, Point], max_bytes: int, max_gap: int) -> list[Block]:
     """Joins neighbours. No value is divided between two blocks, so none is read half old and half new."""
     blocks: list[Block] = []
     first, end = None, 0
     for name, point in sorted(points.items(), key=lambda named: (named[1].area, named[1].start)):
-        if first is None or point.area != first.area or point.start > end + MAX_GAP or point.end - first.start > max_bytes:
+        if first is None or point.area != first.area or point.start > end + max_gap or max(end, point.end) - first.start > max_bytes:
             first, end = point, point.end
             blocks.append([])
         blocks[-1].append((name, point))
@@ -97,54 +30,95 @@ def plan_blocks(points: Mapping[str, Point], max_bytes: int) -> list[Block]:
     return blocks
 
 
-class MemoryConnection(ABC):
-    """A MachineConnection, made of two requests."""
+class BlockReader:
+    """Reads all values of one unit, and learns which requests the unit takes.
 
-    def __init__(self, reads: Mapping[str, Point], writes: Mapping[str, Point], max_bytes: int) -> None:
-        self._names = list(reads)
-        self._writes = writes
-        self._planned = self._blocks = plan_blocks(reads, max_bytes)
+    A refusal does not say which address is missing, so it halves the block. Some devices refuse by silence, which looks like an outage. So after
+    a silence it asks for a witness, a value that was answered before. A block that is silent twice between answered witnesses counts as refused.
+    """
+
+    def __init__(self, points: Mapping[str, Point], max_bytes: int) -> None:
+        self._points = points
+        self._max_bytes = max_bytes
+        self._max_gap = MAX_GAP
         self._refused: dict[str, Unreadable] = {}
+        self._blocks = self._plan()
         self._retry = RetryTimer()
+        self._witness = list(points)[-1] if points else ""
+        self._away = False
+        self._unanswered: Block | None = None
+        self._suspect: Block | None = None
 
-    @abstractmethod
-    def read_bytes(self, area: str, start: int, size: int) -> bytes:
-        """Raises ValueRefused if the machine lacks one of them."""
-
-    @abstractmethod
-    def write_bytes(self, point: Point, data: bytes) -> None:
-        """Raises ValueRefused if the machine answers that it does not."""
-
-    def read(self) -> list[Reading]:
-        """One reading of all values."""
-        if self._refused and self._retry.due():
-            self._blocks, self._refused = self._planned, {}
-        now, values = datetime.now(UTC), dict.fromkeys(self._names)
-        self._blocks = [part for block in self._blocks for part in self._read_block(block, values)]
-        return [Reading(values | self._refused, now)]
-
-    def prepare(self, name: str, value: Any) -> Callable[[], None]:
-        """See MachineConnection."""
-        point = self._writes[name]
-        data = point.encode(value)
-        # Machines close idle connections. A refusal is an answer too: some registers can only be written.
-        with contextlib.suppress(ValueRefused):
-            self.read_bytes(point.area, point.start, point.size)
-        return lambda: self.write_bytes(point, data)
-
-    def _read_block(self, block: Block, values: dict[str, Any]) -> list[Block]:
-        """Adds its values, and returns the parts that the machine has. A refusal does not say which address is missing, so it halves the block."""
-        name, first = block[0]
-        try:
-            data = self.read_bytes(first.area, first.start, max(point.end for _, point in block) - first.start)
-        except ValueRefused as refusal:
-            if half := len(block) // 2:
-                return self._read_block(block[:half], values) + self._read_block(block[half:], values)
-            self._refused[name] = Unreadable(str(refusal))
-            return []
-        for name, point in block:
+    def read(self, fetch: Fetch) -> Reading:
+        """Raises AskAgain after a silence that the next call explains, and NoAnswer if the unit is away."""
+        if self._unanswered:
+            self._explain_silence(self._unanswered, fetch)
+        elif self._refused and self._retry.due():
+            self._ask_for_refused(fetch)
+        now, values, at = datetime.now(UTC), dict.fromkeys(self._points), 0
+        while at < len(self._blocks):
+            block = self._blocks[at]
             try:
-                values[name] = point.decode(data[point.start - first.start : point.end - first.start])
+                values |= self._values(block, fetch)
             except ValueRefused as refusal:
-                values[name] = Unreadable(str(refusal))
-        return [block]
+                self._divide(block, str(refusal))
+                continue
+            except NoAnswer as silence:
+                self._unanswered = block
+                raise AskAgain(str(silence), silence.seconds) from None
+            self._witness, at = block[0][0], at + 1
+            if block is self._suspect:
+                self._suspect = None
+        return Reading(values | self._refused, now)
+
+    def _values(self, block: Block, fetch: Fetch) -> dict[str, object]:
+        first, end = block[0][1], max(point.end for _, point in block)
+        # Only a long array takes several requests.
+        step = self._max_bytes if len(block) > 1 else max(self._max_bytes // first.layout.size, 1) * first.layout.size
+        data = b"".join(fetch(first.area, start, min(step, end - start)) for start in range(first.start, end, step))
+        return {name: point.decode(data[point.start - first.start : point.end - first.start]) for name, point in block}
+
+    def _plan(self) -> list[Block]:
+        return plan_blocks({name: point for name, point in self._points.items() if name not in self._refused}, self._max_bytes, self._max_gap)
+
+    def _divide(self, block: Block, reason: str) -> None:
+        at, half = self._blocks.index(block), len(block) // 2
+        self._blocks[at : at + 1] = [block[:half], block[half:]] if half else []
+        if not half:
+            self._refused[block[0][0]] = Unreadable(reason)
+
+    def _explain_silence(self, block: Block, fetch: Fetch) -> None:
+        witness = self._points[self._witness]
+        try:
+            with contextlib.suppress(ValueRefused):
+                fetch(witness.area, witness.start, witness.layout.size)
+        except NoAnswer:
+            # The next witness is another one, for this address may be the one that the unit lacks.
+            names = list(self._points)
+            self._witness, self._away, self._suspect = names[names.index(self._witness) - 1], True, None
+            raise
+        self._unanswered = None
+        if self._away:
+            self._away = False
+        elif block is not self._suspect:
+            self._suspect = block
+        elif self._max_gap and len(plan_blocks(dict(block), self._max_bytes, 0)) > 1:
+            # All gaps at once, because finding each one costs two time-outs.
+            self._max_gap = 0
+            self._blocks = self._plan()
+        else:
+            self._divide(block, UNANSWERED)
+
+    def _ask_for_refused(self, fetch: Fetch) -> None:
+        before = len(self._refused)
+        for name in list(self._refused):
+            try:
+                self._values([(name, self._points[name])], fetch)
+            except ValueRefused:
+                continue
+            except NoAnswer:
+                self._refused[name] = self._refused.pop(name)  # one time-out is enough, and the next round begins with the others
+                break
+            del self._refused[name]
+        if len(self._refused) < before:
+            self._blocks = self._plan()

@@ -3,7 +3,7 @@
 import math
 import re
 import struct
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, NamedTuple
@@ -25,21 +25,30 @@ class Unreadable:
     reason: str
 
 
+@dataclass(frozen=True)
+class Doubtful:
+    """A value that goes on, with a reason beside it: its machine is unsure of it, or a part of it is null."""
+
+    value: object
+    reason: str
+
+
 class Reading(NamedTuple):
     """All values of `read` by their names, at one time."""
 
-    values: dict[str, Any]
+    values: dict[str, object]
     time: datetime
     history: bool = False
 
     def faults(self) -> dict[str, str]:
-        """The reason for each value that is missing."""
-        return {name: value.reason for name, value in self.values.items() if isinstance(value, Unreadable)}
+        """The reason for each value that is missing or doubtful."""
+        return {name: value.reason for name, value in self.values.items() if isinstance(value, Unreadable | Doubtful)}
 
-    def metadata(self) -> dict[str, Any]:
-        """As the next service gets it."""
+    def metadata(self, facts: Mapping[str, str]) -> dict[str, object]:
+        """As the next service gets it. The facts go into the field `machine`."""
         faults = self.faults()
-        return self.values | dict.fromkeys(faults) | {"machine": {"time": as_text(self.time), "history": self.history, "faults": faults}}
+        machine = {"time": as_text(self.time), "history": self.history, "faults": faults, **facts}
+        return self.values | {name: plain(self.values[name]) for name in faults} | {"machine": machine}
 
 
 class Writable(NamedTuple):
@@ -54,15 +63,43 @@ class Writable(NamedTuple):
         address, lowest, highest = _LIMITS.fullmatch(text).groups()  # type: ignore[union-attr]
         return Writable(address, (lowest, highest) if lowest else None)
 
-    def check(self, value: Any) -> None:
+    def check(self, value: object) -> None:
         """Raises ValueRefused for a value outside the limits."""
         if self.limits and not float(self.limits[0]) <= number(value) <= float(self.limits[1]):
-            raise ValueRefused(f"{_shown(value)} is not within {'..'.join(self.limits)}")
+            raise ValueRefused(f"{shown(value)} is not within {'..'.join(self.limits)}")
 
 
-def writables(settings: Mapping[str, Any]) -> dict[str, Writable]:
+def writables(write: Mapping[str, str]) -> dict[str, Writable]:
     """The entries of `write`, in the order of the file."""
-    return {name: Writable.parse(text) for name, text in settings.get("write", {}).items()}
+    return {name: Writable.parse(text) for name, text in write.items()}
+
+
+def field_name(text: str) -> str:
+    """A machine's own name of a value, as a name that `read` takes. A dot, for example, would mean a nested field in a placeholder."""
+    name = re.sub(r"[.{}?\x00-\x1f]", "_", text.replace('"', ""))
+    return f"{name}_" if name in ("", "machine") else name
+
+
+def plain(value: object) -> object:
+    """The JSON of a value that may be Unreadable or Doubtful."""
+    return value.value if isinstance(value, Doubtful) else None if isinstance(value, Unreadable) else value
+
+
+def attempted(convert: Callable[..., object], *arguments: object) -> object:
+    """The result of the call, or Unreadable if it raises ValueRefused."""
+    try:
+        return convert(*arguments)
+    except ValueRefused as refusal:
+        return Unreadable(str(refusal))
+
+
+def composed(parts: list[object] | dict[str, object]) -> object:
+    """An array or a structure. A part that is Unreadable becomes null and makes the whole Doubtful, so one broken sensor blanks no other."""
+    named = parts.items() if isinstance(parts, dict) else enumerate(parts)
+    fault = next((f"at {key}, {part.reason}" for key, part in named if isinstance(part, Unreadable | Doubtful)), "")
+    if not fault:
+        return parts
+    return Doubtful({key: plain(part) for key, part in parts.items()} if isinstance(parts, dict) else list(map(plain, parts)), fault)
 
 
 def finite(value: float, single: bool) -> float:
@@ -75,32 +112,36 @@ def finite(value: float, single: bool) -> float:
     return next((short for short in shorter if struct.unpack("f", struct.pack("f", short))[0] == value), value)
 
 
-def number(value: Any) -> int | float:
+def number(value: object) -> int | float:
     """The value, if it is a number. Raises ValueRefused."""
     if isinstance(value, bool) or not isinstance(value, int | float):
-        raise ValueRefused(f"{_shown(value)} is no number")
+        raise ValueRefused(f"{shown(value)} is no number")
     return value
 
 
-def fitted(value: Any, code: str) -> Any:
+def fitted(value: object, code: str) -> Any:
     """The value for a type, which is a format character of `struct`. Nothing is rounded to a whole number or cut. Raises ValueRefused."""
     if code == "s":
         if not isinstance(value, str):
-            raise ValueRefused(f"{_shown(value)} is no text")
+            raise ValueRefused(f"{shown(value)} is no text")
         return value
     if code == "?":
         if value not in (True, False):
-            raise ValueRefused(f"{_shown(value)} is neither true nor false")
+            raise ValueRefused(f"{shown(value)} is neither true nor false")
         return bool(value)
-    if number(value) % 1 and code not in "fd":
-        raise ValueRefused(f"{_shown(value)} is no whole number")
+    given = number(value)
+    if given % 1 and code not in "fd":
+        raise ValueRefused(f"{shown(value)} is no whole number")
     try:
-        exact = float(value) if code in "fd" else int(value)
-        struct.pack(f">{code}", exact)
+        exact = float(given) if code in "fd" else int(given)
+        stored = struct.unpack(f">{code}", struct.pack(f">{code}", exact))[0]
     except (struct.error, OverflowError):
-        raise ValueRefused(f"{_shown(value)} does not fit its type") from None
+        raise ValueRefused(f"{shown(value)} does not fit its type") from None
+    if isinstance(given, int) and stored != given:
+        raise ValueRefused(f"{shown(value)} has more digits than its type, which would hold {stored:.0f}")
     return exact
 
 
-def _shown(value: Any) -> str:
+def shown(value: object) -> str:
+    """A wrong value, fit for a sentence."""
     return (repr(value) if isinstance(value, str) else as_text(value) or "null")[:MAX_SHOWN]

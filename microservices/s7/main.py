@@ -1,86 +1,55 @@
 """Reads the memory of a Siemens S7 in a cycle, and writes the values that the settings allow."""
 
-import logging
-import re
-import struct
-from collections.abc import Mapping
-from decimal import Decimal
+import contextlib
+import functools
+from collections.abc import Callable
 
-from readymade.machine import Machine
-from readymade.memory import TYPES, MemoryConnection, Point
-from readymade.retry import TryLater, one_line
+from addresses import point
+from plc import Plc, S7Settings, subject
+from readymade.machine import run_machine
+from readymade.machine_connection import SharedConnection, Unit
+from readymade.memory import BlockReader
+from readymade.schema import schema_of
 from readymade.service import Service
-from readymade.settings import Settings, load
-from readymade.values import ValueRefused, writables
-from snap7 import Area, Client, WordLen
-from snap7.error import S7ProtocolError
-
-ANSWER_OVERHEAD = 18  # bytes of a PDU that are no data
-MAX_DB = 65_535
-# E and A are the German names of I and Q.
-AREAS = {"I": Area.PE, "E": Area.PE, "Q": Area.PA, "A": Area.PA, "M": Area.MK}
-PLAIN_TYPES = {"B": "BYTE", "W": "WORD", "D": "DWORD"}
-ADDRESS = re.compile(r"%?(?:(DB\d+)\.DB|([IEQAM]))([XBWD]?)(\d+)(?:\.(\d))?(?: +(\w+)(?:\[(\d+)\])?)?(?: *\* *(\S+))?")
-ITEM_REFUSED = re.compile(r"(?:Read|Write) operation failed: (.*)")
+from readymade.settings import load
+from readymade.tags import with_tags
+from readymade.values import Reading, ValueRefused, writables
+from s7_layouts import CountedText
+from tag_list import dialect
 
 
-def point(text: str) -> Point:
-    """Of an address that the schema has accepted."""
-    block, area, width, start, bit, kind, length, factor = ADDRESS.fullmatch(text).groups()  # type: ignore[union-attr]
-    code = "?" if bit else TYPES[(kind or PLAIN_TYPES[width]).upper()]
-    size = int(length) + 2 if length else struct.calcsize(f">{code}")
-    return Point(block or area, int(start), size, code, int(bit or 0), Decimal(factor) if factor else None, counted=True)
+class S7Connection:
+    """A MachineConnection. Connects at once."""
 
+    def __init__(self, settings: S7Settings, unit: Unit) -> None:
+        self._plc = Plc(settings)
+        self._reader = BlockReader({name: point(text) for name, text in unit.read.items()}, self._plc.max_bytes)
 
-class S7Connection(MemoryConnection):
-    """Connects at once."""
+    def read(self, _unit: Unit, _spare: float) -> list[Reading]:
+        return [self._reader.read(self._plc.read_bytes)]
 
-    def __init__(self, settings: Settings, reads: Mapping[str, Point], writes: Mapping[str, Point]) -> None:
-        self._client = Client()
-        try:
-            self._client.connect(settings["host"], settings["rack"], settings["slot"], settings["port"])
-        except Exception as error:
-            if "TCP connection failed" in str(error):
-                raise
-            raise TryLater(f"refuses the connection: {one_line(error)} (check 'rack' and 'slot')") from None
-        super().__init__(reads, writes, self._client.pdu_length - ANSWER_OVERHEAD)
-
-    def read_bytes(self, area: str, start: int, size: int) -> bytes:
-        try:
-            return bytes(self._client.read_area(*_area(area), start, size))
-        except S7ProtocolError as error:
-            if item := ITEM_REFUSED.fullmatch(str(error)):
-                raise ValueRefused(item[1]) from None
-            raise TryLater(f"refuses to be read: {one_line(error)} (an S7-1200 or S7-1500 must permit PUT/GET)") from None
-
-    def write_bytes(self, point: Point, data: bytes) -> None:
-        # A bit is written alone: the PLC may change its neighbours at any time.
-        start, unit = (point.start * 8 + point.bit, WordLen.Bit) if point.code == "?" else (point.start, WordLen.Byte)
-        try:
-            self._client.write_area(*_area(point.area), start, bytearray(data), unit)
-        except S7ProtocolError as error:
-            if error.error_code or ITEM_REFUSED.fullmatch(str(error)):
-                raise ValueRefused(one_line(error)) from None
-            raise
+    def prepare(self, unit: Unit, name: str, value: object) -> Callable[[], None]:
+        target = point(unit.write[name].address)
+        layout, kept = target.layout, 0
+        data = layout.encode(value)
+        if isinstance(layout, CountedText):
+            kept = layout.kept_bytes(self._plc.read_bytes(target.area, target.start, 2 * layout.width), data)
+        else:
+            with contextlib.suppress(ValueRefused):  # a refusal is an answer too
+                self._plc.read_bytes(target.area, target.start, layout.size)
+        return lambda: self._plc.write_bytes(target, kept, data[kept:])
 
     def close(self) -> None:
-        self._client.disconnect()
-
-
-def _area(name: str) -> tuple[Area, int]:
-    if name in AREAS:
-        return AREAS[name], 0
-    if int(name[2:]) > MAX_DB:
-        raise ValueRefused(f"the last data block is DB{MAX_DB}")
-    return Area.DB, int(name[2:])
+        self._plc.close()
 
 
 def main() -> None:
-    settings, service = load(__file__), Service()
-    logging.getLogger("snap7").setLevel(logging.CRITICAL)
-    reads = {name: point(text) for name, text in settings.get("read", {}).items()}
-    writes = {name: point(one.address) for name, one in writables(settings).items()}
-    Machine(service, settings, f"the PLC {settings['host']}:{settings['port']}", lambda: S7Connection(settings, reads, writes)).run()
+    settings, service = load(__file__, S7Settings), Service()
+    read = settings.get("read", {})
+    if "tags" in settings:
+        read = with_tags(read, settings["tags"]["file"], schema_of(__file__), functools.partial(dialect, settings["tags"].get("block")))
+    unit = Unit(subject(settings), read, writables(settings.get("write", {})))
+    run_machine(service, settings, SharedConnection(unit.subject, lambda: S7Connection(settings, unit)), [unit])
 
 
 if __name__ == "__main__":

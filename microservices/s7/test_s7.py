@@ -1,9 +1,5 @@
 """Against the simulator, which is python-snap7's server. The tests of `modbus` cover the rules that both share."""
 
-import json
-import re
-from pathlib import Path
-
 import pytest
 from conftest import Proxy, simulator
 from snap7 import Area, Client
@@ -71,9 +67,3 @@ def test_it_reads_again_when_the_plc_is_back(device, plc, port):
         proxy.away = False
         assert device.take()["metadata"]["n"] == 7
         device.stop()
-
-
-def test_the_schema_refuses_a_type_of_another_width():
-    pattern = json.loads(Path(__file__).with_name("settings.json").read_text())["properties"]["read"]["additionalProperties"]["pattern"]
-    wrong = ["DB1.DBW0 REAL", "DB1.DBD0 INT", "DB1.DBX0.8", "DB1.DBX0", "M0", "MW0.1", "DB1.DBB0 STRING[255]", "DB1.0"]
-    assert [one for one in wrong if re.fullmatch(pattern, one)] == []

@@ -1,0 +1,27 @@
+"""From the text of a Modbus address to its Point. No I/O."""
+
+import re
+
+from readymade.layouts import NUMBERS, ORDERS, SCALE, TYPE, Bit, Number, PaddedText, Point, Scale
+
+TABLES = {"0": "coil", "1": "discrete", "3": "input", "4": "holding"}
+WIDTHS = {"coil": 1, "discrete": 1, "input": 2, "holding": 2}
+"""Bytes of one address in a Point."""
+_PLACE = r"(?:(?P<table>[a-z]+) +(?P<address>\w+)|(?P<digit>\d)(?P<number>\d+))(?:\.(?P<bit>\d+))?"
+_ADDRESS = re.compile(rf"{_PLACE}{TYPE}(?: +(?P<order>{'|'.join(ORDERS)}))?{SCALE}")
+
+
+def point(text: str, order: str) -> Point:
+    """Of an address that the schema has accepted. `40001` counts from 1, `holding 0` from 0. `order` holds unless the address has its own."""
+    found = _ADDRESS.fullmatch(text)
+    assert found, text
+    table = found["table"] or TABLES[found["digit"]]
+    address = int(found["address"], 16 if "x" in found["address"] else 10) if found["table"] else int(found["number"]) - 1
+    width, kind, length, order = WIDTHS[table], (found["type"] or "UINT").upper(), int(found["length"] or 0), found["order"] or order
+    if width == 1:
+        return Point(table, address, Bit(), length)
+    if found["bit"]:
+        return Point(table, address * width, Bit(width, int(found["bit"]), order))
+    if kind == "STRING":
+        return Point(table, address * width, PaddedText(length, length + length % 2, order))
+    return Point(table, address * width, Number(NUMBERS[kind], order, Scale.parse(found["factor"], found["offset"])), length)

@@ -1,0 +1,62 @@
+"""The requests of the Modbus application protocol that read and write, and what their answers mean."""
+
+import math
+import struct
+
+from addresses import WIDTHS
+from framing import EXCEPTION
+from line import Line
+from readymade.machine_connection import NoAnswer
+from readymade.values import ValueRefused
+
+ADDRESSES = 65_536
+READ = {"coil": 1, "discrete": 2, "holding": 3, "input": 4}
+WRITE_COIL, WRITE_REGISTER, WRITE_REGISTERS = 5, 6, 16
+WRITE_ANSWER = 5  # bytes, which repeat the beginning of the request
+# Exception codes of section 7.
+ILLEGAL_FUNCTION = 1
+REFUSALS = {1: "illegal function", 2: "illegal data address", 3: "illegal data value", 4: "server device failure"}
+DELAYS = {5: "is busy", 6: "is busy", 10: "is not known to its gateway (check 'unit')", 11: "does not answer its gateway (check 'unit')"}
+BUSY_PAUSE = 0.2  # seconds
+
+
+def read_bytes(line: Line, unit: int, table: str, start: int, size: int, spare: float = math.inf) -> bytes:
+    """Registers, or one byte with 0 or 1 for each bit. Raises ValueRefused, and what Line.ask raises."""
+    width = WIDTHS[table]
+    address, count = _checked(start // width, size // width)
+    length = size if width == 2 else (count + 7) // 8
+    answer = _accepted(line.ask(unit, struct.pack(">BHH", READ[table], address, count), 2 + length, spare))
+    if answer[:2] != bytes([READ[table], length]) or len(answer) != 2 + length:
+        raise ValueRefused("the answer has another length than was asked for")
+    return answer[2:] if width == 2 else bytes(answer[2 + at // 8] >> at % 8 & 1 for at in range(count))
+
+
+def write_bytes(line: Line, unit: int, table: str, start: int, data: bytes) -> None:
+    """Registers, or one coil. Raises ValueRefused, and what Line.ask raises."""
+    address, count = _checked(start // WIDTHS[table], len(data) // WIDTHS[table])
+    several = struct.pack(">BHHB", WRITE_REGISTERS, address, count, len(data)) + data
+    if table == "coil":
+        request = struct.pack(">BHH", WRITE_COIL, address, 0xFF00 if data[0] else 0)
+    else:
+        request = struct.pack(">BH", WRITE_REGISTER, address) + data if count == 1 else several
+    answer = line.ask(unit, request, WRITE_ANSWER)
+    # Some devices have only function 6, others only 16.
+    if answer == bytes([WRITE_REGISTER | EXCEPTION, ILLEGAL_FUNCTION]):
+        request, answer = several, line.ask(unit, several, WRITE_ANSWER)
+    if _accepted(answer)[:3] != request[:3]:
+        raise NoAnswer("confirms another address")
+
+
+def _checked(address: int, count: int) -> tuple[int, int]:
+    if address + count > ADDRESSES:
+        raise ValueRefused(f"Modbus has only {ADDRESSES} addresses")
+    return address, count
+
+
+def _accepted(answer: bytes) -> bytes:
+    if not answer[0] & EXCEPTION:
+        return answer
+    code = answer[1]
+    if code in DELAYS:
+        raise NoAnswer(DELAYS[code], BUSY_PAUSE)
+    raise ValueRefused(f"{REFUSALS.get(code, 'refused')} (exception {code})")

@@ -1,0 +1,161 @@
+"""A TCP connection or a serial port, on which one request at a time waits for its answer."""
+
+import errno
+import math
+import os
+import select
+import socket
+import time
+
+import serial
+from framing import EXCEPTION, READS, RtuFraming, TcpFraming
+from options import ModbusSettings
+from readymade.machine_connection import ANSWER_LIMIT, NoAnswer
+from readymade.retry import TryLater, log, one_line
+
+SHARED_TIMEOUT = 1.0  # seconds; the default where a silent unit blocks a wire
+SHORTEST_WAIT = 0.05  # seconds; the operating system alone may delay an answer so long
+LATE = 2  # time-outs for which an RTU answer that is overdue may still come
+STALE = 15.0  # seconds without a byte after which silence may mean that a router has forgotten the connection
+BITS = 11  # of a character on the wire
+SHORTEST_GAP = 0.00175  # seconds between two frames; "Modbus over serial line", 2.5.1.1
+PARITIES = {"none": serial.PARITY_NONE, "even": serial.PARITY_EVEN, "odd": serial.PARITY_ODD}
+CURES = {errno.EACCES: " (the user needs the group of the port, mostly dialout)", errno.EWOULDBLOCK: " (another program uses it)"}
+
+
+def subject(settings: ModbusSettings) -> str:
+    """What sentences call the line."""
+    return f"the serial port {settings['serial']}" if "serial" in settings else f"the Modbus device {settings['host']}:{settings['port']}"
+
+
+def speaks_rtu(settings: ModbusSettings) -> bool:
+    """Whether the frames are those of a serial wire."""
+    return "serial" in settings or settings["framing"] == "rtu"
+
+
+class Line:
+    """Opens at once. If the device closes it between two requests, as many do when it is idle, it opens again without a word."""
+
+    def __init__(self, settings: ModbusSettings) -> None:
+        self._settings = settings
+        self._rtu = RtuFraming() if speaks_rtu(settings) else None  # it knows of an echo, also after a reconnect
+        self._timeout = settings.get("timeout", 0) / 1000 or (SHARED_TIMEOUT if self._rtu or "units" in settings else ANSWER_LIMIT)
+        self._character = BITS / settings["baud"] if "serial" in settings else 0
+        self._pause = max(settings["pause"] / 1000, max(3.5 * self._character, SHORTEST_GAP) if self._character else 0)
+        self._answer_times: dict[int, float] = {}
+        self._overdue: dict[tuple[int, int, int], float] = {}
+        self._open()
+
+    def ask(self, unit: int, pdu: bytes, answer_size: int, spare: float = math.inf) -> bytes:
+        """The PDU that answers this one. It waits less than `timeout` only if `spare` seconds are less. Raises NoAnswer, TryLater and OSError."""
+        wait = min(self._timeout, max(spare, SHORTEST_WAIT, 2 * max(self._answer_times.values(), default=0)))
+        # An RTU answer does not say which addresses it is for. So the same kind of request must wait until the overdue answer can't come any more.
+        kind = (unit, pdu[0], answer_size)
+        time.sleep(max(self._overdue.pop(kind, 0) - time.monotonic(), 0))
+        answer = self._read(unit, pdu, answer_size, wait) if pdu[0] in READS else self._exchange(unit, pdu, answer_size, wait)
+        if answer is not None:
+            return answer
+        late = self._timeout - wait + LATE * self._timeout if self._rtu else 0
+        self._overdue[kind] = time.monotonic() + late
+        raise NoAnswer(self._silence(), late)
+
+    def close(self) -> None:
+        """May be called twice."""
+        self._port.close()
+
+    def _open(self) -> None:
+        self._port = _open_port(self._settings)
+        self._framing = self._rtu or TcpFraming()
+        self._asked, self._answered = 0, False
+        self._heard_at = time.monotonic()
+
+    def _reopen(self) -> None:
+        self.close()
+        self._open()
+
+    def _read(self, unit: int, pdu: bytes, answer_size: int, wait: float) -> bytes | None:
+        """Unlike a write, a read can be repeated."""
+        stale = "host" in self._settings and time.monotonic() - self._heard_at > STALE
+        try:
+            answer = self._exchange(unit, pdu, answer_size, wait)
+        except ConnectionError:
+            if not self._answered and not stale:
+                raise
+            self._reopen()
+            return self._read(unit, pdu, answer_size, wait)
+        if answer is None and stale:
+            self._reopen()
+        elif answer is None and self._asked == 1 and not self._rtu:
+            return self._exchange(unit, pdu, answer_size, wait)  # some devices ignore what comes just after the connect
+        return answer
+
+    def _exchange(self, unit: int, pdu: bytes, answer_size: int, wait: float) -> bytes | None:
+        self._await_quiet()
+        frame, echoed = self._framing.request(unit, pdu, answer_size), self._framing.echoes
+        on_wire = (len(frame) + answer_size + 3) * self._character
+        self._asked += 1
+        self._send(frame)
+        began = time.monotonic()
+        while data := self._receive(began + on_wire + wait):
+            if answer := self._framing.answer(data):
+                self._answered = True
+                if not answer[0] & EXCEPTION:
+                    self._answer_times[unit] = time.monotonic() - began - on_wire
+                if self._framing.echoes and not echoed:
+                    log.info("%s echoes each request; AION skips the echo", subject(self._settings))
+                return answer
+            if time.monotonic() > began + on_wire + wait:
+                break
+        return None
+
+    def _await_quiet(self) -> None:
+        """Keeps the pause since the last byte, and drops what has come unasked."""
+        limit = time.monotonic() + self._pause + self._timeout
+        try:
+            while time.monotonic() < limit and (data := self._receive(self._heard_at + self._pause)):
+                self._framing.answer(data)
+        except ConnectionError:
+            if not self._answered:
+                raise
+            self._reopen()
+            self._await_quiet()
+
+    def _send(self, frame: bytes) -> None:
+        try:
+            os.write(self._port.fileno(), frame)
+        except OSError:
+            raise self._closed() from None
+
+    def _receive(self, until: float) -> bytes:
+        """The next bytes, or none if that time comes first."""
+        if not select.select([self._port], [], [], max(until - time.monotonic(), 0))[0]:
+            return b""
+        try:
+            data = os.read(self._port.fileno(), 4_096)
+        except OSError:
+            data = b""
+        if not data:
+            raise self._closed()
+        self._heard_at = time.monotonic()
+        return data
+
+    def _closed(self) -> ConnectionError:
+        return ConnectionError("it was unplugged" if "serial" in self._settings else "it has closed the connection")
+
+    def _silence(self) -> str:
+        wire = "'baud', 'parity', 'stopBits' and the wires" if "serial" in self._settings else "'port' and 'framing'"
+        if self._framing.garbled:
+            return f"answers with garbled bytes (check {wire}, and that no two devices have the same 'unit')"
+        return f"gives no valid answer within {self._timeout * 1000:.0f} ms (check 'unit', 'timeout', {wire})"
+
+
+def _open_port(settings: ModbusSettings) -> socket.socket | serial.Serial:
+    if "serial" not in settings:
+        connection = socket.create_connection((settings["host"], settings["port"]), ANSWER_LIMIT)
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        return connection
+    try:
+        return serial.Serial(settings["serial"], settings["baud"], parity=PARITIES[settings["parity"]], stopbits=settings["stopBits"], exclusive=True)
+    except Exception as error:  # noqa: BLE001  pyserial also lets errors of termios through.
+        code = getattr(error, "errno", None)
+        raise TryLater(f"can't be opened: {os.strerror(code) + CURES.get(code, '') if code else one_line(error)}") from None

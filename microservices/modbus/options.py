@@ -1,0 +1,43 @@
+"""The keys of settings.json."""
+
+from typing import NotRequired, TypedDict
+
+from readymade.machine import MachineSettings
+
+
+class Tags(TypedDict):
+    """A CSV file of values to read."""
+
+    file: str
+    table: NotRequired[str]
+    countsFrom: NotRequired[int]
+
+
+class UnitSettings(TypedDict):
+    """An entry of `units`."""
+
+    unit: int
+    name: NotRequired[str]
+    order: NotRequired[str]
+    read: NotRequired[dict[str, str]]
+    tags: NotRequired[Tags]
+    write: NotRequired[dict[str, str]]
+
+
+class ModbusSettings(MachineSettings):
+    """With their defaults filled in."""
+
+    host: NotRequired[str]
+    port: int
+    framing: str
+    serial: NotRequired[str]
+    baud: int
+    parity: str
+    stopBits: int
+    unit: int
+    units: NotRequired[list[UnitSettings]]
+    order: str
+    tags: NotRequired[Tags]
+    timeout: NotRequired[int]
+    pause: int
+    blockSize: int

@@ -1,0 +1,75 @@
+"""From the rows of a vendor's list of registers to Modbus addresses. No I/O."""
+
+import re
+from collections.abc import Sequence
+
+from options import Tags
+from readymade.encoding import Unreadable
+from readymade.layouts import NUMBERS, Number
+from readymade.tags import AddressOf, Row, scaling
+from readymade.values import ValueRefused
+
+FUNCTIONS = {1: "coil", 2: "discrete", 3: "holding", 4: "input"}
+SYNONYMS = {
+    "FLOAT": "FLOAT32",
+    "F32": "FLOAT32",
+    "DOUBLE": "FLOAT64",
+    "F64": "FLOAT64",
+    "SHORT": "INT16",
+    "USHORT": "UINT16",
+    "BIT": "BOOL",
+    "BOOLEAN": "BOOL",
+}
+SYNONYMS |= {f"{sign}{bits}": f"INT{bits}" for bits in (16, 32, 64) for sign in ("S", "I", "SINT")}
+SYNONYMS |= {spelling.format(bits): f"UINT{bits}" for bits in (16, 32, 64) for spelling in ("U{}", "INT{}U")}
+_NUMBERED = re.compile(r"[0134]\d{4,5}")
+_MARKED_HEX = re.compile(r"0x([0-9a-f]+)|([0-9a-f]+)h")
+
+
+def dialect(tags: Tags, rows: Sequence[Row]) -> AddressOf:
+    """Raises Unreadable if the addresses could be counted in two ways."""
+    suffix, places = scaling(rows), [_place(row).partition(".")[0] for row in rows]
+    if unmarked := [one for one in places if re.fullmatch(r"(?=.*\d)(?=.*[a-f])[0-9a-f]{1,4}", one)]:
+        raise Unreadable(f"the address {unmarked[0].upper()} is hexadecimal, so the others may be too; call that column Address hex")
+    if "countsFrom" not in tags and (plain := [one for one in places if _number(one) is not None and not _NUMBERED.fullmatch(one)]):
+        raise Unreadable(f"the address {plain[0]} does not say its table, and whether the list counts from 0 or 1; set 'table' and 'countsFrom'")
+
+    def address_of(row: Row) -> str:
+        place, dot, bit = _place(row).partition(".")
+        if "address" in row and re.match(r"(?:[a-z]+ +)?\d\w* +[a-z*]", place):  # as in `read`, with its type
+            return row["address"] + suffix(row)
+        if "countsFrom" in tags and (number := _number(place)) is not None:
+            place = f"{_table(row.get('table') or tags.get('table', ''))} {number - tags['countsFrom']}"
+        return " ".join(filter(None, (place + dot + bit, _type(row, bool(dot)), row.get("order", "").upper()))) + suffix(row)
+
+    return address_of
+
+
+def _place(row: Row) -> str:
+    if "address" not in row and "hex" in row:
+        return row["hex"].lower() if _MARKED_HEX.fullmatch(row["hex"].lower()) else f"0x{row['hex'].lower()}"
+    return row.get("address", row.get("offset", "")).lower()
+
+
+def _number(place: str) -> int | None:
+    if found := _MARKED_HEX.fullmatch(place):
+        return int(found[1] or found[2], 16)
+    return int(place) if place.isdecimal() else None
+
+
+def _table(text: str) -> str:
+    """Of a word, or of the function code that reads it."""
+    if word := next((table for table in FUNCTIONS.values() if table in text.lower()), ""):
+        return word
+    if code := re.fullmatch(r"(?:fc ?|0x)?0?([1-4])h?(?: *[/,].*)?", text.lower()):
+        return FUNCTIONS[int(code[1])]
+    raise ValueRefused(f"'{text}' is no table, such as holding, and no function code from 1 to 4" if text else "it has no table; set 'table'")
+
+
+def _type(row: Row, is_bit: bool) -> str:
+    written = row.get("type", "").upper().replace(" ", "").removesuffix("_T")
+    kind = SYNONYMS.get(written, written)
+    length = row.get("length", "")
+    if length.isdecimal() and not is_bit and (code := NUMBERS.get(kind or "UINT")) and int(length) != Number(code).size // 2:
+        raise ValueRefused(f"it has a length of {length} registers, which does not fit the type {kind or 'UINT'}")
+    return kind

@@ -1,0 +1,61 @@
+"""What the bytes at an address mean."""
+
+import pytest
+from addresses import point
+from readymade.schema import accepts, schema_of
+from readymade.values import Doubtful, ValueRefused
+
+KEYS = schema_of(__file__)
+
+
+@pytest.mark.parametrize(
+    ("address", "data", "value"),
+    [
+        ("40001 INT * 0.0125 - 62.5", "4e20", 187.5),
+        ("40001 INT*-0.1", "00d5", -21.3),
+        ("40001 INT16 - 40", "0000", -40),
+        ("40001 * 0.1 + 0.2", "0001", 0.3),
+        ("40001 REAL CDAB * -2 +1", "000041a0", -39),
+        ("40001 DINT DCBA", "04030201", 0x01020304),
+        ("40001 ULINT * 10", "0100000000000001", 720575940379279370),
+        ("40001 STRING[3] BADC", "42410043", "ABC"),
+    ],
+)
+def test_it_is_the_same_in_both_directions(address, data, value):
+    assert accepts(KEYS["read"]["additionalProperties"], address) and accepts(KEYS["write"]["additionalProperties"], address)
+    assert point(address, "ABCD").decode(bytes.fromhex(data)) == value
+    assert point(address, "ABCD").layout.encode(value).hex() == data
+
+
+def test_an_array_keeps_the_elements_that_are_numbers():
+    zones = point("40001 REAL[3] CDAB * 10", "ABCD").decode(bytes.fromhex("00003f80 00007fc0 00004000"))
+    assert zones == Doubtful([10, None, 20], "at 1, it is NaN, which is no number")
+
+
+@pytest.mark.parametrize(
+    ("address", "value", "reason"),
+    [
+        ("40001 STRING[3]", "ABCD", "at most 3 characters"),
+        ("40001 STRING[4]", "A\0B", "at most 4 characters"),
+        ("40001 REAL", 16_777_217, "would hold 16777216"),
+        ("40001 UINT * 0.5 - 40", -41, "without its offset and divided by 0.5, -2 does not fit"),
+    ],
+)
+def test_a_value_that_would_change_is_refused(address, value, reason):
+    with pytest.raises(ValueRefused, match=reason):
+        point(address, "ABCD").layout.encode(value)
+
+
+def test_the_schema_refuses_what_cannot_work():
+    wrong = {
+        "read": ["40000", "4001", "20001", "00001 INT", "40001.16", "40001 BYTE", "40001 BOOL", "40001 STRING", "40001 * 0", "40001 INT 0..5"],
+        "write": ["30001", "discrete 1", "40001.3", "40001 STRING[2] 0..5", "40001 INT 0..", "40001 INT[2]", "coil 0 BOOL[2]"],
+    }
+    wrong["read"] += ["40001-40010", "40001 * -0", "40001 INT[0]", "00001 CDAB"]
+    for key, addresses in wrong.items():
+        assert [one for one in addresses if accepts(KEYS[key]["additionalProperties"], one)] == []
+
+
+def test_a_unit_takes_the_same_addresses():
+    for key in ("read", "write"):
+        assert KEYS["units"]["items"]["properties"][key] | {"description": ""} == KEYS[key] | {"description": ""}

@@ -1,0 +1,83 @@
+"""Lists of registers as vendors write them."""
+
+import functools
+
+import pytest
+from readymade.schema import schema_of
+from readymade.tags import with_tags
+from tag_list import dialect
+
+
+@pytest.fixture
+def tags(tmp_path, monkeypatch):
+    monkeypatch.setenv("AION_SERVICES_DIR", str(tmp_path))
+
+    def read(text, encoding="utf-8", **settings):
+        (tmp_path / "list.csv").write_bytes(text.encode(encoding))
+        return with_tags({"own": "40100"}, "list.csv", schema_of(__file__), functools.partial(dialect, settings))
+
+    return read
+
+
+@pytest.mark.parametrize(
+    ("text", "settings", "addresses"),
+    [
+        ("Name,Address\nU,40001 REAL CDAB\nOn,coil 3\nI,30003.1", {}, {"U": "40001 REAL CDAB", "On": "coil 3", "I": "30003.1"}),
+        (
+            "Zähler EM-3;;;\r\n\r\nRegister;Bezeichnung;Datentyp;Faktor\r\nMesswerte;;;\r\n30001;Spannung L1.N;u32;0,01\r\n;Energie;;\r\n30003;f;Float;-",
+            {"encoding": "utf-16"},
+            {"Spannung L1_N": "30001 UINT32 * 0.01", "f": "30003 FLOAT32"},
+        ),
+        (
+            "Signal Name\tType\tDivisor\tAddress\tQuantity\nP\tI32\t1000\t32080\t2",
+            {"table": "holding", "countsFrom": 0},
+            {"P": "holding 32080 INT32 * 0.001"},
+        ),
+        (
+            "Parameter,Address (hex),Function code,Format,Scale,Value offset,Word order\nT,0010,04,S16,0.1,-40,\nE,000AH,3/16,U32,1,,cdab",
+            {"countsFrom": 1},
+            {"T": "input 15 INT16 * 0.1 - 40", "E": "holding 9 UINT32 CDAB"},
+        ),
+        ("名称,アドレス,データ型\n温度,40001,INT", {"encoding": "shift_jis"}, {"温度": "40001 INT"}),
+    ],
+)
+def test_a_list_becomes_addresses(tags, text, settings, addresses):
+    assert tags(text, **settings) == {"own": "40100"} | addresses
+
+
+def test_a_row_that_cannot_be_used_gets_a_sentence_and_the_others_go_on(tags, caplog):
+    rows = [
+        "Name;Address;Type;Length;Factor",
+        "U;40001;INT",
+        "U;40002;INT",
+        "own;40003",
+        "B;40004;BCD",
+        "L;40005;INT;2",
+        "F;40007;INT;1;1.000",
+        "I;40008",
+    ]
+    assert tags("\n".join(rows)) == {"own": "40100", "U": "40001 INT", "I": "40008"}
+    assert [message.partition("leaves out ")[2] for message in caplog.messages] == [
+        "line 3, 'U': line 2 has that name already; rename one",
+        "line 4, 'own': 'read' has that name already; rename one",
+        "line 5, 'B': '40004 BCD' is not a Modbus address with its type",
+        "line 6, 'L': it has a length of 2 registers, which does not fit the type INT",
+        "line 7, 'F': '1.000' is no plain number",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("text", "cure"),
+    [
+        ("Name,Address\na,40001\nb,100", "set 'table' and 'countsFrom'"),
+        ("Name,Address\na,0010\nb,001A", "call that column Address hex"),
+        ("Name,Address,Gain\na,40001,10", "call that column Factor or Divisor"),
+        ("Name,Address,Offset\na,40002,1", "call it Value offset"),
+        ("What,Where\na,40001", "headers Name and Address"),
+        ("PK\x03\x04", "workbook or an archive, not a text; save it as CSV in UTF-8"),
+        pytest.param("Name,Address\n" + "a,40001\n" * 5_001, "more than 5000 tags", id="too long"),
+    ],
+)
+def test_a_list_that_could_mean_two_things_is_refused(tags, text, cure):
+    with pytest.raises(SystemExit, match=cure):
+        tags(text)

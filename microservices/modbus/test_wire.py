@@ -1,0 +1,197 @@
+"""Against libmodbus: RTU, several units, and the faults of wires and devices."""
+
+import math
+import subprocess
+import termios
+import time
+from pathlib import Path
+
+import aion
+import pytest
+from conftest import PATIENCE, until
+from main import ModbusConnection, devices_of
+from readymade.machine_connection import AskAgain, NoAnswer
+from readymade.machine_writer import addressed_unit
+from readymade.retry import TryLater
+from readymade.schema import schema_of
+from readymade.values import ValueRefused
+from test_counterpart import Wire
+
+DEFAULTS = {name: key["default"] for name, key in schema_of(__file__).items() if "default" in key}
+
+
+class Master:
+    """The program's connection to its first unit, without RabbitMQ."""
+
+    def __init__(self, **settings):
+        devices = devices_of(DEFAULTS | settings)
+        self.connection, self.unit = ModbusConnection(DEFAULTS | settings, devices), next(iter(devices))
+        self.outages = []
+
+    def read(self):
+        try:
+            return self.connection.read(self.unit, math.inf)[0].metadata({})
+        except NoAnswer as silence:
+            self.outages += [] if isinstance(silence, AskAgain) else [str(silence)]
+            return None
+
+    def reading(self):
+        values = until(self.read)
+        return values, values.pop("machine")["faults"]
+
+    def write(self, name, value):
+        self.connection.prepare(self.unit, name, value)()
+
+
+def tcp(wire):
+    return {"host": "127.0.0.1", "port": wire.listen()}
+
+
+@pytest.mark.parametrize("way", ["tcp", "rtu over tcp", "serial", "serial with echo"])
+def test_each_table_is_read_and_written(tmp_path, way, caplog):
+    caplog.set_level("INFO")
+    with Wire([7], rtu=way != "tcp") as wire:
+        wire.echo, memory = "echo" in way, wire.memory[7]
+        memory.discrete[9] = memory.input[3] = 1
+        place = {"serial": wire.plug(tmp_path / "tty")} if "serial" in way else tcp(wire) | {"framing": way[:3]}
+        write = {"on": "coil 8", "one": "holding 5 INT", "two": "holding 6 REAL CDAB", "absent": "holding 1000", "last": "holding 65535 DINT"}
+        read = {"coils": "coil 0 BOOL[10]", "door": "discrete 9", "input": "input 3", "many": "holding 100 UINT[300]"}
+        master = Master(**place, unit=7, timeout=60_000, read=read | {name: write[name] for name in ("one", "two", "absent")}, write=write)
+        for name, value in {"on": True, "one": -2, "two": 21.3}.items():
+            master.write(name, value)
+        with pytest.raises(ValueRefused, match="illegal data address"):  # with an echo, the request itself would pass for the confirmation
+            master.write("absent", 1)
+        with pytest.raises(ValueRefused, match="only 65536 addresses"):
+            master.write("last", 1)
+        assert memory.holding[4:9] == [4, 0xFFFE, 0x6666, 0x41AA, 8]
+        values, faults = master.reading()
+    assert values == {
+        "coils": [n == 8 for n in range(10)],
+        "door": True,
+        "input": 1,
+        "many": list(range(100, 400)),
+        "one": -2,
+        "two": 21.3,
+        "absent": None,
+    }
+    assert faults == {"absent": "illegal data address (exception 2)"}
+    assert caplog.text.count("echoes each request") == wire.echo
+
+
+def test_block_size_and_pause():
+    with Wire([1], rtu=False) as wire:
+        began = time.monotonic()
+        values, _ = Master(**tcp(wire), blockSize=3, pause=30, read={"a": "holding 1", "b": "holding 3", "c": "holding 4 DINT[2]"}).reading()
+        assert time.monotonic() - began >= 0.09
+    assert values == {"a": 1, "b": 3, "c": [0x40005, 0x60007]}
+    assert wire.requests == [(1, 3, 1, 3), (1, 3, 4, 2), (1, 3, 6, 2)]
+
+
+@pytest.mark.parametrize(
+    ("ignores", "missing"),
+    [
+        pytest.param(lambda address, count: address <= 101 < address + count, [], id="a gap"),
+        pytest.param(lambda address, count: count > 1, [], id="a long block"),
+        pytest.param(lambda address, count: address == 0, ["a"], id="the first address"),
+        pytest.param(lambda address, count: address + count > 103, ["d"], id="the last address"),
+    ],
+)
+def test_a_device_that_refuses_by_silence(ignores, missing):
+    with Wire([1], rtu=False) as wire:
+        wire.ignores = lambda _unit, _function, address, count: ignores(address, count)
+        master = Master(**tcp(wire), timeout=100, read={"a": "holding 0", "b": "holding 100", "c": "holding 102", "d": "holding 103"})
+        expected = {"a": 1, "b": 100, "c": 102, "d": 103} | dict.fromkeys(missing)
+        until(lambda: master.reading()[0] == expected)
+        wire.ignores = lambda *_: False
+        until(lambda: not master.reading()[1])
+
+
+def test_a_device_that_ignores_the_first_request_and_closes_after_each_answer():
+    with Wire([1], rtu=False) as wire:
+        master = Master(**tcp(wire), timeout=500, read={"a": "holding 0", "b": "holding 100"})
+        wire.ignores = lambda *_: len(wire.requests) == 1
+        assert master.reading()[0] == {"a": 1, "b": 100} and wire.connections == 1
+        wire.closes_after_answer = True
+        assert master.reading()[0] == master.reading()[0] == {"a": 1, "b": 100}  # no ConnectionError
+        assert wire.connections >= 4
+
+
+@pytest.mark.parametrize("framing", ["rtu", "tcp"])
+def test_a_late_answer_is_not_taken_for_the_next_request(framing):
+    with Wire([1], rtu=framing == "rtu") as wire:
+        wire.delay = lambda *_: 0.3 if len(wire.requests) == 1 else 0
+        master = Master(**tcp(wire), framing=framing, timeout=200, read={"a": "holding 10", "b": "holding 100"})
+        assert master.reading()[0] == master.reading()[0] == {"a": 10, "b": 100}
+
+
+def test_the_wrong_baud_rate_and_a_port_in_use(tmp_path):
+    with Wire([1]) as wire:
+        wire.baud = termios.B19200
+        settings = {"serial": wire.plug(tmp_path / "tty"), "timeout": 100, "read": {"a": "holding 0"}}
+        master = Master(**settings)
+        until(lambda: master.read() or any("garbled bytes (check 'baud'" in one for one in master.outages))
+        assert master.read() is None
+        wire.baud = termios.B9600
+        assert master.reading()[0] == {"a": 1}
+        with pytest.raises(TryLater, match="another program uses it"):
+            Master(**settings)
+
+
+def test_units_take_turns_while_one_is_dead_and_the_adapter_is_unplugged(device, tmp_path, monkeypatch):
+    monkeypatch.setenv("AION_SEND_OFFLINE", "true")
+    device.channel.queue_declare("offline", durable=True)
+    device.channel.queue_bind("offline", "after.a", "offline.1")
+    with Wire([1, 2, 3]) as wire:
+        wire.ignores = lambda unit, *_: unit == 2
+        units = [{"unit": 1}, {"unit": 2}, {"unit": 3, "name": "oven", "order": "CDAB", "read": {"heat": "holding 1 UDINT"}}]
+        port = wire.plug(tmp_path / "tty")
+        device.start("modbus", {"serial": port, "units": units, "read": {"id": "40001"}, "write": {"set": "40011"}, "every": 100, "maxAge": 3600})
+        assert device.take_where(lambda values: values["machine"]["unit"] == "1")["id"] == 1
+        assert device.take_where(lambda values: values["machine"]["unit"] == "oven")["heat"] == 0x20001
+        offline = device.take("offline")["metadata"]
+        assert offline["id"] is None and offline["machine"]["unit"] == "2" and offline["machine"]["offline"].startswith("unit 2 of the serial port")
+        asked = [unit for unit, *_ in wire.requests]
+        assert asked.count(1) > asked.count(2)
+
+        device.put({"set": 5})
+        assert "must name one of these units: 1, 2, oven" in device.dead()[1]
+        waiting = device.put({"set": 6, "machine": {"unit": 2}})
+        wire.ignores = lambda *_: False
+        device.handled(waiting)
+        assert [memory.holding[10] for memory in wire.memory.values()] == [10, 6, 10]
+
+        wire.unplug()
+        assert {device.take("offline")["metadata"]["machine"]["unit"] for _ in units} == {"1", "2", "oven"}
+        wire.memory[1].holding[0] = 99
+        wire.plug(port)
+        device.take_where(lambda values: values.get("id") == 99)
+    assert device.log.count("unit 2 of the serial port") == 2  # away, and back
+    assert device.log.count("can't be opened: No such file") <= 1
+
+
+def test_a_write_goes_to_one_unit_or_to_none():
+    units = list(devices_of(DEFAULTS | {"host": "plc", "units": [{"unit": 1, "write": {"a": "40001"}}, {"unit": 2, "write": {"b": "40001"}}]}))
+    assert addressed_unit(units, {"b": 1, "machine": {"time": ""}}) is units[1]
+    for metadata in ({"a": 1, "b": 1}, {"b": 1, "machine": {"unit": "1"}}):
+        with pytest.raises(aion.GiveUp, match="must name one of these units"):
+            addressed_unit(units, metadata)
+
+
+def test_settings_that_cannot_work_are_named_at_once():
+    with pytest.raises(SystemExit, match="name '1' more than once.*unit 0 of .* has neither.*must not be 0"):
+        devices_of(DEFAULTS | {"serial": "/dev/a", "units": [{"unit": 0}, *[{"unit": 1, "read": {"a": "40001"}}] * 2]})
+
+
+def test_look_shows_an_address_in_each_type_and_order(tmp_path):
+    def look(*arguments):
+        command = [Path(__file__).parent.with_name("run"), "--look", "modbus", "--serial", tmp_path / "tty", "--timeout", "60000", *arguments]
+        done = subprocess.run(command, capture_output=True, text=True, timeout=PATIENCE, check=False)
+        return " ".join((done.stdout + done.stderr).split())
+
+    with Wire([1]) as wire:
+        wire.plug(tmp_path / "tty")
+        wire.memory[1].holding[998], wire.memory[1].holding[999] = 0x6666, 0x41AA
+        shown = look("holding", "998")
+        assert "real_cdab: holding 998 REAL CDAB # 21.3 " in shown and "uint_abcd: holding 998 UINT ABCD # 26214 " in shown and "LREAL" not in shown
+        assert look("41001").endswith("gives no value there: illegal data address (exception 2)")
+        assert "is no address without a type" in look("40001 REAL")

@@ -1,0 +1,54 @@
+"""What a subscription has reported."""
+
+import threading
+from collections import deque
+from collections.abc import Iterable
+
+from asyncua import Node, ua
+from asyncua.common.subscription import DataChangeNotif
+from readymade.retry import TryLater
+from readymade.values import Unreadable
+
+MAX_WAITING = 50_000  # changes in memory while RabbitMQ takes none; beyond that, the history has to fill the gap
+
+Change = tuple[str, ua.DataValue | Unreadable]
+
+
+class Changes:
+    """Collects the notifications of a subscription. asyncua calls it on its own thread."""
+
+    def __init__(self, names: Iterable[str]) -> None:
+        self._names: dict[Node, list[str]] = {}
+        self._waiting: deque[Change] = deque()
+        self._silent = set(names)
+        self._ended = ""
+        self.complete = threading.Event()
+        """Set when each name has had a change."""
+
+    def expect(self, name: str, node: Node) -> None:
+        """Call it before the node is subscribed to."""
+        if name not in self._names.setdefault(node, []):
+            self._names[node].append(name)
+
+    def add(self, name: str, data: ua.DataValue | Unreadable) -> None:
+        """Also for what the subscription can't report."""
+        if len(self._waiting) >= MAX_WAITING:
+            self._ended = "sends changes faster than the next service takes them"
+        if not self._ended:
+            self._waiting.append((name, data))
+        self._silent.discard(name)
+        if not self._silent:
+            self.complete.set()
+
+    async def take(self) -> list[Change]:
+        """All that wait, in the order of arrival. On asyncua's thread, so that it does not divide a notification."""
+        if self._ended and not self._waiting:
+            raise TryLater(self._ended)
+        return [self._waiting.popleft() for _ in range(len(self._waiting))]
+
+    def datachange_notification(self, node: Node, _value: object, data: DataChangeNotif) -> None:
+        for name in self._names[node]:
+            self.add(name, data.monitored_item.Value)
+
+    def status_change_notification(self, _status: object) -> None:
+        self._ended = "has stopped answering: the subscription has ended"

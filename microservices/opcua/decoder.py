@@ -1,0 +1,149 @@
+"""From the values of OPC UA to JSON, also structures of the server's own."""
+
+import base64
+import dataclasses
+import functools
+import math
+import struct
+import uuid
+from datetime import UTC, datetime
+from typing import NamedTuple
+
+from asyncua import Client, ua
+from asyncua.common.ua_utils import data_type_to_variant_type
+from asyncua.common.utils import Buffer, NotEnoughData
+from asyncua.ua import ua_binary
+from readymade.template import as_text
+from readymade.values import Doubtful, Unreadable, ValueRefused, attempted, composed, finite, plain
+from samples import Sample
+from session import call
+
+STATUS = 0xFFFF0000  # the other bits of a status code are flags
+UNDESCRIBED = "the server does not describe this structure; name the nodes of its members"
+UNIONS = (ua.StructureType.Union, ua.StructureType.UnionWithSubtypedValues)
+SUBTYPED = (ua.StructureType.StructureWithSubtypedValues, ua.StructureType.UnionWithSubtypedValues)
+
+
+class _Type(NamedTuple):
+    kind: ua.VariantType
+    structure: ua.StructureDefinition | None = None
+    abstract: bool = False
+
+
+class Decoder:
+    """Belongs to one session, and asks it for each structure once. Don't call it on asyncua's thread.
+
+    asyncua's own decoder is not used: it loads all types of a server, renames members, and keeps the types by namespace index beyond the session.
+    """
+
+    def __init__(self, client: Client) -> None:
+        self._client = client
+        self._type = functools.cache(self._ask_type)
+        self._encoded_type = functools.cache(self._ask_encoded_type)
+
+    def sample(self, name: str, data: ua.DataValue | Unreadable) -> Sample:
+        """Of a server's answer. Only a Bad status has no value."""
+        if isinstance(data, Unreadable):
+            return Sample(datetime.now(UTC), name, data)
+        at = data.SourceTimestamp or data.ServerTimestamp or datetime.now(UTC)
+        status = ua.StatusCode(data.StatusCode.value & STATUS if data.StatusCode else 0)
+        value = Unreadable(status.name) if status.is_bad() else attempted(self._json, data.Value, False)
+        return Sample(at, name, Doubtful(plain(value), status.name) if status.is_uncertain() and not isinstance(value, Unreadable) else value)
+
+    def _json(self, value: object, single: bool) -> object:
+        match value:
+            case None | bool() | int() | str():
+                return value
+            case float():
+                return finite(value, single)
+            case ua.Variant():
+                return self._json(value.Value, value.VariantType == ua.VariantType.Float)
+            case list():
+                return composed([attempted(self._json, inner, single) for inner in value])
+            case datetime():
+                return value.isoformat().replace("+00:00", "Z") if value.microsecond % 1000 else as_text(value)
+            case bytes():
+                return base64.b64encode(value).decode()
+            case uuid.UUID():
+                return str(value)
+            case ua.LocalizedText():
+                return value.Text
+            case ua.NodeId() | ua.QualifiedName():
+                return value.to_string()
+            case ua.StatusCode():
+                return value.name
+            case ua.ExtensionObject():
+                return None if value.Body is None else self._extension(value.TypeId, Buffer(value.Body))
+        if dataclasses.is_dataclass(value):  # a structure of the standard, which asyncua has decoded
+            members = (one for one in dataclasses.fields(value) if one.name != "Encoding")
+            return composed({one.name: attempted(self._json, getattr(value, one.name), "Float" in str(one.type)) for one in members})
+        raise ValueRefused(f"AION can't read the type {type(value).__name__}")
+
+    def _extension(self, encoding: ua.NodeId, body: Buffer) -> object:
+        try:
+            value = self._structure(self._encoded_type(encoding), body)
+            if not len(body):
+                return value
+        except (NotEnoughData, struct.error, IndexError, RecursionError):
+            pass
+        raise ValueRefused("the structure does not fit the server's description of it; name the nodes of its members")
+
+    def _structure(self, data_type: ua.NodeId | None, body: Buffer) -> object:
+        """OPC 10000-6, 5.2.6 to 5.2.8."""
+        if standard := ua.extension_objects_by_datatype.get(data_type):
+            return self._json(ua_binary.struct_from_binary(standard, body), False)
+        if data_type is None or (definition := self._type(data_type).structure) is None:
+            raise ValueRefused(UNDESCRIBED)
+        fields, subtyped = definition.Fields, definition.StructureType in SUBTYPED
+        if definition.StructureType in UNIONS:
+            switch = ua_binary.Primitives.UInt32.unpack(body)
+            fields = [fields[switch - 1]] if switch else []
+        absent = set()
+        if definition.StructureType == ua.StructureType.StructureWithOptionalFields:
+            mask = ua_binary.Primitives.UInt32.unpack(body)
+            absent = {one.Name for bit, one in enumerate(one for one in fields if one.IsOptional) if not mask >> bit & 1}
+        return composed({one.Name: None if one.Name in absent else self._member(one, subtyped and one.IsOptional, body) for one in fields})
+
+    def _member(self, member: ua.StructureField, subtyped: bool, body: Buffer) -> object:
+        kind, _, abstract = self._type(member.DataType)
+
+        def elements(dimensions: list[int]) -> object:
+            if dimensions:
+                return composed([elements(dimensions[1:]) for _ in range(dimensions[0])])
+            if kind == ua.VariantType.ExtensionObject and not abstract and not subtyped:
+                return self._structure(member.DataType, body)
+            return attempted(self._json, ua_binary.unpack_uatype(kind, body), kind == ua.VariantType.Float)
+
+        if member.ValueRank < 1:
+            return elements([])
+        length = ua_binary.Primitives.Int32.unpack(body)
+        dimensions = [length] if member.ValueRank == 1 else [ua_binary.Primitives.Int32.unpack(body) for _ in range(length)]
+        if math.prod(max(one, 1) for one in dimensions) > max(len(body), 1):
+            raise IndexError
+        return elements(dimensions) if length >= 0 else None
+
+    def _ask_encoded_type(self, encoding: ua.NodeId) -> ua.NodeId | None:
+        try:
+            types = call(self._client.get_node(encoding).get_references(ua.ObjectIds.HasEncoding, ua.BrowseDirection.Inverse))
+        except ua.UaStatusCodeError:
+            return None
+        return ua.NodeId(types[0].NodeId.Identifier, types[0].NodeId.NamespaceIndex) if types else None
+
+    def _ask_type(self, data_type: ua.NodeId) -> _Type:
+        node = self._client.get_node(data_type)
+        try:
+            kind = call(data_type_to_variant_type(node))
+        except (ua.UaError, ValueError):
+            return _Type(ua.VariantType.ExtensionObject)
+        if kind != ua.VariantType.ExtensionObject:
+            return _Type(kind)
+        definition, abstract = (
+            call(self._client.read_attributes([node], one))[0].Value.Value for one in (ua.AttributeIds.DataTypeDefinition, ua.AttributeIds.IsAbstract)
+        )
+        if not isinstance(definition, ua.StructureDefinition):
+            definition = None
+        elif definition.BaseDataType.NamespaceIndex and (base := self._type(definition.BaseDataType).structure):
+            # Some servers leave the inherited members out.
+            own = {one.Name for one in definition.Fields}
+            definition.Fields = [one for one in base.Fields if one.Name not in own] + definition.Fields
+        return _Type(kind, definition, bool(abstract) or data_type == ua.NodeId(ua.ObjectIds.Structure))

@@ -1,0 +1,90 @@
+"""What the commands `run --look NAME` share: their options are the settings, and their output is lines for `read`."""
+
+import argparse
+import contextlib
+import functools
+import json
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+from readymade.layouts import Point
+from readymade.machine_connection import NoAnswer, failure_sentence
+from readymade.memory import Fetch
+from readymade.schema import accepts, schema_of
+from readymade.values import Doubtful, Unreadable, ValueRefused, plain
+
+MAX_COMMENT = 100  # characters of a value
+_PLAIN_YAML = re.compile(r"[A-Za-z0-9][!-~ ]*")
+_YAML_WORDS = re.compile(r"null|true|false|yes|no|on|off", re.IGNORECASE)
+
+
+def command_line(program: str, description: str, keys: Sequence[str]) -> argparse.ArgumentParser:
+    """With an option for each of these keys of settings.json. `vars` of its result has the settings."""
+    parser = argparse.ArgumentParser(f"run --look {Path(program).parent.name}", description=description, argument_default=argparse.SUPPRESS)
+    schema = schema_of(program)
+    parser.set_defaults(**{name: key["default"] for name, key in schema.items() if "default" in key})
+    for name in keys:
+        key = schema[name]
+        meaning = key["description"].replace("`", "'") + (f" (default {key['default']})" if "default" in key else "")
+        parser.add_argument(f"--{name}", type=functools.partial(_setting, key), choices=key.get("enum"), help=meaning)
+    return parser
+
+
+def _setting(key: Mapping[str, Any], text: str) -> int | str:
+    if key.get("type") != "integer":
+        if not accepts(key, text):
+            raise argparse.ArgumentTypeError(f"'{text}' is not {key.get('title', 'short enough')}")
+        return text
+    if not text.isdecimal() or not key["minimum"] <= int(text) <= key["maximum"]:
+        raise argparse.ArgumentTypeError(f"'{text}' is not a whole number from {key['minimum']} to {key['maximum']}")
+    return int(text)
+
+
+@contextlib.contextmanager
+def sentences(subject: str) -> Iterator[None]:
+    """Ends the process with the sentence that the microservice would log for a failure."""
+    try:
+        yield
+    except KeyboardInterrupt:
+        raise SystemExit(130) from None
+    except ValueRefused as refusal:
+        raise SystemExit(f"{subject} gives no value there: {refusal}") from None
+    except Exception as error:  # noqa: BLE001  The libraries have no common class of errors.
+        raise SystemExit(failure_sentence(subject, error)) from None
+
+
+def each_reading(points: Mapping[str, Point], fetch: Fetch) -> dict[str, object]:
+    """The values of points that begin at one address, all from the same bytes. Those that reach beyond the machine's memory are left out."""
+    first, data, refusal = next(iter(points.values())), b"", ValueRefused()
+    for size in sorted({point.end - point.start for point in points.values()}):
+        try:
+            data = fetch(first.area, first.start, size)
+        except ValueRefused as error:  # some devices give a number only as a whole
+            refusal = error
+        except NoAnswer:
+            if not data:
+                raise
+            break
+    if not data:
+        raise refusal
+    return {name: point.decode(data[: point.end - point.start]) for name, point in points.items() if point.end - point.start <= len(data)}
+
+
+def print_read(addresses: Mapping[str, str], values: Mapping[str, object]) -> None:
+    """Prints YAML, with each value as a comment."""
+    lines = {name: f"  {_yaml(name)}: {_yaml(addresses[name])}" for name in values}
+    width = min(max(map(len, lines.values()), default=0), 60)
+    print("read:")
+    for name, value in values.items():
+        comment = json.dumps(plain(value), ensure_ascii=False)[:MAX_COMMENT] + (
+            f" ({value.reason})" if isinstance(value, Unreadable | Doubtful) else ""
+        )
+        print(f"{lines[name]:{width}}  # {''.join(one if one.isprintable() else '?' for one in comment)}")
+
+
+def _yaml(text: str) -> str:
+    text = text.replace("$", "$$") if "$(" in text or "$$" in text else text
+    plain_text = _PLAIN_YAML.fullmatch(text) and not _YAML_WORDS.fullmatch(text) and not re.search(r": | #|[: ]$", text)
+    return text if plain_text else json.dumps(text, ensure_ascii=not text.isprintable())

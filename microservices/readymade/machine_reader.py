@@ -1,0 +1,138 @@
+"""The cycle that reads the units of a connection in turn, and begins a flow with each reading."""
+
+import math
+import os
+import time
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime
+
+import aion
+
+from readymade import incoming
+from readymade.machine_connection import AskAgain, NoAnswer, SharedConnection, Unit
+from readymade.retry import LONGEST_ASKED, Backoff, TryLater, log, one_line
+from readymade.service import Service
+from readymade.values import Reading, Unreadable
+
+SPARE_SHARE = 0.1  # of a cycle: what a silent unit gets even if the others leave no time
+FULL_WAIT_EVERY = 600.0  # seconds; a silent unit then gets all the time it needs, for it may only be slower than the others
+
+
+@dataclass(eq=False)
+class _Turn:
+    """What the cycle remembers of one unit."""
+
+    unit: Unit
+    backoff: Backoff
+    silent: bool = False
+    full_wait_at: float = 0.0
+    sent: dict[str, object] | None = None
+    told: dict[tuple[str, str], float] = field(default_factory=dict)
+
+
+class MachineReader:
+    """Each unit is read every `every` seconds. A silent one is asked with growing pauses, in the time that the others leave."""
+
+    def __init__(self, service: Service, connection: SharedConnection, units: Sequence[Unit], every: float, only_changes: bool) -> None:
+        self._service = service
+        self._connection = connection
+        self._every = every
+        self._only_changes = only_changes
+        self._backoff = Backoff(f"reading {connection.subject}", service.stopping)
+        self._turns = [_Turn(unit, Backoff(f"reading {unit.subject}", service.stopping) if unit.name else self._backoff) for unit in units]
+
+    def run(self) -> None:
+        """Returns when the process is asked to stop."""
+        self._all_due_in(0)
+        while not self._service.stopping.wait(min(turn.unit.due for turn in self._turns) - time.monotonic()):
+            now = time.monotonic()
+            # A silent unit lets the others go first, but for one cycle at most.
+            due = (turn for turn in self._turns if turn.unit.due <= now)
+            if turn := min(due, key=lambda one: one.unit.due + one.silent * self._every, default=None):
+                self._take(turn)
+
+    def _take(self, turn: _Turn) -> None:
+        unit = turn.unit
+        try:
+            readings = self._read(turn)
+            self._send(turn, readings)
+        except AskAgain as silence:
+            unit.due = time.monotonic() + silence.seconds
+        except NoAnswer as silence:
+            unit.due = time.monotonic() + turn.backoff.failed(silence)
+        except TryLater as failure:
+            self._all_due_in(self._backoff.failed(failure))
+        else:
+            self._backoff.succeeded()
+            turn.backoff.succeeded()
+            # More history follows at once. A cycle that was missed is left out.
+            unit.due = time.monotonic() if readings and readings[-1].history else max(unit.due + self._every, time.monotonic())
+
+    def _all_due_in(self, seconds: float) -> None:
+        due = time.monotonic() + seconds
+        for turn in self._turns:
+            turn.unit.due = due
+
+    def _read(self, turn: _Turn) -> list[Reading]:
+        try:
+            with self._connection.lent(turn.unit) as connection:
+                readings = connection.read(turn.unit, self._spare(turn))
+        except NoAnswer as silence:
+            turn.silent = True
+            if not isinstance(silence, AskAgain):
+                self._went_away(turn, str(silence))
+            raise
+        except TryLater as failure:
+            for each in self._turns:
+                self._went_away(each, str(failure))
+            raise
+        turn.silent, turn.unit.outage = False, ""
+        return readings
+
+    def _spare(self, turn: _Turn) -> float:
+        """Seconds that this unit may be waited for."""
+        now = time.monotonic()
+        if not turn.silent or now >= turn.full_wait_at:
+            turn.full_wait_at = now + FULL_WAIT_EVERY
+            return math.inf
+        return max(min((other.unit.due for other in self._turns if not other.silent), default=math.inf) - now, self._every * SPARE_SHARE)
+
+    def _went_away(self, turn: _Turn, reason: str) -> None:
+        before, turn.unit.outage = turn.unit.outage, reason
+        # AION sets it where `nextService` has the entry. Elsewhere the kanban would go to the targets of `default`.
+        if not before and "AION_SEND_OFFLINE" in os.environ:
+            turn.sent = None
+            nothing = Reading(dict.fromkeys(turn.unit.read), datetime.now(UTC))
+            self._service.begin(replace(self._kanban(turn.unit, nothing, offline=reason), connection_key="offline")).result()
+
+    def _send(self, turn: _Turn, readings: list[Reading]) -> None:
+        confirms = []
+        for reading in readings:
+            if self._only_changes and reading.values == turn.sent:
+                continue
+            turn.sent = reading.values
+            _tell_faults(turn, reading)
+            confirms.append(self._service.begin(self._kanban(turn.unit, reading)))
+        try:
+            for confirm in confirms:
+                confirm.result()
+        except aion.Refused as error:
+            raise TryLater(f"the values of {turn.unit.subject} do not fit into a kanban: {error}") from None
+
+    def _kanban(self, unit: Unit, reading: Reading, **facts: str) -> aion.Kanban:
+        return incoming.first_kanban(self._service.here, reading.metadata(facts | {"unit": unit.name} if unit.name else facts))
+
+
+def _tell_faults(turn: _Turn, reading: Reading) -> None:
+    """One sentence for each reason. A value that fails again and again is named once an hour."""
+    now = time.monotonic()
+    turn.told = {fault: until for fault, until in turn.told.items() if now < until}
+    names: dict[tuple[str, bool], list[str]] = {}
+    for name, reason in reading.faults().items():
+        if (name, reason) not in turn.told:
+            turn.told[name, reason] = now + LONGEST_ASKED
+            names.setdefault((reason, isinstance(reading.values[name], Unreadable)), []).append(f"'{name}' ({turn.unit.read[name]})")
+    for (reason, missing), some in names.items():
+        sentence = "%s gives no value for %s: %s; the kanban have null there" if missing else "%s gives a doubtful value for %s: %s"
+        log.warning(sentence, turn.unit.subject, one_line(", ".join(some)), reason)

@@ -1,0 +1,137 @@
+"""Tag lists: CSV files with a row for each value to read, as vendors and TIA Portal export them."""
+
+import os
+import re
+from collections.abc import Callable, Mapping, Sequence
+from decimal import Decimal
+from pathlib import Path
+from typing import Any
+
+from readymade.csv_file import CsvFile
+from readymade.encoding import Unreadable
+from readymade.retry import log, one_line
+from readymade.schema import accepts
+from readymade.values import ValueRefused, field_name
+
+MAX_TAGS = 5_000  # with a fault each, they still fit into a kanban
+MAX_COLUMNS = 200
+MAX_NAME = 63  # characters, as in `read`
+MAX_TOLD = 20  # rows that get a sentence of their own
+# What a column is for, and its headers in lower case without spaces and signs. Of several that a file has, the first one here counts.
+HEADERS = {
+    "name": "name tag tagname symbol variable variablename parameter parametername registername signal signalname bezeichnung 名前 名称 description",
+    "address": "address addressdec logicaladdress registeraddress modbusaddress startaddress addr register adresse logischeadresse アドレス 論理アドレス nodeid",
+    "hex": "addresshex hexaddress registerhex hex",
+    "offset": "offset オフセット",
+    "type": "datatype type format dataformat datentyp typ データ型",
+    "table": "table registertype functioncode function fc",
+    "length": "registers numberofregisters words length size quantity count",
+    "order": "order byteorder wordorder",
+    "factor": "factor multiplier resolution faktor",
+    "divisor": "divisor divider",
+    "scale": "scale scalefactor scaling scalingfactor gain",
+    "valueOffset": "valueoffset",
+}
+PLACES = ("address", "hex", "offset")
+
+Row = Mapping[str, str]
+"""The cells of one tag by the keys of HEADERS, for the columns that the file has."""
+AddressOf = Callable[[Row], str]
+"""The address of a tag as in `read`, or an empty text for a row that is no value. Raises ValueRefused."""
+
+
+def with_tags(read: Mapping[str, str], file: str, schema: Mapping[str, Any], dialect: Callable[[Sequence[Row]], AddressOf]) -> dict[str, str]:
+    """`read` and the tags of the file. A row that can't be used is left out with a sentence. Ends the process if the whole file can't.
+
+    `schema` has the keys of settings.json. `dialect` looks at all rows first, and raises Unreadable if they could mean two things.
+    """
+    path = Path(os.environ.get("AION_SERVICES_DIR", ""), file)
+    try:
+        rows = _rows(path)
+        addresses, faults = _addresses(read, rows, dialect(list(rows.values())), schema["read"]["additionalProperties"])
+    except (OSError, Unreadable) as error:
+        raise SystemExit(f"the tag list {path} can't be used: {getattr(error, 'strerror', error)}") from None
+    for fault in faults[:MAX_TOLD]:
+        log.warning("the tag list %s leaves out %s", path, one_line(fault))
+    if len(faults) > MAX_TOLD:
+        log.warning("the tag list %s leaves out %d further lines", path, len(faults) - MAX_TOLD)
+    if not addresses:
+        raise SystemExit(f"the tag list {path} has no value that can be read")
+    return addresses
+
+
+def scaling(rows: Sequence[Row]) -> Callable[[Row], str]:
+    """The function that gives the factor and offset of a row, as in an address. Raises Unreadable, and the function ValueRefused."""
+    if any(re.search("[1-9]", row.get("offset", "")) and ("address" in row or "hex" in row) for row in rows):
+        raise Unreadable(
+            "its column Offset may belong to the address or to the value; call it Value offset if it is added to the value, or remove it"
+        )
+    cells = [row.get(column, "") for row in rows for column in ("factor", "divisor", "scale", "valueOffset")]
+    marks = {found[1] for cell in cells if (found := re.fullmatch(r"-?0([.,])\d+", cell))}
+
+    def number(row: Row, column: str, otherwise: int) -> Decimal:
+        text = row.get(column, "").strip("-") and row[column]
+        doubt = re.fullmatch(r"[+-]?[1-9]\d{0,2}([.,])\d{3}", text)
+        if text and not re.fullmatch(r"[+-]?\d+(?:[.,]\d+)?(?:[Ee][+-]?\d\d?)?", text) or (doubt and doubt[1] not in marks):
+            raise ValueRefused(f"'{text}' is no plain number")
+        return Decimal(text.replace(",", ".") or otherwise)
+
+    def suffix(row: Row) -> str:
+        scale, divisor, offset = number(row, "scale", 1), number(row, "divisor", 1), number(row, "valueOffset", 0)
+        if abs(scale) > 1:
+            raise Unreadable(f"a scale or gain of {scale} multiplies with some vendors and divides with others; call that column Factor or Divisor")
+        if not divisor:
+            raise ValueRefused("its divisor is 0")
+        factor = (number(row, "factor", 1) * scale / divisor).normalize()
+        return (f" * {factor:f}" if factor != 1 else "") + (f" {'-' if offset < 0 else '+'} {abs(offset):f}" if offset else "")
+
+    return suffix
+
+
+def _rows(path: Path) -> dict[int, Row]:
+    """By their lines. The header is the first line that names both a name and an address, so a title above it does no harm."""
+    places: dict[str, int] = {}
+    rows: dict[int, Row] = {}
+    try:
+        for line, row in CsvFile(path, columns=[str(place) for place in range(MAX_COLUMNS)]).rows():
+            cells = list(row.values())
+            if not places:
+                places = _places(cells)
+            elif any(cells[places[column]] for column in PLACES if column in places) and _places(cells) != places:
+                rows[line] = {column: cells[place] for column, place in places.items()}
+            if len(rows) > MAX_TAGS:
+                break
+    except Unreadable as error:  # its cure would name the settings of `folder`
+        raise Unreadable(f"{str(error).partition('; ')[0]}; save it as CSV in UTF-8") from None
+    if not places:
+        raise Unreadable("no line has the headers Name and Address; give these to its columns")
+    if len(rows) > MAX_TAGS:
+        raise Unreadable(f"it has more than {MAX_TAGS} tags; remove those that you don't need")
+    return rows
+
+
+def _places(cells: list[str]) -> dict[str, int]:
+    """Of the columns, if this is a header."""
+    words = {re.sub(r"[\W_]", "", cell.lower()): place for place, cell in reversed(list(enumerate(cells))) if cell}
+    found = {column: next((words[one] for one in headers.split() if one in words), -1) for column, headers in HEADERS.items()}
+    places = {column: place for column, place in found.items() if place >= 0}
+    return places if "name" in places and any(column in places for column in PLACES) else {}
+
+
+def _addresses(read: Mapping[str, str], rows: Mapping[int, Row], address_of: AddressOf, rule: Mapping[str, Any]) -> tuple[dict[str, str], list[str]]:
+    addresses, faults, owners = dict(read), [], dict.fromkeys(read, "'read'")
+    for line, row in rows.items():
+        name = field_name(row["name"])
+        try:
+            if not (address := address_of(row)):
+                continue
+            if not row["name"] or len(name) > MAX_NAME:
+                raise ValueRefused(f"a name needs 1 to {MAX_NAME} characters")
+            if (owner := owners.setdefault(name, f"line {line}")) != f"line {line}":
+                raise ValueRefused(f"{owner} has that name already; rename one")
+            if not accepts(rule, address):
+                raise ValueRefused(f"'{address}' is not {rule['title']}")
+            addresses[name] = address
+        except ValueRefused as refusal:
+            faults.append(f"line {line}, '{row['name'][:MAX_NAME]}': {refusal}")
+    return addresses, faults

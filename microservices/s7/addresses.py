@@ -1,0 +1,30 @@
+"""From the text of an S7 address to its Point. No I/O."""
+
+import re
+
+from readymade.layouts import NUMBERS, SCALE, TYPE, Bit, Layout, Number, PaddedText, Point, Scale
+from s7_layouts import CountedText, DateAndTime, Dtl
+
+# E and A are the German names of I and Q. A LOGO and an S7-200 offer their V memory as DB1.
+SYNONYMS = {"E": "I", "A": "Q", "V": "DB1"}
+PLAIN_TYPES = {"B": "BYTE", "W": "WORD", "D": "DWORD"}
+TIMES: dict[str, Layout] = {"DTL": Dtl(), "DATE_AND_TIME": DateAndTime(), "DT": DateAndTime()}
+_ADDRESS = re.compile(rf"%?(?:(?P<block>DB\d+)\.DB|(?P<area>[IEQAMV]))(?P<width>[XBWD]?)(?P<start>\d+)(?:\.(?P<bit>\d))?{TYPE}{SCALE}")
+
+
+def point(text: str) -> Point:
+    """Of an address that the schema has accepted."""
+    found = _ADDRESS.fullmatch(text)
+    assert found, text
+    area, start, length = found["block"] or SYNONYMS.get(found["area"], found["area"]), int(found["start"]), int(found["length"] or 0)
+    if found["bit"]:
+        return Point(area, start, Bit(position=int(found["bit"])))
+    match (found["type"] or PLAIN_TYPES[found["width"]]).upper():
+        case "CHAR":
+            return Point(area, start, PaddedText(length or 1, length or 1))
+        case "STRING":
+            return Point(area, start, CountedText(length, 1))
+        case "WSTRING":
+            return Point(area, start, CountedText(length, 2))
+        case kind:
+            return Point(area, start, TIMES.get(kind) or Number(NUMBERS[kind], scale=Scale.parse(found["factor"], found["offset"])), length)

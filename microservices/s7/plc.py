@@ -1,0 +1,129 @@
+"""Reads and writes the bytes of an S7."""
+
+import logging
+import re
+from typing import Any, NotRequired, TypedDict
+
+from readymade.layouts import Bit, Point
+from readymade.machine import MachineSettings
+from readymade.retry import TryLater, one_line
+from readymade.values import ValueRefused
+from snap7 import Area, Client, WordLen
+from snap7.error import S7ConnectionError, S7ProtocolError
+from snap7.logo import Logo
+from snap7.s7protocol import S7Protocol
+
+ANSWER_OVERHEAD = 18  # bytes of a PDU that are no data
+MAX_DB = 65_535
+AREAS = {"I": Area.PE, "Q": Area.PA, "M": Area.MK}
+ITEM_ACCEPTED = b"\xff"
+ITEM_REFUSED = re.compile(r"(?:Read|Write) operation failed: (.*)")
+NO_PUT_GET = 0x8104  # error class and code in the header of an answer
+
+
+class Tags(TypedDict):
+    """A CSV file of values to read."""
+
+    file: str
+    block: NotRequired[int]
+
+
+class S7Settings(MachineSettings):
+    """The keys of settings.json, with their defaults filled in."""
+
+    host: str
+    port: int
+    rack: int
+    slot: int
+    localTsap: NotRequired[str]
+    remoteTsap: NotRequired[str]
+    tags: NotRequired[Tags]
+
+
+def subject(settings: S7Settings) -> str:
+    """What sentences call the PLC."""
+    return f"the PLC {settings['host']}:{settings['port']}"
+
+
+class _TolerantProtocol(S7Protocol):
+    """The length of a refused item counts for nothing: PLCs answer `0a 00 00 04` without data, which python-snap7 takes for a broken frame."""
+
+    def _parse_data_section(self, data_section: bytes, *, validate_length: bool = True) -> dict[str, Any]:
+        return super()._parse_data_section(data_section, validate_length=validate_length and data_section.startswith(ITEM_ACCEPTED))
+
+
+class Plc:
+    """Connects at once. If the PLC has closed an idle connection, a read connects again without a word."""
+
+    _client: Client
+    _answered: bool
+
+    def __init__(self, settings: S7Settings) -> None:
+        logging.getLogger("snap7").setLevel(logging.CRITICAL)
+        self._settings = settings
+        self._connect()
+        self.max_bytes: int = self._client.pdu_length - ANSWER_OVERHEAD
+        """Of one answer."""
+
+    def read_bytes(self, area: str, start: int, size: int) -> bytes:
+        """Raises ValueRefused if the PLC lacks one of them."""
+        answered_before, self._answered = self._answered, True
+        try:
+            return bytes(self._client.read_area(*_area(area), start, size))
+        except S7ConnectionError:
+            if not answered_before:
+                raise
+        except S7ProtocolError as error:
+            if error.error_code == NO_PUT_GET:
+                raise TryLater(f"refuses to be read: {one_line(error)} (an S7-1200 or S7-1500 must permit PUT/GET)") from None
+            raise _refusal(error) from None
+        self.close()
+        self._connect()
+        return self.read_bytes(area, start, size)
+
+    def write_bytes(self, point: Point, skipped: int, data: bytes) -> None:
+        """Writes after the first `skipped` bytes of the point. Raises ValueRefused if the PLC answers that it does not."""
+        start, unit = point.start + skipped, WordLen.Byte
+        if isinstance(point.layout, Bit):  # alone, because the PLC may change its neighbours at any time
+            start, unit = start * 8 + point.layout.position, WordLen.Bit
+        try:
+            self._client.write_area(*_area(point.area), start, bytearray(data), unit)
+        except S7ProtocolError as error:
+            raise _refusal(error) from None
+
+    def close(self) -> None:
+        """Also after a failure."""
+        self._client.disconnect()
+
+    def _connect(self) -> None:
+        settings, self._answered = self._settings, False
+        by_tsap = "remoteTsap" in settings
+        self._client = Logo() if by_tsap else Client()
+        self._client.protocol = _TolerantProtocol()
+        place = (_tsap(settings["localTsap"]), _tsap(settings["remoteTsap"])) if by_tsap else (settings["rack"], settings["slot"])
+        try:
+            self._client.connect(settings["host"], *place, settings["port"])
+        except Exception as error:
+            if "TCP connection failed" in str(error):
+                raise
+            keys = "'localTsap' and 'remoteTsap'" if by_tsap else "'rack' and 'slot'"
+            raise TryLater(f"refuses the connection: {one_line(error)} (check {keys})") from None
+
+
+def _refusal(error: S7ProtocolError) -> Exception:
+    """A PLC refuses in the item, or in the header. Any other error is a broken answer."""
+    if item := ITEM_REFUSED.fullmatch(str(error)):
+        return ValueRefused(item[1])
+    return ValueRefused(one_line(error)) if error.error_code else error
+
+
+def _tsap(text: str) -> int:
+    return int(text.replace(".", ""), 16)
+
+
+def _area(name: str) -> tuple[Area, int]:
+    if name in AREAS:
+        return AREAS[name], 0
+    if int(name[2:]) > MAX_DB:
+        raise ValueRefused(f"the last data block is DB{MAX_DB}")
+    return Area.DB, int(name[2:])

@@ -1,0 +1,126 @@
+"""The texts and times of an S7. No I/O."""
+
+import re
+import struct
+from dataclasses import dataclass
+from datetime import datetime
+
+from readymade.values import ValueRefused, fitted, shown
+
+_LOCAL_TIME = re.compile(r"(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:\.(\d{1,9}))?", re.ASCII)
+
+
+@dataclass(frozen=True)
+class CountedText:
+    """A STRING or WSTRING: its capacity, its length, and the characters. The PLC's own capacity counts, whatever the address says."""
+
+    capacity: int
+    width: int
+    """Bytes of a character, and of each of the two numbers."""
+
+    @property
+    def size(self) -> int:
+        return (2 + self.capacity) * self.width
+
+    def decode(self, data: bytes) -> object:
+        capacity, length = self._header(data)
+        if length > self.capacity:
+            raise ValueRefused(f"the text has {length} characters, more than its address says; write {self._name}[{capacity}]")
+        try:
+            return data[2 * self.width : (2 + length) * self.width].decode(self._encoding)
+        except UnicodeDecodeError:
+            raise ValueRefused("the text is not UTF-16") from None
+
+    def encode(self, value: object) -> bytes:
+        """Nothing follows the last character."""
+        try:
+            characters = fitted(value, "s").encode(self._encoding)
+        except UnicodeEncodeError:
+            characters = None
+        if characters is None or len(characters) > self.capacity * self.width:
+            raise ValueRefused(f"it takes at most {self.capacity} characters of {'Latin-1' if self.width == 1 else 'UTF-16'}")
+        return self.capacity.to_bytes(self.width) + (len(characters) // self.width).to_bytes(self.width) + characters
+
+    def kept_bytes(self, header: bytes, encoded: bytes) -> int:
+        """How many bytes at the beginning a write must leave alone, given the two numbers that the PLC has. Raises ValueRefused."""
+        capacity, length = self._header(header)[0], len(encoded) // self.width - 2
+        if capacity and length > capacity:
+            raise ValueRefused(
+                f"the PLC has a {self._name}[{capacity}] there, not a {self._name}[{self.capacity}], and the text has {length} characters"
+            )
+        # Outside a data block, a text has no capacity until it is first written.
+        return self.width if capacity else 0
+
+    @property
+    def _name(self) -> str:
+        return "STRING" if self.width == 1 else "WSTRING"
+
+    @property
+    def _encoding(self) -> str:
+        return "latin-1" if self.width == 1 else "utf-16-be"
+
+    def _header(self, data: bytes) -> tuple[int, int]:
+        capacity, length = int.from_bytes(data[: self.width]), int.from_bytes(data[self.width : 2 * self.width])
+        if length > capacity:
+            raise ValueRefused(f"no {self._name} begins at this address")
+        return capacity, length
+
+
+class Dtl:
+    """DTL: year, month, day, weekday, hour, minute, second and nanoseconds."""
+
+    size = 12
+
+    def decode(self, data: bytes) -> object:
+        year, month, day, _, hour, minute, second, nanos = struct.unpack(">H6BI", data)
+        return _text("DTL", [year, month, day, hour, minute, second], nanos)
+
+    def encode(self, value: object) -> bytes:
+        at, nanos = _parsed(value, range(1970, 2262))
+        return struct.pack(">H6BI", at.year, at.month, at.day, _weekday(at), at.hour, at.minute, at.second, nanos)
+
+
+class DateAndTime:
+    """DATE_AND_TIME: sixteen digits in BCD, for a year from 1990 to 2089 down to the milliseconds, and the weekday."""
+
+    size = 8
+
+    def decode(self, data: bytes) -> object:
+        digits = data.hex()
+        if not digits.isdecimal():
+            raise ValueRefused("its bytes are no DATE_AND_TIME")
+        year, *rest = (int(digits[at : at + 2]) for at in range(0, 12, 2))
+        return _text("DATE_AND_TIME", [year + (1900 if year >= 90 else 2000), *rest], int(digits[12:15]) * 10**6)
+
+    def encode(self, value: object) -> bytes:
+        at, nanos = _parsed(value, range(1990, 2090))
+        if nanos % 10**6:
+            raise ValueRefused(f"{shown(value)} is finer than the milliseconds of a DATE_AND_TIME")
+        return bytes.fromhex(f"{at:%y%m%d%H%M%S}{nanos // 10**6:03}{_weekday(at)}")
+
+
+def _text(kind: str, fields: list[int], nanos: int) -> str:
+    """ISO 8601 without an offset, because the PLC does not say in which zone its time is."""
+    year, month, day, hour, minute, second = fields
+    try:
+        if nanos < 10**9:
+            fraction = f"{nanos:09}".removesuffix("000").removesuffix("000")
+            return f"{datetime(year, month, day, hour, minute, second).isoformat()}.{fraction}"
+    except ValueError:
+        pass
+    raise ValueRefused(f"its bytes are no {kind}")
+
+
+def _parsed(value: object, years: range) -> tuple[datetime, int]:
+    """The time to the second, and its nanoseconds."""
+    found = _LOCAL_TIME.fullmatch(fitted(value, "s"))
+    try:
+        if found and (at := datetime.fromisoformat(f"{found[1]}T{found[2]}")).year in years:
+            return at, int((found[3] or "").ljust(9, "0"))
+    except ValueError:
+        pass
+    raise ValueRefused(f"{shown(value)} is no time from {years[0]} to {years[-1]} in the form 2026-03-02T08:15:00.250, without Z or an offset")
+
+
+def _weekday(at: datetime) -> int:
+    return at.isoweekday() % 7 + 1  # Sunday is 1

@@ -1,0 +1,44 @@
+"""From the rows of a tag table or a data block of TIA Portal to S7 addresses. No I/O."""
+
+import re
+from collections.abc import Sequence
+
+from readymade.encoding import Unreadable
+from readymade.layouts import NUMBERS, Number
+from readymade.tags import AddressOf, Row, scaling
+
+WIDTHS = {2: "W", 4: "D"}
+DEFAULT_CAPACITY = 254  # of a String without a number
+_ARRAY = re.compile(r"ARRAY\[(-?\d+)\.\.(-?\d+)\]OF(\w+)")
+_BYTE_AND_BIT = re.compile(r"(?:P#)?(DB\d+\.DB|[IEQAMV])X?(\d+)\.0")
+
+
+def dialect(block: int | None, rows: Sequence[Row]) -> AddressOf:
+    """`block` is the data block that offsets refer to. Raises Unreadable."""
+    if block is None and any("address" not in row for row in rows):
+        raise Unreadable("it has offsets instead of addresses; set 'block' to the number of its data block")
+    suffix = scaling(rows)
+
+    def address_of(row: Row) -> str:
+        kind = _type(row.get("type", ""))
+        if kind == "STRUCT":  # its members follow
+            return ""
+        if not kind and "address" in row:  # perhaps as in `read`, with its type
+            return row["address"] + suffix(row)
+        byte, _, bit = row.get("offset", "").replace(",", ".").partition(".")  # a spreadsheet makes 4 of 4.0
+        place = row.get("address", f"DB{block}.DBX{byte}.{bit or 0}").upper().replace(" ", "").removeprefix("%")
+        # TIA Portal gives the first bit where a type has no letter of its own.
+        if kind != "BOOL" and (found := _BYTE_AND_BIT.fullmatch(place)):
+            code = NUMBERS.get(kind.partition("[")[0])
+            place = f"{found[1]}{WIDTHS.get(Number(code).size, 'B') if code else 'B'}{found[2]}"
+        return f"{place} {kind}{suffix(row)}"
+
+    return address_of
+
+
+def _type(text: str) -> str:
+    kind = text.upper().replace(" ", "")
+    if array := _ARRAY.fullmatch(kind):
+        # STRING[n] would mean one text.
+        return kind if array[3].endswith("STRING") else f"{array[3]}[{int(array[2]) - int(array[1]) + 1}]"
+    return f"{kind}[{DEFAULT_CAPACITY}]" if kind in ("STRING", "WSTRING") else kind
