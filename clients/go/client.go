@@ -32,6 +32,7 @@ type Client struct {
 	settings Settings
 	log      *Logger
 	sender   *sender
+	outputs  *outputSender
 	payloads *payloads
 
 	mu       sync.Mutex
@@ -79,9 +80,10 @@ func Open(env Environment, settings Settings) (*Client, error) {
 		settings.Now = time.Now
 	}
 	log := newLogger(settings.Output, settings.Now, env)
+	s := newSender(env, log, "send")
 	return &Client{
-		env: env, settings: settings, log: log, sender: newSender(env, log, "send"), payloads: newPayloads(env, log, settings.Now),
-		ended: make(chan struct{}),
+		env: env, settings: settings, log: log, sender: s, outputs: newOutputSender(env, s, log, settings),
+		payloads: newPayloads(env, log, settings.Now), ended: make(chan struct{}),
 	}, nil
 }
 
@@ -102,7 +104,7 @@ func (c *Client) Receive(handler Handler) error {
 	case c.receiver != nil:
 		return errors.New("this client receives already; one queue has one handler")
 	}
-	c.receiver = newReceiver(c.env, c.settings, handler, c.sender, c.payloads, c.log)
+	c.receiver = newReceiver(c.env, c.settings, handler, c.outputs, c.payloads, c.log)
 	return nil
 }
 
@@ -183,10 +185,8 @@ func (c *Client) begin(ctx context.Context, k Kanban, payloads []Payload) (strin
 	}
 	id := newID(c.settings.Now())
 	confirmed := make(chan error, 1)
-	err = c.sender.send(ctx, &outstanding{
-		exchange: c.env.Exchange, key: key, done: func(err error) { confirmed <- err },
-		message: func() amqp.Publishing { return c.env.first(id, body, c.settings.Now()) },
-	})
+	message := func() amqp.Publishing { return c.env.first(id, body, c.settings.Now()) }
+	err = c.outputs.begin(ctx, key, message, func(err error) { confirmed <- err })
 	if err != nil {
 		c.payloads.discard(attached)
 		return "", nil, err
@@ -222,6 +222,9 @@ func (c *Client) Close() {
 		limit = lateLimit // the ten seconds are over
 	}
 	c.sender.close(limit)
+	if c.outputs.batches != nil {
+		c.outputs.batches.close(lateLimit)
+	}
 	c.payloads.close(lateLimit)
 	close(c.ended)
 }

@@ -53,6 +53,9 @@ type Environment struct {
 	PayloadKeep time.Duration
 	// Cycle is the microservice's cycle in services.yml; 0 where it has none (AION_CYCLE_MICROS).
 	Cycle time.Duration
+	// InMemory is a JSON object that says for each connection key whether its kanban go in memory; empty where the
+	// microservice neither sends nor receives in memory (AION_IN_MEMORY).
+	InMemory string
 }
 
 // EnvironmentFrom reads the environment with getenv, such as [os.Getenv]. The error names the variable that is missing or
@@ -71,6 +74,7 @@ func EnvironmentFrom(getenv func(name string) string) (Environment, error) {
 		KanbanURL: get("AION_KANBAN_URL"),
 		RedisHost: get("REDIS_HOST"),
 		RedisPort: get("REDIS_PORT"),
+		InMemory:  get("AION_IN_MEMORY"),
 	}
 	if err := env.payloadLimits(get); err != nil {
 		return Environment{}, err
@@ -140,6 +144,9 @@ func (e Environment) complete() (Environment, error) {
 		return e, fmt.Errorf("AION_AMQP_URL is no address of RabbitMQ; set it to amqp://user:password@host:port/vhost, %s",
 			"with /, ? and # in the password written as %2F, %3F and %23")
 	}
+	if _, err := inMemoryKeys(e.InMemory); err != nil {
+		return e, err
+	}
 	return e.withDefaults(), nil
 }
 
@@ -168,6 +175,14 @@ func (e Environment) withDefaults() Environment {
 // DataPath is the folder for this instance's files, <home>/Data/<service>_<number>.
 func (e Environment) DataPath() string {
 	return filepath.Join(e.Home, "Data", e.folder())
+}
+
+// prefetch is the full one.
+func (e Environment) prefetch() int {
+	if e.InMemory != "" {
+		return inMemoryPrefetch
+	}
+	return fullPrefetch
 }
 
 func (e Environment) folder() string { return fmt.Sprintf("%s_%d", e.Service, e.Number) }

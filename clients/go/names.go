@@ -36,6 +36,10 @@ func afterExchange(service string) string {
 	return "after." + escaped(service)
 }
 
+func routeExchange(service string) string {
+	return "route." + escaped(service)
+}
+
 func afterKey(connectionKey string, number int) string {
 	if connectionKey == "" {
 		connectionKey = defaultKey
@@ -55,6 +59,10 @@ func finishedKey(connectionKey string, number int, device, own string) string {
 
 func receiptKey(number int) string {
 	return "kanban.receipt." + strconv.Itoa(number)
+}
+
+func batchKey(number int) string {
+	return "kanban.batch." + strconv.Itoa(number)
 }
 
 func progressKey(number int) string {

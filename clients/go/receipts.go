@@ -18,16 +18,15 @@ const (
 	shortCycle = 10 * time.Millisecond
 	// A multiple of the usual cycles, so that the wait ends between two kanban.
 	gatherLimit = 20 * time.Millisecond
-	// The rest of the prefetch keeps kanban coming until the receipt is confirmed.
-	gatherCount = fullPrefetch / 4
 )
 
 // receipts tells the log of kanban that were handled without an output. One is on its way at a time, what is done meanwhile
 // shares the next one: a single kanban has its receipt at once, except in a short cycle.
 type receipts struct {
 	receiver *receiver
-	gathers  bool
-	enough   chan struct{} // gatherCount kanban wait
+	limit    time.Duration // of the wait for more kanban; 0 if a receipt does not wait
+	count    int           // so many end that wait
+	enough   chan struct{} // so many wait
 
 	mu       sync.Mutex
 	waiting  []noted
@@ -39,17 +38,29 @@ type noted struct {
 	receipt
 }
 
+func newReceipts(receiver *receiver) *receipts {
+	env := receiver.env
+	// The rest of the prefetch keeps kanban coming until the receipt is confirmed.
+	r := &receipts{receiver: receiver, count: env.prefetch() / 4, enough: make(chan struct{}, 1)}
+	if env.InMemory != "" {
+		r.limit = inMemoryGather
+	} else if env.Cycle > 0 && env.Cycle <= shortCycle {
+		r.limit = gatherLimit
+	}
+	return r
+}
+
 // add waits while RabbitMQ is slow.
 func (r *receipts) add(k *held, what receipt) {
 	r.mu.Lock()
 	r.waiting = append(r.waiting, noted{k, what})
 	first := !r.underway
 	r.underway = true
-	if len(r.waiting) >= gatherCount && len(r.enough) == 0 {
+	if len(r.waiting) >= r.count && len(r.enough) == 0 {
 		r.enough <- struct{}{}
 	}
 	r.mu.Unlock()
-	if first && r.gathers {
+	if first && r.limit > 0 {
 		go r.send()
 	} else if first {
 		r.send()
@@ -58,7 +69,7 @@ func (r *receipts) add(k *held, what receipt) {
 
 // gather returns when enough kanban wait, or after the limit.
 func (r *receipts) gather() {
-	limit := time.NewTimer(gatherLimit)
+	limit := time.NewTimer(r.limit)
 	defer limit.Stop()
 	select {
 	case <-r.enough:
@@ -69,7 +80,7 @@ func (r *receipts) gather() {
 func (r *receipts) send() {
 	r.mu.Lock()
 	// Redelivered kanban come one at a time, so no other one would join.
-	if r.gathers && len(r.waiting) > 0 && !r.waiting[0].kanban.repeated {
+	if r.limit > 0 && len(r.waiting) > 0 && !r.waiting[0].kanban.repeated {
 		r.mu.Unlock()
 		r.gather()
 		r.mu.Lock()

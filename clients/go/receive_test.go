@@ -93,7 +93,7 @@ func leavesReceipts(t *testing.T, cycle time.Duration) {
 			t.Errorf("%+v", d)
 		}
 		sent, _ := d.Headers["aion-sent"].(int64)
-		if waited := time.Duration(sent-some[0].Left) * time.Microsecond; cycle > 0 && len(some) < gatherCount && waited < gatherLimit/2 {
+		if waited := time.Duration(sent-some[0].Left) * time.Microsecond; cycle > 0 && len(some) < (fullPrefetch/4) && waited < gatherLimit/2 {
 			t.Errorf("a receipt of %d kanban has waited only %v", len(some), waited)
 		}
 		all = append(all, some...)

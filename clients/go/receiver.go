@@ -26,6 +26,7 @@ type receiver struct {
 	settings Settings
 	handler  Handler
 	sender   *sender
+	outputs  *outputSender
 	receipts *receipts
 	progress *progress
 	marks    marks
@@ -50,9 +51,9 @@ type receiver struct {
 	active  chan struct{} // something has come or was settled
 }
 
-func newReceiver(env Environment, settings Settings, handler Handler, s *sender, p *payloads, log *Logger) *receiver {
+func newReceiver(env Environment, settings Settings, handler Handler, o *outputSender, p *payloads, log *Logger) *receiver {
 	r := &receiver{
-		env: env, settings: settings, handler: handler, sender: s, payloads: p, log: log,
+		env: env, settings: settings, handler: handler, sender: o.sender, outputs: o, payloads: p, log: log,
 		marks:    marks{filepath.Join(env.DataPath(), ".in-hand")},
 		link:     &link{url: env.URL, name: env.name() + " receive"},
 		handling: make(chan struct{}, 1),
@@ -63,8 +64,8 @@ func newReceiver(env Environment, settings Settings, handler Handler, s *sender,
 		active:   make(chan struct{}, 1),
 	}
 	r.ctx, r.cancel = context.WithCancel(context.Background())
-	r.receipts = &receipts{receiver: r, gathers: env.Cycle > 0 && env.Cycle <= shortCycle, enough: make(chan struct{}, 1)}
-	r.progress = &progress{env: env, sender: s, now: settings.Now}
+	r.receipts = newReceipts(r)
+	r.progress = &progress{env: env, sender: o.sender, now: settings.Now}
 	go r.run()
 	return r
 }
@@ -98,7 +99,7 @@ func (r *receiver) consume(ctx context.Context, begun func()) error {
 	if err != nil {
 		return err
 	}
-	sub, err := subscribe(channel, r.env.Queue, r.payloads.freeAll)
+	sub, err := subscribe(channel, r.env.Queue, r.env.prefetch(), r.payloads.freeAll)
 	if err != nil {
 		return err
 	}

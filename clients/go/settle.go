@@ -39,12 +39,9 @@ func (r *receiver) publish(k *held, outputs []finished, entered, left time.Time)
 	}
 	for i := range outputs {
 		i := i
-		err := r.sender.send(context.Background(), &outstanding{
-			exchange: r.env.Exchange, key: outputs[i].key, done: confirmed,
-			message: func() amqp.Publishing {
-				return r.env.next(k.trail, i, outputs[i].body, entered, left, r.settings.Now())
-			},
-		})
+		err := r.outputs.finish(k, outputs[i].key, func() amqp.Publishing {
+			return r.env.next(k.trail, i, outputs[i].body, entered, left, r.settings.Now())
+		}, confirmed)
 		if err != nil {
 			confirmed(err)
 		}

@@ -11,8 +11,9 @@ const (
 
 // subscription is a channel that consumes one queue.
 type subscription struct {
-	channel *amqp.Channel
-	queue   string
+	channel  *amqp.Channel
+	queue    string
+	prefetch int // the full one
 	// sources are the deliveries of one consumer after another: of the first prefetch, and of the full one.
 	sources chan (<-chan amqp.Delivery)
 	// settlements are what is to be acknowledged. RabbitMQ has not more than the prefetch of it: writing never waits.
@@ -33,12 +34,13 @@ type settlement struct {
 	frees []Reference // payloads, after
 }
 
-func subscribe(channel *amqp.Channel, queue string, free func([]Reference)) (*subscription, error) {
+func subscribe(channel *amqp.Channel, queue string, prefetch int, free func([]Reference)) (*subscription, error) {
 	s := &subscription{
 		channel:     channel,
 		queue:       queue,
+		prefetch:    prefetch,
 		sources:     make(chan (<-chan amqp.Delivery), 2),
-		settlements: make(chan settlement, 2*fullPrefetch),
+		settlements: make(chan settlement, 2*prefetch),
 		flushed:     make(chan struct{}),
 		ends:        channel.NotifyClose(make(chan *amqp.Error, 1)),
 		cancels:     channel.NotifyCancel(make(chan string, 2)),
@@ -106,7 +108,7 @@ func (s *subscription) acknowledge() {
 // acknowledgement that lets the next kanban come, so that nothing is in hand meanwhile and nothing is overtaken.
 func (s *subscription) raise() {
 	if err := s.channel.Cancel(s.consumer, false); err == nil {
-		err = s.consume("full", fullPrefetch)
+		err = s.consume("full", s.prefetch)
 		if err != nil {
 			go s.channel.Close() // without a consumer it is of no more use; that it is closed already is no error here
 		}

@@ -122,6 +122,10 @@ def message_of(method, properties, body):
         content = json.loads(text)
     except ValueError:
         content = text
+    if method.routing_key.startswith("kanban.batch."):
+        content = [json.loads(line) for line in text.split("\n")[:-1]]
+        for line in content[::2]:
+            line |= {name: "micros" for name in ("sent", "entered", "left") if abs(line.get(name, 0) - time.time_ns() // 1000) < HOUR}
     return {"key": method.routing_key, "bytes": len(body), "body": content, "properties":
             {**{name: value for name, value in given.items() if value is not None}, "headers": plain(headers)}}
 

@@ -19,7 +19,7 @@ from instance import Instances
 from values import Differs, expand, short
 from steps import Steps
 
-KINDS = ("put", "next", "receipts", "silent", "after", "dead", "signal", "started", "printed", "cut", "full", "room", "leaves", "http", "file",
+KINDS = ("put", "next", "receipts", "batches", "silent", "after", "dead", "signal", "started", "printed", "cut", "full", "room", "leaves", "http", "file",
          "files", "redis", "pause")
 
 

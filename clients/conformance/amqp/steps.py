@@ -112,6 +112,18 @@ class Steps:
         if count >= step["of"]:
             raise Differs(f"{step['of']} kanban had {count} receipts")
 
+    def batches(self, step):
+        """Batches until so many different kanban have been in them; there are fewer of them than kanban."""
+        name, ids, count = f"after.{self.fill_in(step['batches'])}", [], 0
+        while len(ids) < step["of"]:
+            message = self.broker.take(name, PATIENCE, lambda one: one["key"].startswith("kanban.batch."))
+            if message is None:
+                raise Differs(f"the batches had {len(ids)} of {step['of']} kanban")
+            count += 1
+            ids += [line["id"] for line in message["body"][::2]]
+        if len(set(ids)) != step["of"] or count >= step["of"]:
+            raise Differs(f"{count} batches had {len(ids)} kanban, {len(set(ids))} of them different")
+
     def compare(self, step, message, where):
         if message is None:
             raise Differs(f"{where}: nothing came")

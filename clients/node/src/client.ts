@@ -6,11 +6,12 @@ import { Handling } from './handling.js';
 import { EMPTY, type Kanban } from './kanban.js';
 import { Log, type Line } from './log.js';
 import { firstId } from './names.js';
+import { OutputSender } from './outputs.js';
 import { Payloads } from './payloads.js';
 import { Redis } from './redis.js';
 import { Sender } from './sender.js';
 import { StaticKanban } from './static.js';
-import { first, write } from './trail.js';
+import { first } from './trail.js';
 import { ATTEMPTS, outputOf, type Handler, type Output } from './work.js';
 
 /** How long the handler that runs and what is not confirmed are waited for when an instance stops. */
@@ -58,7 +59,7 @@ export class Client {
   /** The device's cache. */
   readonly cache: Cache;
   readonly #clock: Clock;
-  readonly #sender: Sender;
+  readonly #outputs: OutputSender;
   readonly #redis: Redis;
   readonly #payloads: Payloads;
   #handling: Handling | undefined;
@@ -80,7 +81,8 @@ export class Client {
     this.#redis = new Redis(environment.redisHost, environment.redisPort);
     this.cache = new Cache(this.#redis);
     this.#payloads = new Payloads(environment, this.#redis, this.log, this.#clock);
-    this.#sender = new Sender(environment.url, `${environment.instance} send`, environment.strict, this.log);
+    const sender = new Sender(environment.url, `${environment.instance} send`, environment.strict, this.log);
+    this.#outputs = new OutputSender(environment, sender, this.#clock, this.log);
     if (options.signals ?? true) {
       this.#onSignal = (signal) => this.#signalled(signal);
       for (const signal of SIGNALS) process.on(signal, this.#onSignal);
@@ -91,7 +93,7 @@ export class Client {
   receive(handler: Handler, { attempts = ATTEMPTS }: ReceiveOptions = {}): void {
     if (this.#handling) throw new Error('this client receives already; one queue has one handler');
     if (this.#closed) throw new Error('this client is closed');
-    this.#handling = new Handling(this.environment, this.#sender, handler, attempts, this.#payloads, this.#clock, this.log);
+    this.#handling = new Handling(this.environment, this.#outputs, handler, attempts, this.#payloads, this.#clock, this.log);
   }
 
   /**
@@ -103,12 +105,11 @@ export class Client {
    *     can't be written: then nothing was sent
    */
   async send(fields: OutputFields): Promise<string> {
-    this.#sender.checkRoom();
+    this.#outputs.sender.checkRoom();
     const output = outputOf(fields, this.environment, () => firstId(this.#clock.micros() / 1000));
     const { key, body } = output.attachments || this.#writing > 0 ? await this.#inTurn(output) : output;
     const trail = first(this.environment, this.#clock.micros());
-    const properties = () => write(trail, this.#clock.micros());
-    await (await this.#sender.submit({ exchange: this.environment.exchange, key, body, properties })).confirmed;
+    await (await this.#outputs.submit(key, body, trail)).confirmed;
     return trail.id;
   }
 
@@ -149,7 +150,7 @@ export class Client {
 
   async #close(): Promise<void> {
     await this.#handling?.close(STOP_MILLIS);
-    await this.#sender.close(STOP_MILLIS);
+    await this.#outputs.close(STOP_MILLIS);
     await this.#payloads.close();
     this.#redis.close();
     if (this.#onSignal) for (const signal of SIGNALS) process.off(signal, this.#onSignal);

@@ -32,6 +32,8 @@ export interface Environment {
   readonly payloadInCache: number;
   /** `AION_PAYLOAD_KEEP`: seconds after which a payload that nobody has freed ends. */
   readonly payloadKeep: number;
+  /** `AION_IN_MEMORY`: for each connection key, whether its kanban go in memory; absent where it is not set. */
+  readonly inMemory?: Readonly<Record<string, boolean>>;
   /** The instance as logs call it, `<service>-<NNN>`. */
   readonly instance: string;
 }
@@ -83,8 +85,20 @@ export function environmentOf(variables: Variables): Environment {
     redisPort: optional('REDIS_PORT', '6379'),
     payloadInCache: whole('AION_PAYLOAD_IN_CACHE', IN_CACHE, 0, MAX_IN_CACHE),
     payloadKeep: whole('AION_PAYLOAD_KEEP', KEEP, 60, 7 * KEEP),
+    ...inMemoryOf(optional('AION_IN_MEMORY', '')),
     instance: instance(service, number),
   };
+}
+
+function inMemoryOf(value: string): Pick<Environment, 'inMemory'> {
+  if (!value) return {};
+  try {
+    const inMemory = JSON.parse(value) as Record<string, boolean>;
+    if (value.startsWith('{') && Object.values(inMemory).every((one) => typeof one === 'boolean')) return { inMemory };
+  } catch {
+    // Said below, as for other JSON than an object of booleans.
+  }
+  throw new Error(`the environment variable AION_IN_MEMORY is '${value}'; it must be a JSON object such as {"default":true}`);
 }
 
 /** The address as it may be shown: the password is `***`. */

@@ -7,12 +7,13 @@ import type { Message } from './unconfirmed.js';
 import { describe, type Log } from './log.js';
 import { CrashMarks } from './marks.js';
 import { firstId } from './names.js';
+import type { OutputSender } from './outputs.js';
 import type { Payloads } from './payloads.js';
-import { Reader, type Held } from './reader.js';
+import { prefetchOf, Reader, type Held } from './reader.js';
 import { PROGRESS_TYPE, Progress, RECEIPT_TYPE, Receipts } from './receipts.js';
 import type { PayloadReference } from './reference.js';
 import { Sender } from './sender.js';
-import { output, plain, read, write, type Trail } from './trail.js';
+import { output, plain, read, type Trail } from './trail.js';
 import { ATTEMPTS, reasonToGiveUp, workOf, type Handler, type Output } from './work.js';
 
 /** Between attempts, in milliseconds: gets over a short outage of what the handler calls, and holds the queue for seconds at most. */
@@ -41,17 +42,18 @@ export class Handling {
 
   constructor(
     private readonly environment: Environment,
-    private readonly sender: Sender,
+    private readonly outputs: OutputSender,
     private readonly handler: Handler,
     private readonly attempts: number,
     private readonly payloads: Payloads,
     private readonly clock: Clock,
     private readonly log: Log,
   ) {
+    const { sender } = outputs;
     this.#receipts = new Receipts((body) => sender.submit(this.#aside('receipt', RECEIPT_TYPE, body)));
     this.#progress = new Progress((body) => sender.offer(this.#aside('progress', PROGRESS_TYPE, body)));
     this.#marks = new CrashMarks(`${environment.dataPath}/.in-hand`);
-    this.#reader = new Reader(environment.url, `${environment.instance} receive`, environment.queue, log, (held) => {
+    this.#reader = new Reader(environment.url, `${environment.instance} receive`, environment.queue, prefetchOf(environment), log, (held) => {
       this.#waiting.push(held);
       if (!this.#pumping) void this.#pump();
     });
@@ -173,10 +175,10 @@ export class Handling {
     }
     const confirms: Promise<void>[] = [];
     try {
-      for (const { key, body } of outputs) {
-        const its = trail(confirms.length);
-        const properties = () => write(its, this.clock.micros());
-        confirms.push((await this.sender.submit({ exchange: this.environment.exchange, key, body, properties })).confirmed);
+      for (const [ordinal, { key, body }] of outputs.entries()) {
+        // Redelivered kanban come one at a time, so no other one would join its batch.
+        const { confirmed, logged } = await this.outputs.submit(key, body, trail(ordinal), arrived.held.message.fields.redelivered);
+        confirms.push(confirmed, logged);
       }
     } catch (error) {
       return this.#confirmed(arrived, payloads, error);

@@ -23,6 +23,11 @@ export function after(service: string): string {
   return `after.${escape(service)}`;
 }
 
+/** The exchange behind `after` that routes to the next services, without a copy for the log. */
+export function route(service: string): string {
+  return `route.${escape(service)}`;
+}
+
 /** An instance as logs and connections call it. */
 export function instance(service: string, number: number): string {
   return `${service}-${padded(number)}`;

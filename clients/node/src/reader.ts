@@ -1,14 +1,22 @@
 import type { ConfirmChannel, ConsumeMessage } from 'amqplib';
 import { within } from './clock.js';
-import { ReceiveWindow } from './window.js';
-import { ChannelRecovery, type ChannelUser } from './recovery.js';
+import type { Environment } from './environment.js';
 import type { Log } from './log.js';
+import { ChannelRecovery, type ChannelUser } from './recovery.js';
 import { idOf } from './trail.js';
+import { ReceiveWindow } from './window.js';
 
 /** After each new connection, so that a kanban that kills its process takes no innocent ones along. */
 const FIRST_PREFETCH = 1;
 /** Once a kanban that was not redelivered has been handled: enough that a fast handler waits for no confirm. */
 const FULL_PREFETCH = 64;
+/** In memory, a received kanban is acknowledged with its batch for the log. So this is two batches and some more. */
+const IN_MEMORY_PREFETCH = 256;
+
+/** The full prefetch of an instance. */
+export function prefetchOf({ inMemory }: Environment): number {
+  return inMemory ? IN_MEMORY_PREFETCH : FULL_PREFETCH;
+}
 
 /** A message that was handed out; it is settled once, or given back. */
 export interface Held {
@@ -37,7 +45,7 @@ export class Reader implements ChannelUser {
   #changed: (() => void)[] = [];
 
   /** @param handOut given each message that is new */
-  constructor(url: string, name: string, private readonly queue: string, private readonly log: Log, private readonly handOut: (held: Held) => void) {
+  constructor(url: string, name: string, private readonly queue: string, private readonly prefetch: number, private readonly log: Log, private readonly handOut: (held: Held) => void) {
     this.#recovery = new ChannelRecovery(url, name, this, log);
     this.#recovery.start();
   }
@@ -144,7 +152,7 @@ export class Reader implements ChannelUser {
   async #raise(channel: ConfirmChannel): Promise<void> {
     try {
       await channel.cancel(tagOf(FIRST_PREFETCH));
-      await this.#consume(channel, FULL_PREFETCH);
+      await this.#consume(channel, this.prefetch);
     } catch {
       // The channel was lost; whoever keeps it makes a new one.
     }

@@ -11,10 +11,11 @@ from aion import ids, log
 from aion.cache import AsyncCache, Cache
 from aion.environment import Environment
 from aion.kanban import Kanban
+from aion.outputs import OutputSender
 from aion.payloads import Given
 from aion.receipts import OUTAGE, Progress
 from aion.receiver import Receiver
-from aion.sender import Message, Sender, Trail
+from aion.sender import Sender, Trail
 from aion.signals import stop_by_signals
 from aion.static import AsyncStaticKanban, StaticKanban
 from aion.store import Store
@@ -44,15 +45,16 @@ class Client:
         """Values for a while, seen by all microservices of the device."""
         self._store = Store(self.here, cache, micros)
         self._sender = Sender(self.here.url, f"{self.here.instance} send", self.here.strict, micros)
+        self._outputs = OutputSender(self.here, self._sender, micros)
         self._receiver: Receiver | None = None
 
     async def __aenter__(self) -> Self:
-        self._sender.start()
+        self._outputs.start()
         return self
 
     async def __aexit__(self, *_: object) -> None:
         self.stop()
-        await self._sender.close(CLOSE_LIMIT)
+        await self._outputs.close(CLOSE_LIMIT)
         self.cache.close()
 
     async def receive(self, handler: Handler, *, idle: float | None = None, at_once: int = 1) -> None:
@@ -66,7 +68,7 @@ class Client:
         """
         if self._receiver is not None:
             raise RuntimeError("this client receives already; one queue has one handler")
-        self._receiver = Receiver(self.here, self._sender, self._store, handler, micros, at_once)
+        self._receiver = Receiver(self.here, self._outputs, self._store, handler, micros, at_once)
         await self._receiver.run(idle)
 
     def stop(self) -> None:
@@ -106,8 +108,7 @@ class Client:
     async def _begin(self, output: Output, id: str = "") -> str:
         id = id or ids.first_id(micros())
         trail = Trail(id=id, flow=id, service=self.here.service, number=self.here.number)
-        message = await self._sender.send(Message(self.here.exchange, output.key, output.body, trail))
-        await message.confirmed
+        await (await self._outputs.send(output.key, output.body, trail)).confirmed
         return id
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import functools
+import json
 import os
 import re
 from collections.abc import Mapping
@@ -47,6 +48,8 @@ class Environment:
     """Bytes of a payload up to which it goes into the cache, 16 MiB at most; 0: none does by itself."""
     payload_keep: int = 86_400
     """Seconds that a payload which nobody frees is kept, 60 to 604,800."""
+    in_memory: tuple[tuple[str, bool], ...] = ()
+    """For each connection key, whether its kanban go in memory; empty where it neither sends nor receives in memory."""
 
     def __post_init__(self) -> None:
         if not self.queue:
@@ -92,7 +95,8 @@ class Environment:
             redis_host=given.get("REDIS_HOST", ""),
             redis_port=_number(given, "REDIS_PORT", 6379, most=65_535),
             payload_in_cache=_number(given, "AION_PAYLOAD_IN_CACHE", MIB, least=0, most=16 * MIB),
-            payload_keep=_number(given, "AION_PAYLOAD_KEEP", 86_400, least=60, most=604_800))
+            payload_keep=_number(given, "AION_PAYLOAD_KEEP", 86_400, least=60, most=604_800),
+            in_memory=_in_memory(given.get("AION_IN_MEMORY") or "{}"))
 
 
 @functools.lru_cache(maxsize=8)  # each first kanban names it
@@ -106,6 +110,17 @@ _SIGNS = re.compile(r"[.*#%]")
 def escape(name: str) -> str:
     """A user's name as it is written in the names of queues and exchanges and in routing keys."""
     return _SIGNS.sub(lambda sign: f"%{ord(sign[0]):02X}", name) if _SIGNS.search(name) else name
+
+
+def _in_memory(value: str) -> tuple[tuple[str, bool], ...]:
+    try:
+        keys = json.loads(value)
+    except ValueError:
+        keys = None
+    if not isinstance(keys, dict) or not all(isinstance(one, bool) for one in keys.values()):
+        raise ValueError(f"the environment variable AION_IN_MEMORY is '{value}'; "
+                         'it must be a JSON object such as {"default":true}')
+    return tuple(keys.items())
 
 
 def _required(given: Mapping[str, str], name: str, meaning: str) -> str:

@@ -17,10 +17,10 @@ from aion.handling import Calls, Failed
 from aion.incoming import Delivery, reread, unpack
 from aion.log import about
 from aion.marks import Marks
+from aion.outputs import PREFETCH as IN_MEMORY_PREFETCH, OutputSender
 from aion.parking import Parking
 from aion.payloads import MEMBER, PayloadReference, to_free
 from aion.receipts import Progress, Receipts
-from aion.sender import Message, Sender
 from aion.store import Store
 from aion.window import Acks, Arrival, ReceiveWindow, Tag
 from aion.wire import CLOSE_LIMIT, Channel, Lost, Pauses, Wire
@@ -37,18 +37,18 @@ log = logging.getLogger("aion")
 class Receiver:
     """Receives on one connection; a sender publishes on another."""
 
-    def __init__(self, here: Environment, sender: Sender, store: Store, handler: Handler, now: Callable[[], int],
+    def __init__(self, here: Environment, outputs: OutputSender, store: Store, handler: Handler, now: Callable[[], int],
                  at_once: int = 1) -> None:
         self._at_once = at_once
         self._here = here
-        self._sender = sender
+        self._outputs = outputs
         self._store = store
         self._freeing = Freeing(store)
         self._now = now
         self._calls = Calls(handler, store.write)
         self._marks = Marks(here.data_path / ".in-hand")
-        self._receipts = Receipts(here, sender, now)
-        self._progress = Progress(here, sender)
+        self._receipts = Receipts(here, outputs.sender, now)
+        self._progress = Progress(here, outputs.sender)
         self._window = ReceiveWindow()
         self._next: deque[Delivery] = deque()
         self._wake = asyncio.Event()
@@ -231,7 +231,7 @@ class Receiver:
             trail = trail_of(delivery.trail, self._here, 0, entered, left)
             self._receipts.add(trail, lambda: self._settle(delivery, True))
             return
-        unconfirmed = len(work.outputs)
+        unconfirmed = 2 * len(work.outputs)  # by its queues, and by the log
         failure: BaseException | None = None
 
         def confirmed(future: asyncio.Future[None]) -> None:
@@ -245,8 +245,9 @@ class Receiver:
 
         for ordinal, output in enumerate(work.outputs):
             trail = trail_of(delivery.trail, self._here, ordinal, entered, left)
-            message = await self._sender.send(Message(self._here.exchange, output.key, output.body, trail))
-            message.confirmed.add_done_callback(confirmed)
+            # Redelivered kanban come one at a time, so no other one would join its batch.
+            for future in await self._outputs.send(output.key, output.body, trail, hurry=delivery.repeated):
+                future.add_done_callback(confirmed)
 
     # The end of a kanban.
 
@@ -289,7 +290,7 @@ class Receiver:
             return
         try:
             await channel.cancel(self._consumer)
-            prefetch = self._at_once if self._at_once > 1 else PREFETCH
+            prefetch = self._at_once if self._at_once > 1 else IN_MEMORY_PREFETCH if self._here.in_memory else PREFETCH
             self._consumer = await channel.consume(self._here.queue, prefetch, self._on_message,
                                                    lambda: self._acknowledge(tags, freed))
         except Lost:

@@ -17,7 +17,7 @@ from aion.unconfirmed import IN_FLIGHT, UnconfirmedMessages
 from aion.wire import CLOSE_LIMIT, Channel, Lost, Wire
 
 log = logging.getLogger("aion")
-PERSISTENT = 2
+TRANSIENT, PERSISTENT = 1, 2
 JSON = "application/json"
 
 
@@ -54,9 +54,12 @@ class Message:
     properties: BasicProperties | None = None
     confirmed: asyncio.Future[None] = field(default_factory=lambda: asyncio.get_running_loop().create_future())
     """Done when RabbitMQ has taken it over; Refused when it never will, NotConfirmed when the sender closes before."""
+    transient: bool = False
+    sent: int = 0
+    """When it was last written, in microseconds since the epoch; 0 before that."""
 
 
-def properties_of(trail: Trail, sent: int) -> BasicProperties:
+def properties_of(trail: Trail, sent: int, transient: bool = False) -> BasicProperties:
     """Properties and headers with this trail. ``sent``: microseconds since the epoch."""
     headers: dict[str, object] = {"aion-number": trail.number, "aion-sent": Long(sent)}
     if trail.parents:
@@ -65,8 +68,8 @@ def properties_of(trail: Trail, sent: int) -> BasicProperties:
         headers |= {"aion-entered": Long(trail.entered), "aion-left": Long(trail.left)}
     if trail.traceparent:
         headers["traceparent"] = trail.traceparent
-    return BasicProperties(content_type=trail.content_type, delivery_mode=PERSISTENT, message_id=trail.id or None,
-                           correlation_id=trail.flow or None, app_id=trail.service, headers=headers)
+    return BasicProperties(content_type=trail.content_type, delivery_mode=TRANSIENT if transient else PERSISTENT,
+                           message_id=trail.id or None, correlation_id=trail.flow or None, app_id=trail.service, headers=headers)
 
 
 class Sender:
@@ -160,7 +163,8 @@ class Sender:
                 self._timer = asyncio.get_running_loop().call_later(self._unconfirmed.pause, self._after_pause)
                 return
             message = entry.what
-            properties = message.properties or properties_of(message.trail or Trail(), self._now())
+            message.sent = self._now()
+            properties = message.properties or properties_of(message.trail or Trail(), message.sent, message.transient)
             try:
                 sequence = self._channel.publish(message.exchange, message.key, properties, message.body)
             except Lost:

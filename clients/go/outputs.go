@@ -1,0 +1,101 @@
+package kanban
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"strings"
+	"sync"
+
+	amqp "github.com/rabbitmq/amqp091-go"
+)
+
+// outputSender sends finished kanban, each by the way of its connection key. A kanban that goes in memory is transient, and is
+// published to route.<service>, which is behind the log's binding. Its copy for the log follows in a batch.
+type outputSender struct {
+	exchange, route string
+	sender          *sender
+	// inMemory has the escaped keys of nextService, and says for each whether it goes in memory.
+	inMemory map[string]bool
+	batches  *logBatches // nil if no key goes in memory
+}
+
+func newOutputSender(env Environment, s *sender, log *Logger, settings Settings) *outputSender {
+	o := &outputSender{exchange: env.Exchange, route: routeExchange(env.Service), sender: s, inMemory: map[string]bool{}}
+	keys, _ := inMemoryKeys(env.InMemory) // checked with the environment
+	for key, inMemory := range keys {
+		o.inMemory[escaped(key)] = inMemory
+		if inMemory && o.batches == nil && env.Exchange == afterExchange(env.Service) {
+			o.batches = newLogBatches(env, log, settings.Now)
+		}
+	}
+	return o
+}
+
+func inMemoryKeys(value string) (keys map[string]bool, err error) {
+	if value != "" && json.Unmarshal([]byte(value), &keys) != nil {
+		return nil, fmt.Errorf(`the environment variable AION_IN_MEMORY is %q; it must be a JSON object such as {"default":true}`, value)
+	}
+	return keys, nil
+}
+
+func (o *outputSender) goesInMemory(routingKey string) bool {
+	if o.batches == nil || strings.Count(routingKey, ".") > 1 { // one with four words names another device
+		return false
+	}
+	key, _, _ := strings.Cut(routingKey, ".")
+	if inMemory, hasEntry := o.inMemory[key]; hasEntry {
+		return inMemory
+	}
+	return o.inMemory[defaultKey]
+}
+
+// begin sends the first kanban of a flow. done is told when its queues have it.
+func (o *outputSender) begin(ctx context.Context, key string, message func() amqp.Publishing, done func(error)) error {
+	if !o.goesInMemory(key) {
+		return o.sender.send(ctx, &outstanding{exchange: o.exchange, key: key, message: message, done: done})
+	}
+	return o.sendInMemory(ctx, key, message, done, func(error) {}, false)
+}
+
+// finish sends an output of a received kanban. done is told when its queues and the log have it.
+func (o *outputSender) finish(k *held, key string, message func() amqp.Publishing, done func(error)) error {
+	if !o.goesInMemory(key) {
+		return o.begin(context.Background(), key, message, done)
+	}
+	both := afterBoth(done)
+	// Redelivered kanban come one at a time, so no other one would join the batch.
+	return o.sendInMemory(context.Background(), key, message, both, both, k.repeated)
+}
+
+func (o *outputSender) sendInMemory(
+	ctx context.Context, key string, message func() amqp.Publishing, confirmed, logged func(error), hurry bool,
+) error {
+	if err := o.batches.awaitRoom(ctx); err != nil {
+		return err
+	}
+	return o.sender.send(ctx, &outstanding{exchange: o.route, key: key, done: confirmed, message: func() amqp.Publishing {
+		made := message()
+		made.DeliveryMode = amqp.Transient
+		o.batches.add(logCopy{key, made, logged}, hurry)
+		return made
+	}})
+}
+
+// afterBoth returns a function that is called twice, and then calls done.
+func afterBoth(done func(error)) func(error) {
+	var mu sync.Mutex
+	var results []error
+	return func(err error) {
+		mu.Lock()
+		results = append(results, err)
+		both := results
+		mu.Unlock()
+		if len(both) == 2 {
+			if both[0] != nil {
+				err = both[0]
+			}
+			done(err)
+		}
+	}
+}
