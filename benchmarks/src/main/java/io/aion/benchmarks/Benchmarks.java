@@ -40,7 +40,7 @@ public final class Benchmarks {
         if (args.length < 2) {
             System.err.println(
                     "usage: Benchmarks hop|fast-hop|rate|stream|loss|limit|plan|load|hops-meanwhile AMQP_URL,"
-                            + " or cycles|log|replication|receivers|device-*|forward-*|live|workers AMQP_URL and what"
+                            + " or cycles|chain-link|log|replication|receivers|device-*|forward-*|live|workers AMQP_URL and what"
                             + " benchmarks/cycles, benchmarks/store, benchmarks/receivers,"
                             + " benchmarks/two-devices.sh, benchmarks/forward and benchmarks/live give");
             System.exit(2);
@@ -72,6 +72,7 @@ public final class Benchmarks {
                         Duration.ofMillis(number(more, 1)),
                         number(more, 2),
                         number(more, 3));
+            case "chain-link" -> ChainLink.run(more.get(0), number(more, 1));
             case "loss" -> new Loss(benchmarks.broker).run();
             case "job" ->
                 OnDemand.pods(benchmarks.factory(), benchmarks.broker, more.getFirst(), more.subList(1, more.size()));
