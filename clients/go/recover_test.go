@@ -121,7 +121,9 @@ func TestFullQueueKeepsOrderAndIDs(t *testing.T) {
 	_, log := b.start(b.environment(), echo)
 	want := b.putMany(20)
 	b.eventually("word of the full queue", func() bool { return strings.Contains(log.String(), "is full") })
-	b.manage("DELETE", "/api/policies/"+b.vhost+"/full", "")
+	// RabbitMQ 3.10 keeps the limit of a policy that is deleted.
+	b.manage("PUT", "/api/policies/"+b.vhost+"/full",
+		`{"pattern":"^full$","priority":101,"apply-to":"queues","definition":{"max-length":1000,"overflow":"reject-publish"}}`)
 	var got []string
 	for full := b.consume("full"); len(got) < 20; {
 		d, _ := b.next(full)

@@ -95,6 +95,7 @@ broker('a handler that fails is called again in place, and then given up with th
   const { 'aion-dead-reason': reason, 'aion-dead-time': time, ...headers } = dead.headers;
   assert.match(reason as string, /^its handler failed 5 times, at last with Error: no disk at /);
   assert.ok(Math.abs((time as number) / 1000 - Date.now()) < 60_000);
+  delete headers['x-delivery-count']; // RabbitMQ 3.10 adds it to a first delivery too
   assert.deepEqual(headers, { mine: 'x', 'aion-dead-queue': 'before.watch.001', 'aion-dead-service': 'watch', 'aion-dead-number': 1 });
   assert.equal(await scene.left(), 0);
   assert.deepEqual(attempts, ['a1', 'a2', 'a3', 'b1', 'b2', 'b3', 'b4', 'b5', 'c1']);
