@@ -42,6 +42,7 @@ class ArchitectureTest {
         "io.aion.broker.leadership..",
         "io.aion.status.window..",
         "io.aion.status.board..",
+        "io.aion.status.rules.journal..",
         "io.aion.status.cycle..",
         "io.aion.sweeper.rules..",
         "io.aion.sweeper.waiting..",

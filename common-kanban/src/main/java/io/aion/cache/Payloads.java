@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -148,6 +149,16 @@ public final class Payloads implements AutoCloseable {
     /** What a kanban says of payloads; null for one without any, as nearly all are. */
     public static @Nullable Object handedOn(Kanban output) {
         return PayloadMetadata.of(output);
+    }
+
+    /** The same kanban without references to payloads. */
+    public static Kanban without(Kanban kanban) {
+        if (handedOn(kanban) == null) {
+            return kanban;
+        }
+        Map<String, @Nullable Object> rest = new LinkedHashMap<>(kanban.metadata());
+        rest.remove(PayloadMetadata.MEMBER);
+        return kanban.withMetadata(rest);
     }
 
     /** This instance has handled them: in the background. */

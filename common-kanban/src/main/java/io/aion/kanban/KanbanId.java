@@ -6,7 +6,9 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /**
  * Identities of kanban. A first one is a UUIDv7 (RFC 9562, section 5.7), so that ids sort by time. One made while
@@ -17,6 +19,7 @@ public final class KanbanId {
 
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int RANDOM_BYTES = 10;
+    private static final Pattern VERSION_7 = Pattern.compile("\\p{XDigit}{8}-\\p{XDigit}{4}-7[-\\p{XDigit}]{21}");
 
     private KanbanId() {}
 
@@ -44,6 +47,13 @@ public final class KanbanId {
         long high = (hash.getLong() & 0xFFFF_FFFF_FFFF_0FFFL) | 0x8000L;
         long low = (hash.getLong() & 0x3FFF_FFFF_FFFF_FFFFL) | 0x8000_0000_0000_0000L;
         return new UUID(high, low).toString();
+    }
+
+    /** When a flow began, in milliseconds since the epoch; empty if its id is no UUIDv7. */
+    public static OptionalLong time(String flow) {
+        return VERSION_7.matcher(flow).matches()
+                ? OptionalLong.of(Long.parseLong(flow.substring(0, 8) + flow.substring(9, 13), 16))
+                : OptionalLong.empty();
     }
 
     private static MessageDigest sha256() {

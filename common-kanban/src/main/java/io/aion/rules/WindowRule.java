@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +95,9 @@ final class WindowRule implements Rule {
         Windows windows = new Windows(state.value(name));
         long end = windows.open.firstKey() + windows.length;
         List<Output> outputs = close(windows, end);
-        return new Step(outputs, Map.of(name, entry(windows, end + wait, now)), Set.of());
+        // The next window counts from when this one was due, however late the caller is.
+        long due = Objects.requireNonNull(state.entries().get(name)).due();
+        return new Step(outputs, Map.of(name, entry(windows, end + wait, due)), Set.of());
     }
 
     private void add(Windows windows, long start, Map<String, @Nullable Object> metadata, long time) {

@@ -1,5 +1,6 @@
 package io.aion.status;
 
+import io.aion.cache.CacheSettings;
 import io.aion.log.LogReaderFactory;
 import io.aion.messaging.BrokerAddress;
 import io.aion.services.ServicesFile;
@@ -9,6 +10,7 @@ import io.aion.spring.CommonConfiguration;
 import io.aion.spring.MeterSource;
 import io.aion.spring.OpenPath;
 import io.aion.spring.ServicesView;
+import io.aion.status.api.AlarmController;
 import io.aion.status.api.ApiFaults;
 import io.aion.status.api.BoardController;
 import io.aion.status.api.BoardFeed;
@@ -27,6 +29,7 @@ import io.aion.status.gateway.Instances;
 import io.aion.status.gateway.KanbanCalls;
 import io.aion.status.gateway.UnlistedSenders;
 import io.aion.status.history.BoardHistory;
+import io.aion.status.rules.RuleHost;
 import io.aion.status.statics.StaticStore;
 import io.aion.status.statics.StaticTopics;
 import io.aion.status.watch.CyclePrecedence;
@@ -39,6 +42,7 @@ import io.aion.status.window.Rules;
 import io.grpc.ServerInterceptor;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.grpc.MetricCollectingServerInterceptor;
+import java.net.URI;
 import java.time.Clock;
 import java.util.function.Supplier;
 import org.springframework.beans.factory.ObjectProvider;
@@ -54,6 +58,7 @@ import org.springframework.context.annotation.Import;
 @EnableConfigurationProperties(StatusKanbanProperties.class)
 @Import({
     CommonConfiguration.class,
+    AlarmController.class,
     BoardController.class,
     HistoryController.class,
     LiveVideoController.class,
@@ -281,6 +286,23 @@ public class StatusKanbanConfiguration {
                         .toList());
     }
 
+    @Bean(destroyMethod = "")
+    RuleHost ruleHost(
+            AionProperties aion,
+            AionHome home,
+            BrokerAddress address,
+            ServicesView file,
+            StaticStore store,
+            Clock clock) {
+        URI redis = URI.create(aion.redis().url());
+        CacheSettings cache = new CacheSettings(
+                redis.getHost(),
+                redis.getPort() < 0 ? CacheSettings.PORT : redis.getPort(),
+                CacheSettings.PAYLOAD_IN_CACHE,
+                CacheSettings.PAYLOAD_KEEP);
+        return new RuleHost(new RuleHost.Settings(address, home, aion.deviceName(), cache), file, store.redis(), clock);
+    }
+
     @Bean
     StatusKanbanLifecycle statusKanbanLifecycle(
             StatusKanbanProperties properties,
@@ -294,12 +316,14 @@ public class StatusKanbanConfiguration {
             Instances instances,
             UnlistedSenders strangers,
             DirectSend direct,
-            GrpcServer server) {
+            GrpcServer server,
+            RuleHost rules) {
         return new StatusKanbanLifecycle(
                 properties.fileEvery(),
                 file,
                 new StatusKanbanLifecycle.Watching(log, depths, feed),
                 new StatusKanbanLifecycle.Keeping(store, topics),
-                new StatusKanbanLifecycle.Gateway(links, instances, strangers, direct, server));
+                new StatusKanbanLifecycle.Gateway(links, instances, strangers, direct, server),
+                rules);
     }
 }

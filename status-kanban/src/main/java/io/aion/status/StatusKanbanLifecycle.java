@@ -7,6 +7,7 @@ import io.aion.status.gateway.GatewayConnections;
 import io.aion.status.gateway.GrpcServer;
 import io.aion.status.gateway.Instances;
 import io.aion.status.gateway.UnlistedSenders;
+import io.aion.status.rules.RuleHost;
 import io.aion.status.statics.StaticStore;
 import io.aion.status.statics.StaticTopics;
 import io.aion.status.watch.DepthWatch;
@@ -43,11 +44,19 @@ final class StatusKanbanLifecycle implements SmartLifecycle {
     private final Watching watching;
     private final Keeping keeping;
     private final Gateway gateway;
+    private final RuleHost rules;
     private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("services-file").factory());
     private volatile boolean running;
 
-    StatusKanbanLifecycle(Duration fileEvery, ServicesView file, Watching watching, Keeping keeping, Gateway gateway) {
+    StatusKanbanLifecycle(
+            Duration fileEvery,
+            ServicesView file,
+            Watching watching,
+            Keeping keeping,
+            Gateway gateway,
+            RuleHost rules) {
+        this.rules = rules;
         this.fileEvery = fileEvery;
         this.file = file;
         this.watching = watching;
@@ -64,6 +73,7 @@ final class StatusKanbanLifecycle implements SmartLifecycle {
         keeping.topics().start();
         gateway.instances().start();
         gateway.server().start();
+        rules.start();
         running = true;
     }
 
@@ -71,6 +81,7 @@ final class StatusKanbanLifecycle implements SmartLifecycle {
     public void stop() {
         running = false;
         gateway.server().stopAccepting();
+        rules.close();
         watching.feed().close();
         keeping.topics().close();
         gateway.instances().close();

@@ -127,6 +127,9 @@ public final class ServiceController {
     public ServiceView restart(@PathVariable String name, @RequestParam(required = false) @Nullable Integer number)
             throws InterruptedException {
         int scale = file.current().microservice(name).map(Microservice::scale).orElseThrow(() -> missing(name));
+        if (isRule(name)) {
+            throw Problem.conflict(name + " is a rule, and has no process to restart");
+        }
         if (number != null && (number < 1 || number > scale)) {
             throw Problem.notFound(name + " has the numbers 1 to " + scale + ", not " + number);
         }
@@ -149,6 +152,10 @@ public final class ServiceController {
         }
     }
 
+    private boolean isRule(String name) {
+        return file.current().microservice(name).filter(Microservice::isRule).isPresent();
+    }
+
     private Problem missing(String name) {
         return Problem.notFound(
                 "services.yml has no microservice " + name + file.current().meant(name));
@@ -167,6 +174,9 @@ public final class ServiceController {
             HttpServletResponse response)
             throws IOException, InterruptedException {
         check(number, lines);
+        if (isRule(name)) {
+            throw Problem.notFound(name + " is a rule, and prints nothing; 'aionctl dead list' has what it gave up");
+        }
         Optional<? extends InstanceLog> log = instances.log(name, number);
         if (log.isEmpty() && !(follow && wanted(name, number))) {
             throw Problem.notFound("there is no output of " + name + " number " + number

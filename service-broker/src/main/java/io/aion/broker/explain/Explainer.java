@@ -44,7 +44,7 @@ public final class Explainer {
     }
 
     private Explanation.Instance explain(InstanceFacts facts, Instant now) {
-        List<Cause> causes = askPlace(facts) ? place.causes(facts) : List.of();
+        List<Cause> causes = !facts.isRule() && askPlace(facts) ? place.causes(facts) : List.of();
         if (causes.isEmpty()) {
             causes = InstanceCauses.of(facts, rabbit.apply(facts.queue()), now);
         }

@@ -31,6 +31,15 @@ public final class InstanceCauses {
                         told,
                         crashing.failures(),
                         facts.status().mode() == Mode.ALWAYS));
+            case InstanceState.NotHandling(Stuck stuck)
+            when facts.isRule() -> List.of(full(facts, rabbit).orElseGet(() -> stuckRule(stuck, told)));
+            case InstanceState.Starting starting
+            when facts.isRule() ->
+                List.of(
+                        new Cause(
+                                CauseCode.RULE_NOT_RUN,
+                                told,
+                                "Wait a moment. If nothing changes, check that status-kanban runs. Its log says what it waits for."));
             case InstanceState.NotHandling(Stuck stuck) ->
                 List.of(full(facts, rabbit).orElseGet(() -> stuck(facts.id(), stuck, told)));
             case InstanceState.Starting starting ->
@@ -72,6 +81,18 @@ public final class InstanceCauses {
                                         "Correct that, then run: aionctl apply -f services.yml")
                                 : Endings.cause(facts.status(), told, 1, true));
         };
+    }
+
+    private static Cause stuckRule(Stuck stuck, String told) {
+        return stuck.outage().isEmpty()
+                ? new Cause(
+                        CauseCode.STUCK,
+                        told,
+                        "A rule waits while the queue of a next service is full. Find that one with: aionctl get queues")
+                : new Cause(
+                        CauseCode.COUNTERPART_AWAY,
+                        told,
+                        "Check that Redis runs and has memory and disk left. The rule then continues by itself.");
     }
 
     private static Cause stuck(InstanceId id, Stuck stuck, String told) {

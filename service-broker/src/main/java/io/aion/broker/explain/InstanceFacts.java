@@ -25,6 +25,11 @@ public record InstanceFacts(
         return new InstanceFacts(status.dated(dates), launch, queue, backlog, judging);
     }
 
+    /** Whether it is a rule, which has no process and no pod. */
+    public boolean isRule() {
+        return launch.orElse(null) instanceof Launchable.Hosted;
+    }
+
     /** Which instance. */
     public InstanceId id() {
         return status.id();

@@ -19,6 +19,9 @@ public sealed interface Launchable {
     /** Something that comes by itself is still missing. */
     record NotYet(String reason) implements Launchable {}
 
+    /** It is a rule: status-kanban runs it, and there is nothing to start. */
+    record Hosted() implements Launchable {}
+
     /** It runs somewhere else. */
     record Elsewhere(String reason) implements Launchable {}
 }

@@ -188,6 +188,9 @@ final class NumberPlan {
             if (wanted.launch() instanceof Launchable.Elsewhere elsewhere) {
                 memory.startedAs = Optional.empty();
                 actions.add(new Action.Stop(run.id(), run.runId(), elsewhere.reason()));
+            } else if (wanted.launch() instanceof Launchable.Hosted) {
+                memory.startedAs = Optional.empty();
+                actions.add(new Action.Stop(run.id(), run.runId(), "it is a rule now"));
             } else if (run.id().copy() > wanted.maxCopies()) {
                 actions.add(new Action.Stop(run.id(), run.runId(), "more copies run than maxInstances allows"));
             } else if (wanted.launch() instanceof Launchable.Ready ready

@@ -41,6 +41,9 @@ final class NumberStatus {
     }
 
     List<InstanceStatus> statuses() {
+        if (live.isEmpty() && wanted.launch() instanceof Launchable.Hosted) {
+            return List.of(rule());
+        }
         if (live.isEmpty()) {
             InstanceId id =
                     InstanceId.first(wanted.key().service(), wanted.key().number());
@@ -70,6 +73,38 @@ final class NumberStatus {
                 waiting);
     }
 
+    /** What the last program of this name did is of no interest for a rule. */
+    private InstanceStatus rule() {
+        InstanceState state = hosted();
+        return new InstanceStatus(
+                InstanceId.first(wanted.key().service(), wanted.key().number()),
+                wanted.mode(),
+                state,
+                OptionalLong.empty(),
+                state.runs(),
+                Optional.empty(),
+                0,
+                0,
+                0,
+                Optional.empty(),
+                backlog instanceof Backlog.Known known ? OptionalInt.of(known.unfinished()) : OptionalInt.empty());
+    }
+
+    /** A rule runs if its queue has a consumer. */
+    private InstanceState hosted() {
+        return switch (backlog) {
+            case Backlog.Known known
+            when known.consumers() > 0 ->
+                observed.stuck()
+                        .<InstanceState>map(InstanceState.NotHandling::new)
+                        .orElseGet(() -> new InstanceState.Running(""));
+            case Backlog.Known _, Backlog.None _ ->
+                new InstanceState.Starting("status-kanban does not run this rule yet");
+            case Backlog.Missing _ -> waiting("its queue " + wanted.queue() + " does not exist yet");
+            case Backlog.Unknown _ -> waiting("RabbitMQ does not say whether status-kanban runs this rule");
+        };
+    }
+
     private InstanceState alive(Run run) {
         if (run.stopping()) {
             return new InstanceState.Stopping("it is restarting, or no longer wanted here");
@@ -94,6 +129,7 @@ final class NumberStatus {
                     case Launchable.Invalid(String reason) -> "runs with its previous definition; " + reason;
                     case Launchable.NotYet notYet -> skipped();
                     case Launchable.Elsewhere(String reason) -> reason;
+                    case Launchable.Hosted _ -> "runs with its previous definition; it is a rule now";
                 });
     }
 
@@ -103,6 +139,7 @@ final class NumberStatus {
             case Launchable.Invalid(String reason) -> new InstanceState.Failed(reason);
             case Launchable.NotYet(String reason) -> waiting(reason);
             case Launchable.Elsewhere(String reason) -> new InstanceState.Stopped(reason);
+            case Launchable.Hosted _ -> hosted();
             case Launchable.Ready ready -> startable();
         };
     }

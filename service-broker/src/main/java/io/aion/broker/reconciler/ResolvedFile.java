@@ -6,6 +6,7 @@ import io.aion.broker.instances.InstanceId.Numbered;
 import io.aion.broker.instances.InstancePlan;
 import io.aion.broker.instances.InstanceState;
 import io.aion.broker.instances.InstanceStatus;
+import io.aion.broker.instances.Launchable;
 import io.aion.broker.instances.WantedNumber;
 import io.aion.broker.runtime.Launch;
 import io.aion.broker.runtime.LaunchResolver;
@@ -13,6 +14,7 @@ import io.aion.broker.runtime.Resolved;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.topology.InstanceRoutes;
+import io.aion.topology.Names;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -35,7 +37,11 @@ record ResolvedFile(ServicesFile file, Map<Numbered, Resolved> launches) {
         Map<Numbered, Resolved> all = new LinkedHashMap<>();
         for (Microservice service : file.microservices().values()) {
             for (int number = 1; number <= service.scale(); number++) {
-                all.put(new Numbered(service.name(), number), launches.resolve(file, service, number));
+                all.put(
+                        new Numbered(service.name(), number),
+                        service.isRule()
+                                ? Resolved.not(new Launchable.Hosted(), Names.beforeQueue(service.name(), number))
+                                : launches.resolve(file, service, number));
             }
         }
         return new ResolvedFile(file, all);

@@ -180,6 +180,28 @@ class UnhealthyPlanTest extends PlannedInstance {
         assertThat(plan(List.of()).actions()).singleElement().isInstanceOf(Action.Stop.class);
     }
 
+    @Test
+    void aRuleReplacesItsProgramAndRunsWhileItsQueueHasAConsumer() {
+        wanted = wanted(Mode.ALWAYS, true, 1);
+        runAgain();
+        wanted = new WantedNumber(
+                KEY, Mode.ALWAYS, true, 1, 1, Optional.empty(), wanted.queue(), new Launchable.Hosted());
+        assertThat(plan().actions()).singleElement().isInstanceOf(Action.Stop.class);
+
+        runs.clear();
+        backlog = backlog(3, 0);
+        assertThat(plan().actions()).isEmpty();
+        assertThat(cause().code()).isEqualTo(CauseCode.RULE_NOT_RUN);
+
+        backlog = backlog(3, 1);
+        assertThat(plan().statuses().getFirst().up()).isTrue();
+        assertThat(state()).isEqualTo("running");
+
+        stuck.put(KEY, new Stuck(now.minusSeconds(20), Duration.ofSeconds(10), 3, 1, "", "", "Redis fails"));
+        plan();
+        assertThat(cause().code()).isEqualTo(CauseCode.COUNTERPART_AWAY);
+    }
+
     private static WantedNumber job() {
         return new WantedNumber(
                 KEY, Mode.INTERVAL, false, 1, 1, Optional.of(Duration.ofHours(1)), "", new Launchable.Ready("v1"));

@@ -1,0 +1,39 @@
+package io.aion.status.rules;
+
+import io.aion.messaging.BrokerAddress;
+import io.aion.messaging.connection.BrokerConnection;
+import org.jspecify.annotations.Nullable;
+
+/** The connections to RabbitMQ that all rules share. Each rule has its own channels, so a full queue stops only its senders. */
+final class RuleConnections implements AutoCloseable {
+
+    final BrokerConnection sending;
+    final BrokerConnection receiving;
+    final EmptyQueues queues;
+    private @Nullable BrokerConnection logging;
+
+    RuleConnections(BrokerAddress address) {
+        sending = BrokerConnection.open(address, "rules send");
+        receiving = BrokerConnection.open(address, "rules receive");
+        // RabbitMQ stops reading a connection that publishes when it is full.
+        queues = new EmptyQueues(receiving);
+    }
+
+    /** For the log's copies of kanban that go in memory. */
+    BrokerConnection logging() {
+        if (logging == null) {
+            logging = BrokerConnection.open(sending.address(), "rules log");
+        }
+        return logging;
+    }
+
+    @Override
+    public void close() {
+        queues.close();
+        receiving.close();
+        sending.close();
+        if (logging != null) {
+            logging.close();
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package io.aion.status.rules.journal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanCodec;
+import io.aion.kanban.KanbanLimits;
+import io.aion.kanban.Trail;
+import io.aion.rules.StateEntry;
+import io.aion.topology.Names.Instance;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The stored form of entries and outputs. Each is the JSON of a kanban, so a value comes back exactly as it was. */
+final class StoredValues {
+
+    /** Wide enough for a received kanban inside an entry. */
+    private static final KanbanLimits LIMITS = new KanbanLimits(64 << 20, 110, 10_000, 2_000_000, 64 << 20, 4_096);
+
+    private StoredValues() {}
+
+    static String entry(String name, StateEntry entry) {
+        return write(Kanban.of(
+                Map.of("name", name, "value", entry.value(), "due", entry.due(), "evictable", entry.evictable())));
+    }
+
+    static Map.Entry<String, StateEntry> entry(String stored) {
+        Map<String, @Nullable Object> fields = read(stored).metadata();
+        return Map.entry(
+                (String) get(fields, "name"),
+                new StateEntry(object(fields, "value"), (Long) get(fields, "due"), (Boolean) get(fields, "evictable")));
+    }
+
+    static String output(UnsentOutput output) {
+        Trail trail = output.trail();
+        return write(output.kanban()
+                .withMetadata(Map.of(
+                        "metadata", output.kanban().metadata(),
+                        "id", trail.id(),
+                        "flow", trail.flow(),
+                        "parents", trail.parents(),
+                        "entered", trail.entered(),
+                        "traceparent", trail.traceparent())));
+    }
+
+    static UnsentOutput output(long sequence, String stored, Instance instance) {
+        Kanban kanban = read(stored);
+        Map<String, @Nullable Object> fields = kanban.metadata();
+        long entered = (Long) get(fields, "entered");
+        Trail trail = new Trail(
+                (String) get(fields, "id"),
+                (String) get(fields, "flow"),
+                ((List<?>) get(fields, "parents"))
+                        .stream().map(Object::toString).toList(),
+                instance.service(),
+                instance.number(),
+                0,
+                entered,
+                entered,
+                (String) get(fields, "traceparent"));
+        return new UnsentOutput(sequence, kanban.withMetadata(object(fields, "metadata")), trail);
+    }
+
+    private static String write(Kanban kanban) {
+        return new String(KanbanCodec.toJson(kanban, LIMITS), UTF_8);
+    }
+
+    private static Kanban read(String stored) {
+        return KanbanCodec.decode(KanbanCodec.JSON, stored.getBytes(UTF_8), LIMITS)
+                .kanban();
+    }
+
+    private static Object get(Map<String, @Nullable Object> fields, String name) {
+        return Objects.requireNonNull(fields.get(name), name);
+    }
+
+    @SuppressWarnings("unchecked")
+    private static Map<String, @Nullable Object> object(Map<String, @Nullable Object> fields, String name) {
+        return (Map<String, @Nullable Object>) get(fields, name);
+    }
+}

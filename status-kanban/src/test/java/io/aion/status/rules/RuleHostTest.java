@@ -1,0 +1,219 @@
+package io.aion.status.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.aion.cache.CacheSettings;
+import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanId;
+import io.aion.kanban.Trail;
+import io.aion.messaging.BrokerAddress;
+import io.aion.spring.AionHome;
+import io.aion.spring.ServicesView;
+import io.aion.status.gateway.Wires;
+import io.aion.status.gateway.Wires.Taken;
+import io.aion.testing.OnRabbitMq;
+import io.aion.testing.TestRedis;
+import io.aion.topology.Names;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.RedisClient;
+
+/** Rules on a real RabbitMQ and Redis. All kanban here are a backlog from {@link #THEN}. */
+@OnRabbitMq
+class RuleHostTest {
+
+    private static final Duration SOON = Duration.ofSeconds(60);
+    private static final long THEN = Instant.parse("2025-03-02T08:00:00Z").toEpochMilli();
+    private static final String HIGH = "  high: {readyMade: {alarm: {when: bar > 180, for: 3s, text: Too high}}}\n";
+
+    @TempDir
+    Path home;
+
+    private int revision;
+
+    @Test
+    void rulesInARowDecideByTheKanbansOwnTime() throws Exception {
+        try (Wires wires = new Wires("scale", "short", "long");
+                Running host = new Running(wires, TestRedis.get())) {
+            wires.edge("scale", "short").edge("short", "long");
+            String rows = wires.tap("long", "default.1");
+            for (int second = 0; second < 4; second++) {
+                put(wires, "scale", second * 1_000, Map.of("raw", second));
+            }
+            put(wires, "scale", 3_500, Map.of("wrong", 1));
+            host.follow("""
+                      scale:
+                        readyMade: {compute: {set: {bar: raw * 10}}}
+                        nextService: {default: [{name: short}]}
+                      short:
+                        readyMade: {window: {every: 1s, fields: {bar: [max]}}}
+                        nextService: {default: [{name: long}]}
+                      long: {readyMade: {window: {every: 2s, wait: 1m, fields: {bar.max: [sum]}}}}
+                    """);
+            put(wires, "scale", 70_000, Map.of("raw", 0));
+            put(wires, "scale", 80_000, Map.of("raw", 0));
+
+            assertThat(take(wires, rows, 2))
+                    .extracting(row -> row.kanban().metadata().get("bar") + " " + ownTime(row))
+                    .containsExactly("{max={sum=10}} 1999", "{max={sum=50}} 3999");
+            assertThat(take(wires, Names.DEAD, 1).getFirst().headers()).contains("the kanban has no field raw");
+        }
+    }
+
+    @Test
+    void anAlarmOutlivesARestartANewNameAndAnOutageOfRedis() throws Exception {
+        try (Wires wires = new Wires("high", "higher");
+                TestRedis redis = TestRedis.own()) {
+            String before = wires.tap("high", "*.1");
+            String after = wires.tap("higher", "cleared.1");
+            String notices = wires.tap("higher", Names.progressKey(1));
+            Trail peak = put(wires, "high", 0, Map.of("bar", 240));
+            try (Running host = new Running(wires, redis)) {
+                host.follow(HIGH);
+
+                // No further kanban comes, so the clock raises it.
+                assertThat(take(wires, before, 1)).singleElement().satisfies(raised -> {
+                    assertThat(raised.kanban().connectionKey()).isEqualTo("raised");
+                    assertThat(raised.kanban().metadata()).containsEntry("bar", 240L);
+                    assertThat(ownTime(raised)).isEqualTo(3_000);
+                });
+            }
+            try (Running host = new Running(wires, redis)) {
+                host.follow(HIGH.replace("high: {", "higher: {renamedFrom: high, "));
+                host.awaitAlarms(new RuleHost.Alarm("higher", 1, "Too high", "2025-03-02T08:00:00.000Z", Map.of()));
+
+                redis.kill();
+                // If this repetition counted, it would clear the alarm.
+                wires.put("higher", Kanban.of(Map.of("bar", 1)), peak);
+                Trail over = put(wires, "higher", 9_000, Map.of("bar", 100));
+                assertThat(take(wires, notices, 1).getFirst().body()).contains("outage", "Redis");
+                redis.restart();
+
+                assertThat(take(wires, after, 1).getFirst().trail().parents()).containsExactly(over.id());
+                host.awaitAlarms();
+                assertThat(wires.take(Names.DEAD)).isEmpty();
+
+                host.follow("  other: {}\n");
+                await().atMost(SOON)
+                        .until(() -> host.redis.keys("aion:{rules:*").isEmpty());
+            }
+        }
+    }
+
+    @Test
+    void aBacklogBeforeAnEarlierMicroserviceIsNoSilence() throws Exception {
+        try (Wires wires = new Wires("slow", "silent", "control");
+                Running host = new Running(wires, TestRedis.get())) {
+            String silent = wires.tap("silent", "raised.*");
+            String control = wires.tap("control", "raised.1");
+            wires.put("slow", 0, 1);
+            host.follow("""
+                      slow: {nextService: {default: [{name: silent}]}}
+                      silent: {readyMade: {alarm: {silence: 100ms}}}
+                      control: {readyMade: {alarm: {silence: 2s}}}
+                    """);
+
+            take(wires, control, 1);
+            assertThat(wires.take(silent)).isEmpty();
+            wires.purge(Names.beforeQueue("slow", 1));
+            assertThat(take(wires, silent, 1)).hasSize(1);
+        }
+    }
+
+    @Test
+    void aScheduleSendsOnceForTheTimeThatAionWasDown() throws Exception {
+        String six = "  six: {readyMade: {schedule: {cron: 0 6 * * *}}}\n";
+        try (Wires wires = new Wires("six")) {
+            String flows = wires.tap("six", "default.1");
+            try (Running host = new Running(wires, TestRedis.get(), at(0))) {
+                host.follow(six);
+                String key = "aion:{rules:" + host.address.virtualHost() + "}:six-001";
+                await().atMost(SOON).until(() -> host.redis.exists(key));
+            }
+            try (Running host =
+                    new Running(wires, TestRedis.get(), at(Duration.ofDays(3).toMillis()))) {
+                host.follow(six);
+
+                assertThat(take(wires, flows, 1))
+                        .extracting(flow -> flow.kanban().metadata().toString())
+                        .containsExactly(
+                                "{schedule={time=2025-03-05T06:00:00.000Z, previous=2025-03-02T06:00:00.000Z}}");
+            }
+        }
+    }
+
+    private static Clock at(long millis) {
+        return Clock.fixed(Instant.ofEpochMilli(THEN + millis), ZoneOffset.UTC);
+    }
+
+    private static Trail put(Wires wires, String service, long millis, Map<String, ?> metadata) throws Exception {
+        Trail trail = Trail.first(KanbanId.first(at(millis)), "test", 1, 1);
+        wires.put(service, Kanban.of(metadata), trail);
+        return trail;
+    }
+
+    private static long ownTime(Taken taken) {
+        return KanbanId.time(taken.trail().flow()).orElseThrow() - THEN;
+    }
+
+    private static List<Taken> take(Wires wires, String queue, int atLeast) {
+        List<Taken> taken = new ArrayList<>();
+        await().atMost(SOON).until(() -> {
+            taken.addAll(wires.take(queue));
+            return taken.size() >= atLeast;
+        });
+        return taken;
+    }
+
+    /** A host that has no rules until it follows a file. */
+    private final class Running implements AutoCloseable {
+        final RedisClient redis;
+        final BrokerAddress address;
+        private final Path path = home.resolve("services-" + ++revision + ".yml");
+        private final ServicesView file = new ServicesView(path);
+        private final RuleHost host;
+
+        Running(Wires wires, TestRedis server) {
+            this(wires, server, Clock.systemUTC());
+        }
+
+        Running(Wires wires, TestRedis server, Clock clock) {
+            redis = RedisClient.create(URI.create(server.url()));
+            address = new BrokerAddress(wires.host().amqp().toString());
+            host = new RuleHost(
+                    new RuleHost.Settings(address, new AionHome(home), "", CacheSettings.NONE), file, redis, clock);
+            host.start();
+        }
+
+        void follow(String microservices) throws IOException {
+            Files.writeString(path, "microservices:\n" + microservices);
+            Files.setLastModifiedTime(path, FileTime.fromMillis(THEN + ++revision * 1_000L));
+            file.look();
+            assertThat(file.any()).isTrue();
+        }
+
+        void awaitAlarms(RuleHost.Alarm... alarms) {
+            await().atMost(SOON).until(host::alarms, Optional.of(List.of(alarms))::equals);
+        }
+
+        @Override
+        public void close() {
+            host.close();
+            redis.close();
+        }
+    }
+}
