@@ -15,6 +15,7 @@ from conftest import Proxy, until
 from edm import Schema
 from reader import read
 from session import Session
+from tests.contract import FIELDS, Contract, Counterpart
 
 STAND_IN = runpy.run_path(str(Path(__file__).parents[2] / "examples/press-orders/gateway.py"))
 EntitySet, Gateway, Refusal = STAND_IN["EntitySet"], STAND_IN["Gateway"], STAND_IN["Refusal"]
@@ -43,6 +44,20 @@ only_v2 = pytest.mark.parametrize("sap", ["V2"], indirect=True)
 
 def settings(sap, port=None, **more):
     return {"url": f"http://127.0.0.1:{port or sap.server_port}/odata/TEST_SRV?sap-client=100", "username": "aion", "password": "pässword"} | more
+
+
+@only_v2
+class TestContract(Contract):
+    @pytest.fixture
+    def counterpart(self, sap):
+        def arrived():
+            return [row | {"whole": int(row["whole"]), "fraction": float(row["fraction"])} for row in readings.rows]
+
+        # The stand-in has no Int64 and no Double.
+        readings = sap.sets["Readings"] = EntitySet(["id"], dict.fromkeys(("id", *FIELDS), "String") | {"n": "Int32"})
+        write = [{"entitySet": "Readings", "fields": FIELDS | {"id": "{$id}"}, "unique": ["id"]}]
+        with Proxy(sap.server_port) as proxy:
+            yield Counterpart("odata", settings(sap, proxy.port, write=write), proxy, arrived, exactly_once=True)
 
 
 def test_each_entity_of_all_pages_begins_one_flow_also_across_a_restart(device, sap):

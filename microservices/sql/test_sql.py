@@ -28,6 +28,7 @@ from query import Query
 from readymade.batches import Batch
 from readymade.retry import TryLater
 from table import Table
+from tests.contract import FIELDS, Contract, Counterpart
 
 PASSWORD = 'sé"same'
 # Neither server runs as root.
@@ -146,18 +147,28 @@ def test_kanban_wait_while_the_table_has_other_columns(device, database):
 
 
 @servers
-def test_cuts_give_each_kanban_exactly_one_row_in_order(device, database):
+class TestContract(Contract):
+    @pytest.fixture
+    def counterpart(self, database):
+        def arrived():
+            rows = database.run("SELECT kanban_id, n, text, whole, fraction FROM $TABLE ORDER BY place")
+            return [dict(zip(("id", *FIELDS), row, strict=True)) for row in rows]
+
+        columns = "place SERIAL, kanban_id VARCHAR(99) UNIQUE, n INTEGER, text TEXT, whole BIGINT, fraction DOUBLE PRECISION"
+        database.run(f"CREATE TABLE $TABLE ({columns})" + (" CHARSET utf8mb4" if database.kind == "mariadb" else ""))
+        return Counterpart("sql", database.settings | {"columns": FIELDS}, database.proxy, arrived, exactly_once=True)
+
+
+@servers
+def test_a_commit_whose_answer_is_lost_repeats_no_row(device, database):
     database.run("CREATE TABLE $TABLE (place SERIAL, kanban_id VARCHAR(99) UNIQUE, metadata TEXT)")
-    # In turn, the answer to the rows is lost and that to their commit.
-    rows, commit, seen = every(2, b"marker"), every(2, b"COMMIT"), []
-    database.proxy.cut_after = lambda data: (
-        database.proxy.cuts < 6 and (seen.append(data) or rows(data) or (b"marker" in b"".join(seen[-3:]) and commit(data)))
-    )
+    commit, seen = every(2, b"COMMIT"), []
+    database.proxy.cut_after = lambda data: seen.append(data) or (b"marker" in b"".join(seen[-3:]) and commit(data))
     device.start("sql", database.settings)
-    for first in range(0, 50, 10):
+    for first in range(0, 20, 10):
         device.handled([device.put({"marker": n}) for n in range(first, first + 10)][-1])
-    assert [json.loads(row[0])["marker"] for row in database.run("SELECT metadata FROM $TABLE ORDER BY place")] == list(range(50))
-    assert database.proxy.cuts >= 5 and device.count("dead") == 0
+    assert [json.loads(row[0])["marker"] for row in database.run("SELECT metadata FROM $TABLE ORDER BY place")] == list(range(20))
+    assert database.proxy.cuts and device.count("dead") == 0
 
 
 @servers

@@ -41,10 +41,14 @@ def reading(n, text=""):
     return {"n": n, "text": f"{n} {text}", "whole": n, "fraction": n + 0.5}
 
 
-def assert_delivered(counterpart, sent):
-    """`sent` has the fields of each kanban by its id. A repeat must equal the first, and none may overtake."""
+def await_last(counterpart, sent):
     last = list(sent.values())[-1]
     until(lambda: any(one["n"] == last["n"] for one in counterpart.arrived()), "the last kanban")
+
+
+def assert_delivered(counterpart, sent):
+    """`sent` has the fields of each kanban by its id. A repeat must equal the first, and none may overtake."""
+    await_last(counterpart, sent)
     arrived, wanted = counterpart.arrived(), {fields["n"]: (id, fields) for id, fields in sent.items()}
     order = [one["n"] for one in arrived]
     assert (order if counterpart.exactly_once else list(dict.fromkeys(order))) == list(wanted)
@@ -71,7 +75,7 @@ class Contract:
         while proxy.cuts < CUTS:
             assert len(sent) < 100 * CUTS, "the proxy sees no packet that carries a kanban"
             sent |= put_all(device, [reading(len(sent) + n, "x" * LONG) for n in range(30)])
-            device.handled(list(sent)[-1])
+            await_last(counterpart, sent)
         assert_delivered(counterpart, sent)
         assert device.count("dead") == 0 and device.resident_mib <= MAX_RESIDENT
 
@@ -84,8 +88,8 @@ class Contract:
             assert len(warnings(device)) == 1
             device.start(counterpart.name, counterpart.settings)
             until(lambda: len(warnings(device)) == 2, "the sentence of the second process")
-        device.handled(list(sent)[-1])
         assert_delivered(counterpart, sent)
+        device.logs("works again")
         assert len(set(warnings(device))) == 1 and device.count("dead") == 0
 
     def test_values_stay_what_they_were_and_a_bad_kanban_goes_to_dead_alone(self, device, counterpart):
@@ -93,7 +97,6 @@ class Contract:
         sent, bad = put_all(device, readings[:4]), device.put({"none": "of the fields"})
         sent |= put_all(device, readings[4:])
         device.start(counterpart.name, counterpart.settings)
-        device.handled(list(sent)[-1])
         assert_delivered(counterpart, sent)
         id, reason = device.dead()
         assert id == bad and "no field" in reason and device.count("dead") == 0
