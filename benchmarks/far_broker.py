@@ -96,27 +96,24 @@ def post(n: int) -> None:
         webhook.getresponse().read()
 
 
-def measure(port: int) -> None:
-    with Proxy(port) as five, Proxy(port) as three:
-        links = dict(zip(WINDOWS, (five, three), strict=True))
-        five.away = three.away = True
-        clouds = {
-            f"cloud-{version[0]}": {"readyMade": {"mqtt": {"url": f"mqtt://{HOST}:{link.port}", "version": version, "publish": f"aion/{version}"}}}
-            for version, link in links.items()
-        }
-        press = {"readyMade": {"webhook": {"listen": PORTS["webhook"]}}, "nextService": {"default": [{"name": name} for name in clouds]}}
-        apply({"press": press, **clouds})
-        until(lambda: listens(PORTS["webhook"]), "the webhook")
+def aion(version: str, port: int) -> float:
+    """The backlog gathers while the broker is away."""
+    arrivals = Arrivals(topic := f"aion/{version}")
+    with Proxy(port) as link:
+        link.away = True
+        cloud = {"readyMade": {"mqtt": {"url": f"mqtt://{HOST}:{link.port}", "version": version, "publish": topic}}}
+        apply({"press": {"readyMade": {"webhook": {"listen": PORTS["webhook"]}}, "nextService": {"default": [{"name": "cloud"}]}}, "cloud": cloud})
+        until(lambda: link.refused and listens(PORTS["webhook"]), "both ready-mades")
         with ThreadPoolExecutor(16) as callers:
             list(callers.map(post, range(KANBAN)))
-        print(f"| a backlog of {KANBAN} to Mosquitto, round trip {ROUND_TRIP * 1000:.0f} ms | window | `mqtt`, kanban/s | bare paho | ratio |")
-        print("|---|---|---|---|---|")
-        for version, link in links.items():
-            library, arrivals = bare(version, port), Arrivals(f"aion/{version}")
-            link.away = False
-            rate = arrivals.rate()
-            print(f"| MQTT {version} | {WINDOWS[version]} | {rate:.0f} | {library:.0f} | {rate / library:.2f} x |", flush=True)
+        link.away = False
+        return arrivals.rate()
 
 
 with server("mqtt"):
-    measure(far_port())
+    far = far_port()
+    print(f"| a backlog of {KANBAN} to Mosquitto, round trip {ROUND_TRIP * 1000:.0f} ms | window | `mqtt`, kanban/s | bare paho | ratio |")
+    print("|---|---|---|---|---|")
+    for protocol, window in WINDOWS.items():
+        library, rate = bare(protocol, far), aion(protocol, far)
+        print(f"| MQTT {protocol} | {window} | {rate:.0f} | {library:.0f} | {rate / library:.2f} x |", flush=True)

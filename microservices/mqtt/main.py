@@ -19,6 +19,7 @@ from subscriptions import Subscriptions
 
 MAX_TOPIC = 65_535  # bytes, MQTT's limit
 PACKET_OVERHEAD = 24  # bytes of a PUBLISH packet beside topic, payload and id, at most
+BATCH = 2 * MAX_WINDOW  # kanban; the window runs empty at the end of each batch
 NOT_AUTHORIZED = 135
 NEVER_ACCEPTED = (144, 149, 153)  # topic name invalid, packet too large, payload format invalid
 
@@ -124,7 +125,7 @@ def main() -> None:
     settings, service = load(__file__, Options), Service()
     mqtt = Mqtt(service, settings)
     if "publish" in settings:
-        service.run_batches(mqtt.publish, mqtt.stay_connected, MAX_WINDOW)
+        service.run_batches(mqtt.publish, mqtt.stay_connected, BATCH)
     else:
         service.run(source=mqtt.stay_connected)
 
