@@ -84,7 +84,8 @@ public final class BoardView {
                 + "  waiting " + known(totals.at("waiting"))
                 + "  dead " + known(totals.at("dead"))
                 + "  unrouted " + known(totals.at("unrouted"))
-                + "  hop p50 " + Ages.millis(totals.at("hopP50Ms").number(Double.NaN))
+                + (totals.at("hopsAreStarts").isTrue() ? "  wait for start p50 " : "  hop p50 ")
+                + Ages.millis(totals.at("hopP50Ms").number(Double.NaN))
                 + " ms  p99 " + Ages.millis(totals.at("hopP99Ms").number(Double.NaN)) + " ms"
                 + (totals.at("reordered").number(0) > 0
                         ? "  reordered " + totals.at("reordered").text()

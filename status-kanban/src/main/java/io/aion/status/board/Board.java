@@ -251,6 +251,7 @@ public final class Board {
                         depths == null ? null : depths.unrouted(),
                         hop.get(0),
                         hop.get(1),
+                        hops.areStarts(),
                         reordered,
                         repeated,
                         unlogged.count(now)),
@@ -265,8 +266,9 @@ public final class Board {
         if (line != null) {
             isNew = line.in(parent, origin == null ? flow : origin.flow(), entered);
             if (isNew && origin != null && origin.at() > 0 && entered >= origin.at()) {
-                line.hop(entered - origin.at());
-                hops.add(entered - origin.at());
+                boolean start = line.startedAfter(origin.at());
+                line.hop(entered - origin.at(), start);
+                hops.add(entered - origin.at(), start);
             }
         }
         if (known.contains(instance)) {

@@ -74,6 +74,7 @@ public record BoardState(String at, List<Line> services, Totals totals, List<Cyc
      * @param unrouted without a next service although the file says there should be one
      * @param hopP50Ms of the last 4,096 hops
      * @param hopP99Ms of the same
+     * @param hopsAreStarts whether all those kanban have waited for their receiver to start. They leave the count with the first hop that has not
      * @param reordered kanban that one instance sent earlier than another of the same key which the log has before it
      * @param repeated kanban the log has more than once
      * @param unlogged kanban that were sent in memory and handled, and that the log lacks (see {@link Unlogged})
@@ -88,6 +89,7 @@ public record BoardState(String at, List<Line> services, Totals totals, List<Cyc
             @Nullable Long unrouted,
             @Nullable Double hopP50Ms,
             @Nullable Double hopP99Ms,
+            boolean hopsAreStarts,
             long reordered,
             long repeated,
             long unlogged) {}

@@ -11,11 +11,30 @@ final class Hops {
     private final long[] micros;
     private long added;
 
+    /** Whether all that it has are waits for a program to start. */
+    private boolean onlyStarts = true;
+
     Hops(int kept) {
         this.micros = new long[kept];
     }
 
-    void add(long hop) {
+    /** @param start whether the kanban has waited for its receiver to start. Such waits are shown only until there is a real hop */
+    void add(long hop, boolean start) {
+        if (onlyStarts && !start) {
+            onlyStarts = false;
+            added = 0;
+        }
+        if (onlyStarts == start) {
+            keep(hop);
+        }
+    }
+
+    /** Whether its percentiles are those of the wait for programs to start. */
+    boolean areStarts() {
+        return onlyStarts && added > 0;
+    }
+
+    private void keep(long hop) {
         micros[(int) (added++ % micros.length)] = hop;
     }
 

@@ -24,6 +24,7 @@ final class InstanceLine {
     private long in;
     private long out;
     private long workMicros;
+    private long firstInAt;
     private long lastInAt;
     private String lastInId = "";
     private String lastInFlow = "";
@@ -38,6 +39,7 @@ final class InstanceLine {
         if (parents.putIfAbsent(id, true) != null) {
             return false;
         }
+        firstInAt = in == 0 ? entered : Math.min(firstInAt, entered);
         in++;
         inRate.add(entered);
         lastInAt = entered;
@@ -63,8 +65,13 @@ final class InstanceLine {
         workMicros += Math.max(0, micros);
     }
 
-    void hop(long micros) {
-        hops.add(micros);
+    /** Whether a kanban was sent before the instance handled its first one, and so has probably waited for its start. */
+    boolean startedAfter(long sent) {
+        return sent < firstInAt;
+    }
+
+    void hop(long micros, boolean start) {
+        hops.add(micros, start);
     }
 
     BoardState.Line line(Instance instance, @Nullable Long waiting, Optional<QueueGrowth> growth, long now) {

@@ -8,6 +8,21 @@ import org.junit.jupiter.api.Test;
 class BoardTest extends BoardFixture {
 
     @Test
+    void theWaitForAProgramToStartIsShownOnlyUntilThereIsAHop() {
+        handle("b", send("a", START), START + SECOND, START + SECOND);
+        String queued = send("a", START + SECOND / 2);
+        assertThat(board.state(START).totals())
+                .extracting(BoardState.Totals::hopP99Ms, BoardState.Totals::hopsAreStarts)
+                .containsExactly(1_000.0, true);
+
+        handle("b", send("a", START + 2 * SECOND), START + 2 * SECOND + 400, START + 3 * SECOND);
+        handle("b", queued, START + 3 * SECOND, START + 3 * SECOND);
+        assertThat(board.state(START).totals())
+                .extracting(BoardState.Totals::hopP99Ms, BoardState.Totals::hopsAreStarts)
+                .containsExactly(0.4, false);
+    }
+
+    @Test
     void showsTheLastKanbanInAndOutAndTheHop() {
         String k = send("a", START);
         handle("b", k, START + 2_000, START + 5_000);
