@@ -23,6 +23,9 @@ public record ByHand(String action, Names.Instance instance) {
     /** The kanban was deleted. */
     public static final String DROPPED = "dropped";
 
+    /** The connection key with which the log shows a kanban that {@code aionctl replay} has sent. It has no parent. */
+    public static final String REPLAYED = "replayed";
+
     private static final String GIVEN_UP_BY = "givenUpBy";
     private static final String NUMBER = "number";
 

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A kanban as {@code GET /api/kanban} shows it.
  *
  * @param toDevice the other device that it named itself and left for; empty where it went as the file says
+ * @param toService the microservice that it went to directly, by hand or from another device; else empty
  * @param bad why its body is missing; empty where it is not
  */
 record KanbanView(
@@ -25,6 +26,7 @@ record KanbanView(
         @Nullable String left,
         String device,
         String toDevice,
+        String toService,
         String dataPath,
         List<String> fileList,
         boolean priorSuccess,
@@ -77,6 +79,7 @@ record KanbanView(
                 Times.text(kanban.left()),
                 kanban.device(),
                 kanban.toDevice(),
+                kanban.toService(),
                 kanban.dataPath(),
                 kanban.fileList(),
                 kanban.priorSuccess(),

@@ -1,5 +1,6 @@
 package io.aion.status.api;
 
+import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.services.Microservice;
 import io.aion.spring.Problem;
@@ -13,6 +14,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -30,15 +32,26 @@ public final class KanbanController {
         this.file = file;
     }
 
-    /** The body is a kanban; the answer, {@code {"id", "flow"}}, comes when RabbitMQ has confirmed it. */
+    /**
+     * The body is a kanban; the answer, {@code {"id", "flow"}}, comes when RabbitMQ has confirmed it.
+     *
+     * @param replayOf the flow that it belongs to, if it is run again; else it begins one
+     */
     @PostMapping("/api/services/{name}/{number}/kanban")
     @ResponseStatus(HttpStatus.ACCEPTED)
-    public Map<String, String> send(@PathVariable String name, @PathVariable int number, @RequestBody byte[] body)
+    public Map<String, String> send(
+            @PathVariable String name,
+            @PathVariable int number,
+            @RequestParam(defaultValue = "") String replayOf,
+            @RequestBody byte[] body)
             throws InterruptedException {
         check(name, number);
-        String id = sender.send(name, number, KanbanCodec.fromJson(body));
-        board.sentByHand(new Instance(name, number), id, id);
-        return Map.of("id", id, "flow", id);
+        Kanban kanban = KanbanCodec.fromJson(body);
+        String id =
+                replayOf.isEmpty() ? sender.send(name, number, kanban) : sender.replay(name, number, kanban, replayOf);
+        String flow = replayOf.isEmpty() ? id : replayOf;
+        board.sentByHand(new Instance(name, number), id, flow);
+        return Map.of("id", id, "flow", flow);
     }
 
     private void check(String name, int number) {

@@ -47,12 +47,32 @@ public final class DirectSend implements AutoCloseable {
      */
     public String send(String service, int number, Kanban kanban) throws InterruptedException {
         String id = KanbanId.first(links.clock());
+        return send(service, number, kanban, kanban, id, id);
+    }
+
+    /** The same for a kanban of an earlier flow, which keeps its own time. The log marks it. Returns its new id. */
+    public String replay(String service, int number, Kanban kanban, String flow) throws InterruptedException {
+        return send(
+                service,
+                number,
+                kanban,
+                kanban.withConnectionKey(ByHand.REPLAYED),
+                KanbanId.first(links.clock()),
+                flow);
+    }
+
+    private String send(String service, int number, Kanban kanban, Kanban logged, String id, String flow)
+            throws InterruptedException {
         long sent = Micros.now(links.clock());
         long began = System.nanoTime();
-        while (!taken(Target.before(service, number), Sent.of(kanban), Trail.first(id, "", 0, sent), began)) {
+        while (!taken(
+                Target.before(service, number),
+                Sent.of(kanban),
+                new Trail(id, flow, List.of(), "", 0, sent, 0, 0, ""),
+                began)) {
             Thread.sleep(PAUSE);
         }
-        tellLog(service, kanban, Trail.first(id, ByHand.SERVICE, 0, sent));
+        tellLog(service, logged, new Trail(id, flow, List.of(), ByHand.SERVICE, 0, sent, 0, 0, ""));
         return id;
     }
 
