@@ -3,8 +3,12 @@ package io.aion.ctl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -12,7 +16,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Each link of a document to another one, or to a heading, leads there; and the manual's index leads to each page. */
@@ -20,8 +23,10 @@ class DocumentLinksTest {
 
     private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
-    private static final Pattern NAMED = Pattern.compile("(?<![\\w/.-])docs/[\\w/-]+\\.md");
-    private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.*)$");
+    private static final Pattern NAMED = Pattern.compile("(?<![\\w/.-])(docs/[\\w/-]+\\.md)(?:#([\\w-]+))?");
+    private static final String TEXTS = "[\\w-]+|.*\\.(md|java|py|go|ts|tsx|js|sh|ya?ml|json|properties|service|1)";
+    private static final String MADE = "\\..*|target|node_modules|dist|build|generated|__pycache__|test-results|files";
+    private static final Pattern HEADING = Pattern.compile("(?m)^(?:#+ +|<a id=\")(.*?)(?:\"></a>)?$");
 
     /** @param from the document @param to what its link says */
     private record Link(Path from, String to) {
@@ -38,44 +43,47 @@ class DocumentLinksTest {
 
     @Test
     void everyLinkLeadsSomewhere() throws IOException {
-        int seen = 0;
-        for (Link link : links()) {
-            assertThat(link.file()).as("%s", link).exists();
+        List<Link> links = links();
+        List<Link> wrong = new ArrayList<>();
+        for (Link link : links) {
             int hash = link.to().indexOf('#');
-            if (hash >= 0) {
-                assertThat(anchors(link.file()))
-                        .as("%s", link)
-                        .contains(link.to().substring(hash + 1));
+            if (!Files.exists(link.file())
+                    || (hash >= 0 && !anchors(link.file()).contains(link.to().substring(hash + 1)))) {
+                wrong.add(link);
             }
-            seen++;
         }
-        assertThat(seen).isGreaterThan(40);
+        assertThat(wrong).isEmpty();
+        assertThat(links).hasSizeGreaterThan(40);
     }
 
-    /** In a sentence, such as "(docs/reference/ports.md)". */
+    /** In a sentence of a document, a message or a comment, such as "(docs/reference/ports.md)". */
     @Test
     void everyDocumentThatIsNamedExists() throws IOException {
+        List<String> wrong = new ArrayList<>();
         int seen = 0;
-        for (Path document : documents()) {
-            Matcher named = NAMED.matcher(Files.readString(document));
-            while (named.find()) {
-                assertThat(PROJECT.resolve(named.group())).as("%s", document).exists();
-                seen++;
+        for (Path file : files(TEXTS)) {
+            Matcher named = NAMED.matcher(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+            for (; named.find(); seen++) {
+                Path document = PROJECT.resolve(named.group(1));
+                if (!Files.exists(document)
+                        || (named.group(2) != null && !anchors(document).contains(named.group(2)))) {
+                    wrong.add(PROJECT.relativize(file) + ": " + named.group());
+                }
             }
         }
-        assertThat(seen).isGreaterThan(5);
+        assertThat(wrong).isEmpty();
+        assertThat(seen).isGreaterThan(50);
     }
 
     @Test
     void everyPageIsInAnIndex() throws IOException {
-        Set<Path> listed = links().stream()
+        List<Path> unlisted = new ArrayList<>(documents());
+        unlisted.removeIf(document -> !document.startsWith(PROJECT.resolve("docs")));
+        links().stream()
                 .filter(link -> link.from().endsWith("README.md"))
                 .map(Link::file)
-                .collect(Collectors.toSet());
-        List<Path> pages = documents().stream()
-                .filter(document -> document.startsWith(PROJECT.resolve("docs")))
-                .toList();
-        assertThat(listed).containsAll(pages);
+                .forEach(unlisted::remove);
+        assertThat(unlisted).isEmpty();
     }
 
     private static List<Link> links() throws IOException {
@@ -111,12 +119,34 @@ class DocumentLinksTest {
     }
 
     private static List<Path> documents() throws IOException {
-        try (Stream<Path> docs = Files.walk(PROJECT.resolve("docs"));
-                Stream<Path> top = Files.list(PROJECT)) {
-            return Stream.concat(docs, top)
-                    .filter(file -> file.toString().endsWith(".md"))
-                    .sorted()
-                    .toList();
-        }
+        return files(".*\\.md");
+    }
+
+    /** Of the project's own, without what builds and runs have made, and without the templates of new microservices. */
+    private static List<Path> files(String names) throws IOException {
+        List<Path> files = new ArrayList<>();
+        Files.walkFileTree(PROJECT, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+                boolean skipped = !folder.equals(PROJECT)
+                        && (folder.getFileName().toString().matches(MADE) || folder.endsWith("ctl/new"));
+                return skipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                if (attributes.isRegularFile() && file.getFileName().toString().matches(names)) {
+                    files.add(file);
+                }
+                return FileVisitResult.CONTINUE;
+            }
+
+            /** Other tests make and remove files meanwhile. */
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException e) {
+                return FileVisitResult.CONTINUE;
+            }
+        });
+        return files;
     }
 }
