@@ -25,24 +25,26 @@
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
-    <!-- The parser of services.yml, for `new service`; no other command loads it. Its exclusions are what it does without. -->
+    <!-- The parser of services.yml and the rules, for `check`, `test`, `try` and `new service`. Its exclusions are what they do without. -->
     <dependency>
       <groupId>io.aion</groupId>
       <artifactId>common-kanban</artifactId>
       <exclusions>
         <exclusion>
-          <groupId>com.rabbitmq</groupId>
-          <artifactId>amqp-client</artifactId>
-        </exclusion>
-        <exclusion>
           <groupId>com.google.protobuf</groupId>
           <artifactId>protobuf-java</artifactId>
         </exclusion>
-        <exclusion>
-          <groupId>org.slf4j</groupId>
-          <artifactId>slf4j-api</artifactId>
-        </exclusion>
       </exclusions>
+    </dependency>
+    <!-- Reads services.test.yml with the line of every value. -->
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+    </dependency>
+    <!-- Gives kanban to the user's programs in `test` and `try`. No other command loads it. -->
+    <dependency>
+      <groupId>com.rabbitmq</groupId>
+      <artifactId>amqp-client</artifactId>
     </dependency>
     <dependency>
       <groupId>io.aion</groupId>
@@ -91,8 +93,8 @@
                   <artifact>io.aion:common-kanban</artifact>
                   <includes>
                     <include>io/aion/json/*.class</include>
-                    <include>io/aion/kanban/Kanban.class</include>
-                    <include>io/aion/kanban/Frozen*.class</include>
+                    <include>io/aion/kanban/*.class</include>
+                    <include>io/aion/messaging/message/*.class</include>
                     <include>io/aion/rules/*.class</include>
                     <include>io/aion/services/**/*.class</include>
                     <include>io/aion/services/keys/ready-made/**</include>

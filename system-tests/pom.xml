@@ -74,6 +74,13 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- The programs that the test file of this example runs. -->
+    <dependency>
+      <groupId>io.aion</groupId>
+      <artifactId>host-watch</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>com.rabbitmq</groupId>
       <artifactId>amqp-client</artifactId>
@@ -120,6 +127,7 @@
             <ignoredUnusedDeclaredDependency>io.aion:all-in-one</ignoredUnusedDeclaredDependency>
             <ignoredUnusedDeclaredDependency>io.aion:embedded-store</ignoredUnusedDeclaredDependency>
             <ignoredUnusedDeclaredDependency>io.aion:aionctl</ignoredUnusedDeclaredDependency>
+            <ignoredUnusedDeclaredDependency>io.aion:host-watch</ignoredUnusedDeclaredDependency>
           </ignoredUnusedDeclaredDependencies>
         </configuration>
       </plugin>

@@ -2,8 +2,8 @@ package io.aion.ctl;
 
 /** How a command ends; scripts may rely on the numbers. */
 public enum ExitCode {
-    OK(0, "done; for `diff`: no difference"),
-    DIFFERENT(1, "`diff`: there is a difference"),
+    OK(0, "done; for `diff` and `try`: no difference"),
+    DIFFERENT(1, "`diff`, `try`: there is a difference; `test`: a test has failed"),
     USAGE(2, "the command line is wrong"),
     WRONG_FILE(3, "the file has errors; nothing was changed"),
     UNREACHABLE(4, "AION, or a service of it, does not answer"),

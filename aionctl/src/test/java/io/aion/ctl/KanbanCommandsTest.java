@@ -15,7 +15,8 @@ class KanbanCommandsTest extends CommandTest {
             """);
         CommandResult run =
                 run("get", "kanban", "--flow", "f 1", "--service", "a", "--meta", "result.class=b&c", "--limit", "2");
-        assertThat(run.err()).isEqualTo("there are older matches; to see them use --limit, --from or --to\n");
+        assertThat(run.err())
+                .isEqualTo("there are older matches; to see them use --limit, --to, or --save FILE for all\n");
         assertThat(run.out()).isEqualTo("""
             SENT                         SERVICE  NO  KEY      WORK MS  FLOW  ID  METADATA
             2026-11-22T11:00:00.000001Z  a         1  default     12.5  f 1   i1  {"load":1.0}

@@ -56,7 +56,7 @@ class OtherToolsTest extends CommandTest {
     @Test
     void aFileIsCheckedAndNotApplied() {
         aion.on("PUT /api/file?dryRun=true", 200, "{\"faults\":[],\"changes\":[]}");
-        assertThat(run("check", file()).code()).isZero();
+        assertThat(run("check", file(), "--url", aion.url()).code()).isZero();
         assertThat(run("validate", "-f", file()).code()).isZero();
         assertThat(run("apply", "--dry-run=server", file()).code()).isZero();
         assertThat(aion.calls()).hasSize(3).allMatch(call -> call.startsWith("PUT /api/file?dryRun=true "));
@@ -92,7 +92,7 @@ class OtherToolsTest extends CommandTest {
         assertThat(typed("descirbe reader").err()).contains("did you mean: aionctl describe?");
         assertThat(typed("get queus").err()).contains("did you mean: aionctl get queues?");
         assertThat(typed("rollback --dry").err()).contains("did you mean --dry-run?");
-        assertThat(typed("frobnicate").err()).contains("the commands are: apply, diff");
+        assertThat(typed("frobnicate").err()).contains("the commands are: check, test, try, apply");
     }
 
     @Test

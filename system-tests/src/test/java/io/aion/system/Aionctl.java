@@ -64,6 +64,8 @@ final class Aionctl {
             if (lines == ALL_LINES) {
                 builder.redirectOutput(out.toFile());
             }
+            builder.environment()
+                    .put("AION_SCRIPTS", Programs.root().resolve("scripts").toString());
             builder.environment().putAll(environment);
             Process process = builder.start();
             if (lines != ALL_LINES) {

@@ -15,6 +15,10 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -106,6 +110,24 @@ public final class AionApi {
                     throw e;
                 }
             }
+        } catch (IOException e) {
+            throw unreachable(part, e);
+        }
+    }
+
+    /** Reads an answer into a new file. */
+    public void download(ApiService part, String path, Path file) {
+        try {
+            HttpURLConnection connection = reading(part, path, false, timeoutMillis);
+            int status = connection.getResponseCode();
+            if (status >= 300) {
+                accepted(new HttpAnswer(status, body(connection, status)));
+            }
+            try (InputStream in = connection.getInputStream()) {
+                Files.copy(in, file, StandardCopyOption.REPLACE_EXISTING);
+            }
+        } catch (FileSystemException e) {
+            throw new Failure(ExitCode.USAGE, "'" + file + "' can't be written: " + e);
         } catch (IOException e) {
             throw unreachable(part, e);
         }

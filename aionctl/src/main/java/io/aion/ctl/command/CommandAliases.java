@@ -118,6 +118,11 @@ public final class CommandAliases {
         if (String.join(" ", words).matches("rollout status( -.*)?")) {
             return;
         }
+        // With an option for a running AION, such as --url, `check` stays what it was before it was a command.
+        if (words.getFirst().equals("check")
+                && words.stream().allMatch(word -> word.matches("[^-].*|-|-f.*|--file.*|-h|--help|-V|--version"))) {
+            return;
+        }
         for (int length = Math.min(2, words.size()); length > 0; length--) {
             String meant = COMMANDS.get(String.join(" ", words.subList(0, length)));
             if (meant != null) {

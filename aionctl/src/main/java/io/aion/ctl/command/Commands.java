@@ -14,6 +14,7 @@ import io.aion.ctl.command.data.SweepCommand;
 import io.aion.ctl.command.data.SweepNowCommand;
 import io.aion.ctl.command.data.SweepPlanCommand;
 import io.aion.ctl.command.file.ApplyCommand;
+import io.aion.ctl.command.file.CheckCommand;
 import io.aion.ctl.command.file.DiffCommand;
 import io.aion.ctl.command.file.GetFileCommand;
 import io.aion.ctl.command.file.GetRevisionsCommand;
@@ -53,6 +54,9 @@ import io.aion.ctl.command.service.GetQueuesCommand;
 import io.aion.ctl.command.service.GetServicesCommand;
 import io.aion.ctl.command.service.RestartCommand;
 import io.aion.ctl.command.service.TopCommand;
+import io.aion.ctl.command.trial.ReplayCommand;
+import io.aion.ctl.command.trial.TestCommand;
+import io.aion.ctl.command.trial.TryCommand;
 import io.aion.ctl.command.web.WebCommand;
 import io.aion.ctl.command.web.WebUserAddCommand;
 import io.aion.ctl.command.web.WebUserCommand;
@@ -75,6 +79,9 @@ public final class Commands {
     private static final char UNREADABLE = '\uFFFD';
 
     private static final List<String> NAMES = List.of(
+            "check",
+            "test",
+            "try",
             "apply",
             "diff",
             "rollback",
@@ -86,6 +93,7 @@ public final class Commands {
             "trace",
             "logs",
             "send",
+            "replay",
             "dead",
             "drain",
             "sweep",
@@ -175,6 +183,10 @@ public final class Commands {
 
     private static Object make(String name, Env env) {
         return switch (name) {
+            case "check" -> new CheckCommand(env);
+            case "test" -> new TestCommand(env);
+            case "try" -> new TryCommand(env);
+            case "replay" -> new ReplayCommand(env);
             case "apply" -> new ApplyCommand(env);
             case "diff" -> new DiffCommand(env);
             case "rollback" -> new RollbackCommand(env);

@@ -69,7 +69,7 @@ public abstract class ShowCommand extends AionCommand {
     }
 
     @Override
-    protected final ExitCode run(AionApi api) {
+    protected ExitCode run(AionApi api) {
         if (!watch) {
             Json answer = ask(api);
             output.show(env(), answer, width -> lines(answer, width));

@@ -30,7 +30,13 @@ public sealed interface Json {
     record Text(String value) implements Json {}
 
     /** A number, digit for digit. */
-    record Num(BigDecimal value) implements Json {}
+    record Num(BigDecimal value) implements Json {
+
+        /** One that was written with a point or an exponent. {@code 1.2E1} stays apart from the whole number 12. */
+        static Num decimal(BigDecimal value) {
+            return new Num(value.scale() == 0 ? value.setScale(1) : value);
+        }
+    }
 
     /** True or false. */
     record Bool(boolean value) implements Json {}

@@ -14,6 +14,8 @@ import tools.jackson.core.json.JsonFactory;
 /** Text to {@link Json}. The library's own limits on depth and length of numbers and texts hold. */
 public final class JsonReader {
 
+    private static final JsonFactory FACTORY = new JsonFactory();
+
     private JsonReader() {}
 
     /**
@@ -22,7 +24,7 @@ public final class JsonReader {
      * @throws IllegalArgumentException where it is none, with the place
      */
     public static Json read(String text) {
-        try (JsonParser parser = new JsonFactory().createParser(ObjectReadContext.empty(), text)) {
+        try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {
             JsonToken first = parser.nextToken();
             if (first == null) {
                 throw new IllegalArgumentException("there is nothing");
@@ -55,7 +57,8 @@ public final class JsonReader {
                 }
                 yield new Json.Arr(values);
             }
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> new Json.Num(parser.getDecimalValue());
+            case VALUE_NUMBER_INT -> new Json.Num(parser.getDecimalValue());
+            case VALUE_NUMBER_FLOAT -> Json.Num.decimal(parser.getDecimalValue());
             case VALUE_TRUE -> new Json.Bool(true);
             case VALUE_FALSE -> new Json.Bool(false);
             case VALUE_NULL -> Json.NULL;

@@ -11,6 +11,8 @@ import tools.jackson.core.util.DefaultPrettyPrinter;
 /** {@link Json} to text. */
 public final class JsonWriter {
 
+    private static final JsonFactory FACTORY = new JsonFactory();
+
     private JsonWriter() {}
 
     /** On one line. */
@@ -25,7 +27,7 @@ public final class JsonWriter {
 
     private static String write(Json json, ObjectWriteContext context) {
         StringWriter text = new StringWriter();
-        try (JsonGenerator generator = new JsonFactory().createGenerator(context, text)) {
+        try (JsonGenerator generator = FACTORY.createGenerator(context, text)) {
             write(json, generator);
         }
         return text.toString();

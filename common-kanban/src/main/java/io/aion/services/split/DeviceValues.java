@@ -18,7 +18,7 @@ public final class DeviceValues {
 
     private static final String START = "${value";
     public static final Pattern REFERENCE = Pattern.compile("\\$\\{value:([A-Za-z0-9._-]+)\\}");
-    private static final Pattern SECRET = Pattern.compile("\\$\\{secret:([A-Za-z0-9._-]+)}");
+    static final Pattern SECRET = Pattern.compile("\\$\\{secret:([A-Za-z0-9._-]+)}");
 
     /** The shape of the pipeline is the same on all devices. */
     public static final Set<String> FIXED = Set.of(Placement.TARGET_NODE, "nextService");

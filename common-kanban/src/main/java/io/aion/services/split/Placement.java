@@ -154,7 +154,7 @@ public final class Placement {
     }
 
     /** The first fit of each piece is as good as any, so a name with many stars needs no backtracking. */
-    private static Pattern group(String target) {
+    static Pattern group(String target) {
         List<String> pieces =
                 Arrays.stream(target.split("\\*", -1)).map(Pattern::quote).toList();
         return Pattern.compile(pieces.getFirst()

@@ -1,6 +1,7 @@
 package io.aion.broker.runtime;
 
 import io.aion.broker.instances.Launchable;
+import io.aion.services.Expansion;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.aion.broker.runtime;
 
+import io.aion.services.Expansion;
 import io.aion.services.Microservice;
 import io.aion.services.ReadyMade;
 import io.aion.services.Secrets;

@@ -1,17 +1,29 @@
 package io.aion.ctl.command.kanban;
 
 import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.CommandAliases;
 import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.command.Moments;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Ages;
 import io.aion.ctl.output.Keys;
 import io.aion.ctl.output.Table;
+import io.aion.ctl.trial.compare.Report;
+import io.aion.ctl.trial.recording.LogSpan;
+import io.aion.ctl.trial.recording.RecordingWriter;
+import io.aion.services.split.OfflineFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -24,6 +36,8 @@ public final class GetKanbanCommand extends ShowCommand {
 
     /** Columns for both ids, the time, and something of the rest. */
     private static final int WIDE = 150;
+    /** Kanban in one answer of AION. */
+    private static final int MOST = 1_000;
 
     @Option(names = "--flow", paramLabel = "FLOW", description = "Only those of this flow.")
     private @Nullable String flow;
@@ -50,8 +64,19 @@ public final class GetKanbanCommand extends ShowCommand {
             names = "--limit",
             paramLabel = "N",
             defaultValue = "50",
-            description = "Largest number of kanban. Default: ${DEFAULT-VALUE}.")
+            description = "Largest number of kanban, at most 1000. Default: ${DEFAULT-VALUE}.")
     private int limit = 50;
+
+    @Option(
+            names = "--save",
+            paramLabel = "FILE",
+            description =
+                    "Writes all that match into this file, oldest first and without a limit: as CSV if its name ends with .csv,"
+                            + " else as JSON Lines, which 'test' and 'try' read.")
+    private @Nullable Path save;
+
+    @Option(names = "--files", description = "With --save: also copies their files, into the folder FILE.files.")
+    private boolean withFiles;
 
     @Mixin
     private final DeviceOption device = new DeviceOption();
@@ -61,19 +86,64 @@ public final class GetKanbanCommand extends ShowCommand {
     }
 
     @Override
+    protected ExitCode run(AionApi api) {
+        if (save != null) {
+            save(api, save);
+            return ExitCode.OK;
+        }
+        if (withFiles) {
+            throw new Failure(ExitCode.USAGE, "--files needs --save FILE");
+        }
+        return super.run(api);
+    }
+
+    @Override
     protected Json ask(AionApi api) {
+        Map<String, String> query = conditions(from, to);
+        query.put("limit", Integer.toString(limit));
+        return LogLagNote.get(device.of(api), "/api/kanban?" + text(query));
+    }
+
+    private void save(AionApi api, Path file) {
+        Map<String, String> query = conditions(null, null);
+        Instant now = env().clock().instant();
+        LogSpan span = new LogSpan(
+                device.of(api),
+                query.isEmpty() ? "" : "&" + text(query),
+                from == null ? Instant.EPOCH : Moments.parse("--from", from, now),
+                to == null ? now : Moments.parse("--to", to, now));
+        byte[] inEffect = api.text(ApiService.BROKER, "/api/file", false).getBytes(StandardCharsets.UTF_8);
+        RecordingWriter writer = new RecordingWriter(span, file, withFiles);
+        writer.write();
+        env().say("saved " + Report.number(writer.written()) + " kanban to " + file);
+        if (writer.swept() > 0) {
+            env().say(Report.number(writer.swept()) + " more are left out, because their files are gone");
+        }
+        PersonalDataNote.say(
+                env(),
+                OfflineFile.readAccepted(inEffect, "services.yml", Set.of())
+                        .split()
+                        .overview(),
+                writer.services());
+        if (!warning(api).isEmpty()) {
+            env().say(warning(api));
+        }
+    }
+
+    private Map<String, String> conditions(@Nullable String begin, @Nullable String end) {
         Map<String, String> query = new LinkedHashMap<>();
         put(query, "flow", flow);
         put(query, "service", service == null ? null : CommandAliases.service(service));
-        put(query, "from", from);
-        put(query, "to", to);
+        put(query, "from", begin);
+        put(query, "to", end);
         meta.forEach((path, value) -> query.put("meta." + path, value));
-        query.put("limit", Integer.toString(limit));
-        return LogLagNote.get(
-                device.of(api),
-                query.entrySet().stream()
-                        .map(entry -> AionApi.escaped(entry.getKey()) + "=" + AionApi.escaped(entry.getValue()))
-                        .collect(Collectors.joining("&", "/api/kanban?", "")));
+        return query;
+    }
+
+    private static String text(Map<String, String> query) {
+        return query.entrySet().stream()
+                .map(entry -> AionApi.escaped(entry.getKey()) + "=" + AionApi.escaped(entry.getValue()))
+                .collect(Collectors.joining("&"));
     }
 
     @Override
@@ -84,7 +154,8 @@ public final class GetKanbanCommand extends ShowCommand {
     @Override
     public String note(Json answer) {
         return answer.at("complete") instanceof Json.Bool(boolean complete) && !complete
-                ? "there are older matches; to see them use --limit, --from or --to"
+                ? "there are older matches; to see them use " + (limit < MOST ? "--limit, " : "")
+                        + "--to, or --save FILE for all"
                 : "";
     }
 

@@ -1,4 +1,4 @@
-package io.aion.broker.runtime;
+package io.aion.services;
 
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -7,11 +7,12 @@ import org.jspecify.annotations.Nullable;
  * {@code $(NAME)} in commands and values, by the rules of Kubernetes, because the original handed both to it: a name that
  * is not known is left as it stands, and {@code $$} is a dollar sign.
  */
-final class Expansion {
+public final class Expansion {
 
     private Expansion() {}
 
-    static String expand(String text, Map<String, String> variables) {
+    /** The text with these variables filled in. */
+    public static String expand(String text, Map<String, String> variables) {
         if (text.indexOf('$') < 0) {
             return text;
         }

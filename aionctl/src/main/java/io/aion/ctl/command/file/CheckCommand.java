@@ -1,0 +1,60 @@
+package io.aion.ctl.command.file;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.command.InputFile;
+import io.aion.ctl.command.RootCommand;
+import io.aion.ctl.output.Table;
+import io.aion.services.Microservice;
+import io.aion.services.ServicesFile;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Checks a file where no AION runs. */
+@Command(
+        name = "check",
+        description =
+                "Checks a services.yml as 'apply' does, without a running AION. It names what only a device can tell.",
+        mixinStandardHelpOptions = true,
+        versionProvider = RootCommand.Version.class)
+public final class CheckCommand implements Callable<Integer> {
+
+    private final Env env;
+
+    @Mixin
+    private final ServicesFileParameter parameter = new ServicesFileParameter();
+
+    public CheckCommand(Env env) {
+        this.env = env;
+    }
+
+    @Override
+    public Integer call() {
+        LocalFile file = parameter.read(env);
+        ServicesFile all = file.read().split().overview();
+        int count = all.microservices().size();
+        env.out()
+                .println(Table.printable(InputFile.called(file.path().toString())) + " has no errors: " + count
+                        + (count == 1 ? " microservice" : " microservices"));
+        List<String> programs = all.microservices().values().stream()
+                .filter(service ->
+                        service.readyMade().isEmpty() || !service.command().isEmpty())
+                .map(Microservice::name)
+                .toList();
+        unknown("whether these secrets are there", file.read().secrets());
+        unknown(
+                "whether these workers have joined, or are nodes of a cluster",
+                file.read().nodes());
+        unknown("whether the programs of these are installed", programs);
+        return ExitCode.OK.code();
+    }
+
+    private void unknown(String what, Collection<String> names) {
+        if (!names.isEmpty()) {
+            env.out().println("only a device can tell " + what + ": " + Table.printable(String.join(", ", names)));
+        }
+    }
+}

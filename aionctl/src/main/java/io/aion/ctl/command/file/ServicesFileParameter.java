@@ -1,0 +1,29 @@
+package io.aion.ctl.command.file;
+
+import io.aion.ctl.Env;
+import java.nio.file.Path;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The file that {@code check} and {@code test} are about. */
+public final class ServicesFileParameter {
+
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "0..1",
+            description = "services.yml, or its folder. Default: the current folder.")
+    private Path file = Path.of(".");
+
+    @Option(
+            names = {"-f", "--file"},
+            paramLabel = "FILE",
+            description = "The same, as 'apply' takes it.")
+    private @Nullable Path option;
+
+    /** Reads it, as {@link LocalFile#of} does. */
+    public LocalFile read(Env env) {
+        return LocalFile.of(env, option == null ? file : option, Set.of());
+    }
+}

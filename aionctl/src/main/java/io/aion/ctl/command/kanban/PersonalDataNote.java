@@ -1,0 +1,37 @@
+package io.aion.ctl.command.kanban;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.trial.engine.Wiring;
+import io.aion.services.Microservice;
+import io.aion.services.ServicesFile;
+import java.util.List;
+import java.util.Set;
+
+/** Says that a saved file holds data about people, which AION can no longer erase. */
+public final class PersonalDataNote {
+
+    private PersonalDataNote() {}
+
+    /**
+     * Says nothing if no such data are in it.
+     *
+     * @param senders the microservices whose kanban were saved. They may have handed on what an earlier one gave them
+     */
+    public static void say(Env env, ServicesFile file, Set<String> senders) {
+        Set<String> earlier = new Wiring(file, Set.of()).before(senders, _ -> true);
+        List<String> personal = file.microservices().values().stream()
+                .filter(service -> senders.contains(service.name()) || earlier.contains(service.name()))
+                .filter(service -> service.personalData().isPresent())
+                .map(PersonalDataNote::described)
+                .toList();
+        if (!personal.isEmpty()) {
+            env.say("warning: the recording may hold personal data of " + String.join(", ", personal)
+                    + ". 'aionctl erase' and 'keep' do not reach it: delete it yourself");
+        }
+    }
+
+    private static String described(Microservice service) {
+        List<String> fields = service.personalData().orElseThrow().metadata();
+        return service.name() + (fields.isEmpty() ? "" : " (" + String.join(", ", fields) + ")");
+    }
+}

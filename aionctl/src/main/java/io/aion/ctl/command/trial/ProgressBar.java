@@ -1,0 +1,41 @@
+package io.aion.ctl.command.trial;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.trial.compare.Report;
+import io.aion.ctl.trial.recording.Recording;
+
+/** Shows in a terminal how much of a recording has been read. */
+final class ProgressBar implements AutoCloseable {
+
+    private static final int WIDTH = 30;
+    private static final long EVERY_NANOS = 200_000_000;
+    private static final String CLEAR = "\r\u001B[K";
+
+    private final Env env;
+    private final Recording recording;
+    private long shown = System.nanoTime();
+
+    ProgressBar(Env env, Recording recording) {
+        this.env = env;
+        this.recording = recording;
+    }
+
+    void show(long kanban) {
+        if (env.errIsTerminal() && System.nanoTime() - shown > EVERY_NANOS) {
+            shown = System.nanoTime();
+            int done = (int) (recording.progress() * WIDTH);
+            env.err()
+                    .print(CLEAR + "█".repeat(done) + "░".repeat(WIDTH - done) + " " + Report.number(kanban)
+                            + " kanban");
+            env.err().flush();
+        }
+    }
+
+    @Override
+    public void close() {
+        if (env.errIsTerminal()) {
+            env.err().print(CLEAR);
+            env.err().flush();
+        }
+    }
+}

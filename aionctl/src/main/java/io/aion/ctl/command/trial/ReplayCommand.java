@@ -1,0 +1,172 @@
+package io.aion.ctl.command.trial;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.command.StandardInput;
+import io.aion.ctl.output.Table;
+import io.aion.ctl.trial.compare.Report;
+import io.aion.ctl.trial.engine.Finished;
+import io.aion.ctl.trial.engine.Pipeline;
+import io.aion.ctl.trial.engine.ReplayWay;
+import io.aion.ctl.trial.engine.Wiring;
+import io.aion.ctl.trial.programs.Playback;
+import io.aion.ctl.trial.programs.Programs;
+import io.aion.ctl.trial.recording.LogSpan;
+import io.aion.ctl.trial.recording.Recording;
+import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanCodec;
+import io.aion.topology.Names.Instance;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Runs kanban of the past again, with effect. The way there runs in this process, so live windows and alarms see nothing of it. */
+@Command(
+        name = "replay",
+        description =
+                "Runs kanban of the log again through the file in effect, and really sends what arrives at the named microservice.")
+public final class ReplayCommand extends AionCommand {
+
+    @Option(
+            names = "--to",
+            paramLabel = "SERVICE",
+            required = true,
+            split = ",",
+            description = "The microservice at the end of the way. May be repeated.")
+    private Set<String> targets = new LinkedHashSet<>();
+
+    @Mixin
+    private final SpanOptions span = new SpanOptions();
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Does not ask.")
+    private boolean yes;
+
+    @Mixin
+    private final WaitOption wait = new WaitOption();
+
+    public ReplayCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        String text = Trials.textInEffect(api);
+        Wiring wiring = Trials.inEffect(text, Optional.empty());
+        Trials.requireKnown(targets, wiring);
+        ReplayWay way = ReplayWay.to(targets, wiring);
+        Set<String> runs = Set.copyOf(way.runs());
+        Instant from = span.from(env());
+        Instant to = span.toInLog(env(), api);
+        ask(way, wiring, from);
+        // Earlier than the span, so that its first window is a whole one.
+        Duration memory = targets.stream()
+                .map(name -> wiring.memory(name, runs))
+                .max(Duration::compareTo)
+                .orElseThrow();
+        Recording recording = new LogSpan(api, "", from.minus(memory).minusSeconds(1), to);
+        Path folder = Path.of(api.send(ApiService.BROKER, "POST", "/api/file/diff", "application/yaml", text)
+                .at("servicesDir", "folder")
+                .text());
+        try (Programs programs = wait.programs(env(), wiring, folder.toAbsolutePath())) {
+            Sending sending = new Sending(api, wiring, runs, programs, from);
+            Pipeline pipeline = new Pipeline(wiring, runs, programs::stage, sending);
+            Playback playback = new Playback(wiring, runs, programs);
+            try (ProgressBar bar = new ProgressBar(env(), recording)) {
+                pipeline.end(playback.play(recording, pipeline, kanban -> {
+                    sending.begin = sending.begin == null ? kanban.time() : sending.begin;
+                    bar.show(playback.given());
+                }));
+            } finally {
+                sending.say(playback.leftOut());
+            }
+            span.sayBegin(env(), Optional.ofNullable(sending.begin).orElseThrow(SpanOptions::empty));
+        }
+        return ExitCode.OK;
+    }
+
+    private void ask(ReplayWay way, Wiring wiring, Instant from) {
+        String names = String.join(", ", targets);
+        env().say("The kanban of " + String.join(", ", way.sources()) + " since " + from + " go"
+                + (way.runs().isEmpty() ? "" : " through " + String.join(", ", way.runs())) + " to " + names
+                + ", which handles them for real. They reach nothing else.");
+        Trials.sayPrograms(env(), wiring, new LinkedHashSet<>(way.runs()));
+        if (!yes && !(env().inIsTerminal() && StandardInput.confirms(env(), "Send them to " + names + "?"))) {
+            throw new Failure(
+                    ExitCode.REFUSED, "nothing was sent" + (env().inIsTerminal() ? "" : "; in a script, add --yes"));
+        }
+    }
+
+    /** Sends what arrives at a target to the real one, and counts. */
+    private final class Sending implements Pipeline.Observer {
+        private final AionApi api;
+        private final Wiring wiring;
+        private final Set<String> runs;
+        private final Programs programs;
+        private final Instant from;
+        private final Map<String, Duration> memories = new LinkedHashMap<>();
+        private final Map<String, Long> counts = new LinkedHashMap<>();
+        private @Nullable Instant begin;
+
+        Sending(AionApi api, Wiring wiring, Set<String> runs, Programs programs, Instant from) {
+            this.api = api;
+            this.wiring = wiring;
+            this.runs = runs;
+            this.programs = programs;
+            this.from = from;
+            targets.forEach(name -> counts.put("sent to " + name, 0L));
+        }
+
+        @Override
+        public void received(Instance receiver, Finished kanban) {
+            if (!targets.contains(receiver.service()) || kanban.time().isBefore(from)) {
+                return;
+            }
+            Duration memory = memories.computeIfAbsent(kanban.sender().service(), name -> wiring.memory(name, runs));
+            if (begin != null && kanban.time().isBefore(begin.plus(memory))) {
+                // Half a window must not replace a row that is right.
+                count("not sent, because the log lacks the time before them");
+            } else if (programs.outside(kanban.kanban()).orElse(null) instanceof Kanban content) {
+                String path = "/api/services/" + AionApi.escaped(receiver.service()) + "/" + receiver.number()
+                        + "/kanban?replayOf=" + AionApi.escaped(kanban.flow());
+                String body = new String(KanbanCodec.toJson(content), StandardCharsets.UTF_8);
+                api.send(ApiService.STATUS, "POST", path, "application/json", body);
+                count("sent to " + receiver.service());
+            } else {
+                count("not sent, because their payloads are gone, or their files exist only during the replay");
+            }
+        }
+
+        @Override
+        public void parked(String service, Finished kanban, String reason) {
+            count("given up by " + service + (counts.size() < 20 ? ": " + reason : ""));
+        }
+
+        void say(long leftOut) {
+            if (leftOut > 0) {
+                counts.put("left out, because their files or payloads are gone", leftOut);
+            }
+            counts.forEach(
+                    (what, count) -> env().out().println(Report.number(count) + " kanban " + Table.printable(what)));
+        }
+
+        private void count(String what) {
+            counts.merge(what, 1L, Long::sum);
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package io.aion.ctl.command.trial;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.Moments;
+import io.aion.ctl.json.Json;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The span of the past that {@code try} and {@code replay} read. */
+final class SpanOptions {
+
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description = "Begin of the span: an age (90s, 15m, 24h, 7d) or a time (2026-01-31T10:20:30Z).")
+    private @Nullable String since;
+
+    @Option(names = "--until", paramLabel = "TIME", description = "End of the span, likewise. Default: now.")
+    private @Nullable String until;
+
+    /** Its begin; without the option, before any kanban. */
+    Instant from(Env env) {
+        return since == null
+                ? Instant.EPOCH
+                : Moments.parse("--since", since, env.clock().instant());
+    }
+
+    /** Its end; without the option, behind any kanban. */
+    Instant to(Env env) {
+        return until == null
+                ? Instant.MAX
+                : Moments.parse("--until", until, env.clock().instant());
+    }
+
+    /** Its end in the log of this AION, which lacks the very newest kanban. */
+    Instant toInLog(Env env, AionApi api) {
+        if (since == null) {
+            throw new Failure(ExitCode.USAGE, "--since is missing, as in: --since 1h");
+        }
+        Json lag = api.get(ApiService.LOG, "/api/kanban/lag");
+        if (lag.at("behind").isTrue()) {
+            env.say(lag.at("message").text());
+        }
+        Instant stored = Instant.parse(lag.at("storedUntil").text());
+        return to(env).isBefore(stored) ? to(env) : stored;
+    }
+
+    /** Says where the log begins, if that is clearly later than the span. */
+    void sayBegin(Env env, Instant first) {
+        if (since != null && first.isAfter(from(env).plusSeconds(60))) {
+            env.say("there are no kanban of this span before " + first + "; the log keeps them only so long");
+        }
+    }
+
+    /** For a span without any kanban. */
+    static Failure empty() {
+        return new Failure(
+                ExitCode.REFUSED,
+                "there is no kanban in this span; 'aionctl get kanban' shows how far the log reaches");
+    }
+}

@@ -1,0 +1,115 @@
+package io.aion.ctl.command.trial;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.command.InputFile;
+import io.aion.ctl.command.RootCommand;
+import io.aion.ctl.command.file.LocalFile;
+import io.aion.ctl.command.file.ServicesFileParameter;
+import io.aion.ctl.output.Table;
+import io.aion.ctl.trial.cases.JunitReport;
+import io.aion.ctl.trial.cases.JunitReport.Result;
+import io.aion.ctl.trial.cases.TestCase;
+import io.aion.ctl.trial.cases.TestFile;
+import io.aion.ctl.trial.cases.TestRun;
+import io.aion.ctl.trial.engine.Wiring;
+import io.aion.ctl.trial.programs.Programs;
+import io.aion.services.Faults;
+import io.aion.services.split.SplitFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Runs the tests of a pipeline where no AION runs. */
+@Command(
+        name = "test",
+        description =
+                "Runs services.test.yml, which lies beside services.yml, on made-up time and without a running AION.",
+        mixinStandardHelpOptions = true,
+        versionProvider = RootCommand.Version.class)
+public final class TestCommand implements Callable<Integer> {
+
+    private final Env env;
+
+    @Mixin
+    private final ServicesFileParameter parameter = new ServicesFileParameter();
+
+    @Option(
+            names = "--junit",
+            paramLabel = "FILE",
+            description = "Also writes the results into this file, as JUnit XML.")
+    private @Nullable Path junit;
+
+    @Mixin
+    private final WaitOption wait = new WaitOption();
+
+    public TestCommand(Env env) {
+        this.env = env;
+    }
+
+    @Override
+    public Integer call() {
+        LocalFile file = parameter.read(env);
+        SplitFile split = file.read().split();
+        Wiring wiring = new Wiring(split.overview(), split.workers().keySet());
+        String name = TestFile.beside(file.path()).toString();
+        Faults faults = new Faults(name);
+        byte[] content = InputFile.text(env, name, ExitCode.WRONG_FILE).getBytes(StandardCharsets.UTF_8);
+        List<TestCase> tests = TestFile.read(content, file.folder(), wiring, faults);
+        LocalFile.say(env, name, faults.inOrder());
+        List<Result> results = new ArrayList<>();
+        try (Programs programs = wait.programs(env, wiring, file.folder())) {
+            for (TestCase test : tests) {
+                results.add(run(test, wiring, programs));
+                show(results.getLast(), name);
+            }
+        }
+        long failed =
+                results.stream().filter(result -> !result.failures().isEmpty()).count();
+        env.out().println(results.size() - failed + " passed, " + failed + " failed");
+        if (junit != null) {
+            try {
+                Files.writeString(junit, JunitReport.xml(name, results));
+            } catch (IOException e) {
+                throw new Failure(ExitCode.USAGE, "'" + junit + "' can't be written: " + e);
+            }
+        }
+        return (failed == 0 ? ExitCode.OK : ExitCode.DIFFERENT).code();
+    }
+
+    /** A program that hangs fails its test, and the others still run. */
+    private static Result run(TestCase test, Wiring wiring, Programs programs) {
+        long began = System.nanoTime();
+        List<String> failures;
+        try {
+            failures = new TestRun(test, wiring, programs).run().failures();
+        } catch (Failure e) {
+            if (e.exit() != ExitCode.FAILED) {
+                throw e;
+            }
+            failures = String.valueOf(e.getMessage()).lines().toList();
+        }
+        return new Result(test, failures, Duration.ofNanos(System.nanoTime() - began));
+    }
+
+    private void show(Result result, String file) {
+        TestCase test = result.test();
+        env.out()
+                .println(Table.printable(
+                        result.failures().isEmpty()
+                                ? "✓ " + test.name()
+                                : "✗ " + test.name() + " (" + file + ":" + test.line() + ")"));
+        result.failures().forEach(line -> env.out().println("    " + Table.printable(line)));
+        env.out().flush();
+    }
+}

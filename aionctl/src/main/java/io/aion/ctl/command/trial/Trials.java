@@ -1,0 +1,70 @@
+package io.aion.ctl.command.trial;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.trial.engine.Wiring;
+import io.aion.services.ServicesFile;
+import io.aion.services.split.DevicePart;
+import io.aion.services.split.OfflineFile;
+import io.aion.services.split.SplitFile;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** What {@code try} and {@code replay} both need. */
+final class Trials {
+
+    private Trials() {}
+
+    /** The file in effect. Without the token its secrets would be hidden, and so look changed. */
+    static String textInEffect(AionApi api) {
+        return api.text(ApiService.BROKER, "/api/file", true);
+    }
+
+    /** What one device runs of that file. */
+    static Wiring inEffect(String text, Optional<String> device) {
+        Set<String> workers = device.map(Set::of).orElse(Set.of());
+        return part(
+                OfflineFile.readAccepted(text.getBytes(StandardCharsets.UTF_8), "services.yml", workers)
+                        .split(),
+                device);
+    }
+
+    /** What a worker runs of a file; without one, what the device itself runs. */
+    static Wiring part(SplitFile split, Optional<String> device) {
+        ServicesFile file = device.map(split.workers()::get)
+                .map(DevicePart::file)
+                .or(split::own)
+                .orElseThrow(() -> new Failure(
+                        ExitCode.WRONG_FILE,
+                        "the file in effect has errors: " + split.faults().getFirst()));
+        return new Wiring(file, Set.of());
+    }
+
+    /** @throws Failure for a name that the file does not have */
+    static void requireKnown(Collection<String> names, Wiring wiring) {
+        for (String name : names) {
+            if (!wiring.services().containsKey(name)) {
+                throw new Failure(
+                        ExitCode.REFUSED,
+                        "there is no microservice '" + name + "'"
+                                + wiring.file().meant(name));
+            }
+        }
+    }
+
+    /** AION can't keep a program from what it does elsewhere, so it says which ones it starts. */
+    static void sayPrograms(Env env, Wiring wiring, Set<String> runs) {
+        List<String> programs = runs.stream().filter(wiring::isProgram).toList();
+        if (!programs.isEmpty()) {
+            env.say("These programs of yours will run, with AION_TRIAL=true and a RabbitMQ of their own: "
+                    + String.join(", ", programs) + ". What they do elsewhere is real.");
+            env.err().flush();
+        }
+    }
+}

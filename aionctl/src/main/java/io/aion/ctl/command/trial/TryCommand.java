@@ -1,0 +1,196 @@
+package io.aion.ctl.command.trial;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.command.file.LocalFile;
+import io.aion.ctl.command.kanban.PersonalDataNote;
+import io.aion.ctl.output.Ages;
+import io.aion.ctl.output.Table;
+import io.aion.ctl.trial.cases.SavedTest;
+import io.aion.ctl.trial.compare.Report;
+import io.aion.ctl.trial.compare.Scope;
+import io.aion.ctl.trial.compare.Tolerance;
+import io.aion.ctl.trial.engine.Pipeline;
+import io.aion.ctl.trial.engine.Wiring;
+import io.aion.ctl.trial.programs.Playback;
+import io.aion.ctl.trial.programs.ProgramChanges;
+import io.aion.ctl.trial.programs.Programs;
+import io.aion.ctl.trial.recording.LogSpan;
+import io.aion.ctl.trial.recording.Recording;
+import io.aion.ctl.trial.recording.RecordingFile;
+import io.aion.ctl.trial.recording.RecordingWriter;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Shows what a changed file would have done to the kanban of the past. */
+@Command(
+        name = "try",
+        description =
+                "Runs what a changed services.yml changes on kanban of the log, and shows what would have been different."
+                        + " Nothing is applied, written or sent.")
+public final class TryCommand extends AionCommand {
+
+    @Option(
+            names = {"-f", "--file"},
+            paramLabel = "FILE",
+            required = true,
+            description = "The changed services.yml.")
+    @SuppressWarnings("NullAway.Init") // required
+    private Path file;
+
+    @Mixin
+    private final SpanOptions span = new SpanOptions();
+
+    @Option(
+            names = "--recording",
+            paramLabel = "FILE",
+            description =
+                    "Reads this file of 'get kanban --save' instead of the log, and needs no AION. Every rule then runs.")
+    private @Nullable Path recordingFile;
+
+    @Option(
+            names = "--run",
+            paramLabel = "SERVICE",
+            split = ",",
+            description = "Also runs this rule or program, although it has not changed. May be repeated.")
+    private List<String> named = new ArrayList<>();
+
+    @Option(names = "--all", description = "Runs every rule, and every program that gets kanban.")
+    private boolean all;
+
+    @Option(
+            names = "--ignore",
+            paramLabel = "FIELD",
+            split = ",",
+            description = "A field of the metadata that differs in every run, such as result.time. May be repeated.")
+    private List<String> ignored = new ArrayList<>();
+
+    @Option(
+            names = "--tolerance",
+            paramLabel = "NUMBER",
+            description = "By how much two numbers may differ. Default: 0.")
+    private BigDecimal tolerance = BigDecimal.ZERO;
+
+    @Option(
+            names = "--save",
+            paramLabel = "FILE",
+            description = "Appends a test of the first difference to this file, such as services.test.yml.")
+    private @Nullable Path testFile;
+
+    @Mixin
+    private final WaitOption wait = new WaitOption();
+
+    @Mixin
+    private final DeviceOption device = new DeviceOption();
+
+    public TryCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        LocalFile changed = LocalFile.of(env(), file, device.name().map(Set::of).orElse(Set.of()));
+        Wiring after = Trials.part(changed.read().split(), device.name());
+        Trials.requireKnown(named, after);
+        Wiring before = recordingFile == null ? Trials.inEffect(Trials.textInEffect(api), device.name()) : after;
+        Scope scope = Scope.of(before, after, forced(after, changed.folder()));
+        if (scope.runs().isEmpty() && scope.watched().isEmpty()) {
+            env().say("No rule, program or edge has changed. --all runs them nevertheless.");
+            return ExitCode.OK;
+        }
+        Recording recording = recordingFile == null
+                ? new LogSpan(device.of(api), "", span.from(env()), span.toInLog(env(), device.of(api)))
+                : new RecordingFile(recordingFile).between(span.from(env()), span.to(env()));
+        Trials.sayPrograms(env(), after, scope.runs());
+        Report report = new Report(before, after, scope, new Tolerance(ignored, tolerance.abs()));
+        try (Programs programs = wait.programs(env(), after, changed.folder())) {
+            compare(
+                    recording,
+                    new Pipeline(after, scope.runs(), programs::stage, report),
+                    new Playback(after, scope.runs(), programs),
+                    report);
+            programs.stop();
+            if (testFile != null) {
+                save(testFile, new SavedTest(after, programs, ignored), recording, scope, report);
+            }
+        }
+        return report.differs() ? ExitCode.DIFFERENT : ExitCode.OK;
+    }
+
+    /** Those that run even if the file says the same of them as before. */
+    private Set<String> forced(Wiring wiring, Path folder) {
+        Instant then = recordingFile == null
+                ? span.from(env())
+                : Instant.ofEpochMilli(recordingFile.toFile().lastModified());
+        Set<String> forced = new HashSet<>(named);
+        wiring.services().forEach((name, service) -> {
+            boolean gets = wiring.isProgram(name) && !wiring.senders(name).isEmpty();
+            if (service.isRule()
+                    ? all || recordingFile != null
+                    : gets && (all || ProgramChanges.since(then, service, folder))) {
+                forced.add(name);
+            }
+        });
+        return forced;
+    }
+
+    private void compare(Recording recording, Pipeline pipeline, Playback playback, Report report) {
+        long began = System.nanoTime();
+        Instant end;
+        try (ProgressBar bar = new ProgressBar(env(), recording)) {
+            end = playback.play(recording, pipeline, kanban -> {
+                report.recorded(kanban);
+                bar.show(playback.given());
+            });
+            if (report.begin().isEmpty() && playback.leftOut() == 0) {
+                throw SpanOptions.empty();
+            }
+            pipeline.end(end);
+        }
+        report.end(end);
+        Instant begin = report.begin().orElse(end);
+        span.sayBegin(env(), begin);
+        env().out()
+                .println(Report.number(playback.given()) + " kanban of " + Ages.of(Duration.between(begin, end))
+                        + ", tried in " + Ages.of(Duration.ofNanos(System.nanoTime() - began))
+                        + ". Nothing is applied.");
+        if (playback.leftOut() > 0) {
+            env().out()
+                    .println(Report.number(playback.leftOut())
+                            + " more are left out, because their files or payloads are gone.");
+        }
+        report.lines().forEach(line -> env().out().println(Table.printable(line)));
+        env().out().flush();
+    }
+
+    private void save(Path into, SavedTest test, Recording recording, Scope scope, Report report) {
+        if (report.firstDifference().orElse(null) instanceof Instant time) {
+            Duration memory = scope.runs().stream()
+                    .map(name -> test.wiring().memory(name, scope.runs()))
+                    .max(Duration::compareTo)
+                    .orElseThrow();
+            Recording excerpt = recording.between(time.minus(memory).minusSeconds(1), time.plusSeconds(3));
+            Set<String> receivers = new LinkedHashSet<>(scope.watched());
+            receivers.retainAll(test.wiring().names());
+            RecordingWriter written = test.save(excerpt, time, receivers, into);
+            env().say("added a test with " + Report.number(written.written()) + " recorded kanban to " + into);
+            PersonalDataNote.say(env(), test.wiring().file(), written.services());
+        } else {
+            env().say("no output differs, so no test was saved");
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package io.aion.ctl.command.trial;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.trial.engine.Wiring;
+import io.aion.ctl.trial.programs.Programs;
+import java.nio.file.Path;
+import java.time.Duration;
+import picocli.CommandLine.Option;
+
+/** How long the commands that run the user's programs wait for them. */
+final class WaitOption {
+
+    @Option(
+            names = "--wait",
+            paramLabel = "TIME",
+            order = 60,
+            defaultValue = "2m",
+            description =
+                    "Longest wait for a program of yours to start, or to handle one kanban. Default: ${DEFAULT-VALUE}.")
+    private Duration wait = Duration.ofMinutes(2);
+
+    Programs programs(Env env, Wiring wiring, Path servicesDir) {
+        return new Programs(env, wiring.file(), servicesDir, wait);
+    }
+}

@@ -1,0 +1,66 @@
+package io.aion.ctl.json;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** {@link Json} as the values that a kanban's metadata has, and back. */
+public final class PlainValues {
+
+    private PlainValues() {}
+
+    /** The fields of an object; none of anything else. */
+    public static Map<String, @Nullable Object> fields(Json json) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        json.fields().forEach((name, value) -> fields.put(name, of(value)));
+        return fields;
+    }
+
+    /** A value as JSON. */
+    public static Json json(@Nullable Object value) {
+        return switch (value) {
+            case null -> Json.NULL;
+            case Map<?, ?> map -> {
+                Map<String, Json> fields = new LinkedHashMap<>();
+                map.forEach((name, inner) -> fields.put(String.valueOf(name), json(inner)));
+                yield new Json.Obj(fields);
+            }
+            case List<?> list ->
+                new Json.Arr(list.stream().map(PlainValues::json).toList());
+            case Boolean truth -> new Json.Bool(truth);
+            case Double number -> Json.Num.decimal(new BigDecimal(number.toString()));
+            case Number number -> new Json.Num(new BigDecimal(number.toString()));
+            default -> Json.of(value.toString());
+        };
+    }
+
+    /** A value as JSON on one line. */
+    public static String line(@Nullable Object value) {
+        return JsonWriter.line(json(value));
+    }
+
+    private static @Nullable Object of(Json json) {
+        return switch (json) {
+            case Json.Obj object -> fields(object);
+            case Json.Arr array -> {
+                List<@Nullable Object> values = new ArrayList<>();
+                array.values().forEach(value -> values.add(of(value)));
+                yield values;
+            }
+            case Json.Num(BigDecimal number) when number.scale() == 0 -> whole(number.toBigInteger());
+            case Json.Num number -> number.value().doubleValue();
+            case Json.Text text -> text.value();
+            case Json.Bool truth -> truth.value();
+            case Json.Null _ -> null;
+        };
+    }
+
+    /** A whole number as a kanban has it: a {@link Long} where it fits. */
+    public static Number whole(BigInteger number) {
+        return number.bitLength() < Long.SIZE ? (Number) number.longValue() : number;
+    }
+}

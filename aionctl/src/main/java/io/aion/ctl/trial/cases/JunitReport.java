@@ -1,0 +1,50 @@
+package io.aion.ctl.trial.cases;
+
+import io.aion.ctl.output.Table;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** The results of tests in the XML form of JUnit, which CI systems show. */
+public final class JunitReport {
+
+    /** How one test has ended; it has passed if there are no failures. */
+    public record Result(TestCase test, List<String> failures, Duration took) {}
+
+    private JunitReport() {}
+
+    /** The whole document for the tests of one file. */
+    public static String xml(String file, List<Result> results) {
+        long failed =
+                results.stream().filter(result -> !result.failures().isEmpty()).count();
+        StringBuilder xml = new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
+        xml.append("<testsuite name=\"" + text(file) + "\" tests=\"" + results.size() + "\" failures=\"" + failed
+                + "\" errors=\"0\">\n");
+        for (Result result : results) {
+            xml.append(String.format(
+                    Locale.ROOT,
+                    "  <testcase classname=\"%s\" name=\"%s\" time=\"%.3f\">",
+                    text(file),
+                    text(result.test().name()),
+                    result.took().toMillis() / 1_000.0));
+            if (!result.failures().isEmpty()) {
+                xml.append("<failure message=\"" + text(result.failures().getFirst()) + "\">")
+                        .append(result.failures().stream()
+                                .map(JunitReport::text)
+                                .collect(Collectors.joining("\n")))
+                        .append("</failure>");
+            }
+            xml.append("</testcase>\n");
+        }
+        return xml.append("</testsuite>\n").toString();
+    }
+
+    private static String text(String text) {
+        return Table.printable(text)
+                .replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("\"", "&quot;");
+    }
+}

@@ -1,0 +1,77 @@
+package io.aion.ctl.trial.cases;
+
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.json.PlainValues;
+import io.aion.ctl.trial.cases.TestCase.Content;
+import io.aion.ctl.trial.engine.Wiring;
+import io.aion.ctl.trial.programs.Programs;
+import io.aion.ctl.trial.recording.Recording;
+import io.aion.ctl.trial.recording.RecordingWriter;
+import io.aion.services.yaml.TextEncoding;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes a test of a short recording. It expects what the pipeline does now.
+ *
+ * @param ignored paths of fields that the test does not expect
+ */
+public record SavedTest(Wiring wiring, Programs programs, List<String> ignored) {
+
+    /**
+     * Writes the recording beside the test file, and appends the test to that file.
+     *
+     * @param time names both
+     * @param receivers those of which the test expects all that they get
+     * @return the writer of the recording
+     */
+    public RecordingWriter save(Recording excerpt, Instant time, Set<String> receivers, Path file) {
+        Path recording = file.resolveSibling("recording-" + time.toString().replaceAll("[-:]", "") + ".jsonl");
+        RecordingWriter writer = new RecordingWriter(excerpt, recording, true);
+        writer.write();
+        Map<String, List<Content>> nothing = new LinkedHashMap<>();
+        receivers.forEach(name -> nothing.put(name, List.of()));
+        TestCase test = new TestCase("", 0, time, List.of(new TestCase.Play(recording)), Map.of(), nothing, Map.of());
+        Verdict verdict = new TestRun(test, wiring, programs).run();
+        String text = PlainValues.line("what happened at " + time) + ":\n  given:\n    - {recording: "
+                + recording.getFileName() + "}\n" + section("expect", verdict.received())
+                + section("dead", verdict.parked());
+        try {
+            String earlier = Files.exists(file)
+                    ? TextEncoding.text(Files.readAllBytes(file)).stripTrailing() + "\n\n"
+                    : "";
+            Files.writeString(file, earlier + text);
+        } catch (IOException e) {
+            throw new Failure(ExitCode.USAGE, "'" + file + "' can't be written: " + e);
+        }
+        return writer;
+    }
+
+    private String section(String key, Map<String, List<Content>> kanban) {
+        StringBuilder text = new StringBuilder(kanban.isEmpty() ? "" : "  " + key + ":\n");
+        kanban.forEach((name, all) -> {
+            text.append("    " + name + ":" + (all.isEmpty() ? " []" : "") + "\n");
+            all.forEach(one -> text.append("      - "
+                    + new Content(one.from(), one.key(), kept("", one.metadata()), List.of()).line() + "\n"));
+        });
+        return text.toString();
+    }
+
+    private Map<String, @Nullable Object> kept(String prefix, Map<?, ?> fields) {
+        Map<String, @Nullable Object> kept = new LinkedHashMap<>();
+        fields.forEach((name, value) -> {
+            if (!ignored.contains(prefix + name)) {
+                kept.put(name.toString(), value instanceof Map<?, ?> inner ? kept(prefix + name + ".", inner) : value);
+            }
+        });
+        return kept;
+    }
+}

@@ -1,0 +1,216 @@
+package io.aion.ctl.trial.cases;
+
+import io.aion.ctl.trial.cases.TestCase.Content;
+import io.aion.ctl.trial.cases.TestCase.Step;
+import io.aion.ctl.trial.engine.Wiring;
+import io.aion.services.At;
+import io.aion.services.Faults;
+import io.aion.services.Microservice;
+import io.aion.services.shape.ShapeReader;
+import io.aion.services.yaml.MappingEntries.Entry;
+import io.aion.services.yaml.WrongYaml;
+import io.aion.services.yaml.YamlReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.nodes.Node;
+
+/** Reads {@code services.test.yml}, with all its faults at once. */
+public final class TestFile {
+
+    /** Midnight in UTC, so that the first window is a whole one. */
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+    private static final long MOST_KANBAN = 100_000_000;
+
+    private final Wiring wiring;
+    private final Path folder;
+    private final TestNodes nodes;
+
+    private TestFile(Wiring wiring, Path folder, Faults faults) {
+        this.wiring = wiring;
+        this.folder = folder;
+        nodes = new TestNodes(faults);
+    }
+
+    /** The test file of a {@code services.yml}: {@code services.test.yml} beside it. */
+    public static Path beside(Path services) {
+        return services.resolveSibling(services.getFileName().toString().replaceFirst("(?i)(\\.ya?ml)?$", ".test.yml"));
+    }
+
+    /**
+     * The tests, which are complete only if no error was reported.
+     *
+     * @param folder in which the file lies
+     */
+    public static List<TestCase> read(byte[] content, Path folder, Wiring wiring, Faults faults) {
+        TestFile file = new TestFile(wiring, folder, faults);
+        try {
+            Node root =
+                    YamlReader.read(content).map(document -> document.root()).orElse(null);
+            List<TestCase> tests = file.nodes.entries(root, "the file").stream()
+                    .map(file::test)
+                    .toList();
+            if (tests.isEmpty() && faults.errors() == 0) {
+                faults.error(At.START, "the file has no test", "see docs/guides/testing.md");
+            }
+            return tests;
+        } catch (WrongYaml e) {
+            faults.error(e.at(), String.valueOf(e.getMessage()), e.hint());
+            return List.of();
+        }
+    }
+
+    private TestCase test(Entry entry) {
+        int errors = nodes.faults().errors();
+        Map<String, Node> fields =
+                nodes.fields(entry.value(), "a test", List.of("start", "given", "answers", "expect", "dead"));
+        List<Step> given = nodes.items(fields.get("given"), "'given'").stream()
+                .map(this::step)
+                .toList();
+        Map<String, Content> answers = new LinkedHashMap<>();
+        for (Entry answer : nodes.entries(fields.get("answers"), "'answers'")) {
+            known(answer.key(), answer.at(), wiring.services().keySet());
+            if (wiring.isRule(answer.key())) {
+                nodes.faults()
+                        .error(
+                                answer.at(),
+                                "'" + answer.key() + "' is a rule, which answers by itself",
+                                "to stand in for it, use 'from'");
+            }
+            answers.put(answer.key(), content(nodes.fields(answer.value(), "an answer", List.of("key", "metadata"))));
+        }
+        Map<String, List<Content>> expect = lists(fields.get("expect"), "'expect'");
+        Map<String, List<Content>> dead = lists(fields.get("dead"), "'dead'");
+        if (expect.isEmpty() && dead.isEmpty() && nodes.faults().errors() == errors) {
+            nodes.faults().error(entry.at(), "the test expects nothing", "as in: expect: {foreman: []}");
+        }
+        return new TestCase(entry.key(), entry.at().line(), start(fields.get("start")), given, answers, expect, dead);
+    }
+
+    private Step step(Node node) {
+        int errors = nodes.faults().errors();
+        Map<String, Node> fields = nodes.fields(
+                node,
+                "a step",
+                List.of("from", "to", "number", "key", "metadata", "files", "every", "for", "wait", "recording"));
+        if (fields.keySet().equals(Set.of("wait"))) {
+            return new TestCase.Wait(nodes.length(fields.get("wait")));
+        }
+        if (fields.size() == 1 && fields.get("recording") instanceof Node recording) {
+            return new TestCase.Play(file(recording));
+        }
+        boolean oneKind = fields.containsKey("from") != fields.containsKey("to")
+                && !fields.containsKey("wait")
+                && !fields.containsKey("recording");
+        if (!oneKind && nodes.faults().errors() == errors) {
+            nodes.error(
+                    node, "a step has one of from, to, wait and recording", "as in: {from: press, metadata: {raw: 1}}");
+        }
+        if (fields.containsKey("every") != fields.containsKey("for")) {
+            nodes.error(node, "'every' and 'for' belong together", "as in: every: 100ms, for: 2s");
+        }
+        Duration every = nodes.length(fields.get("every"));
+        Duration length = nodes.length(fields.get("for"));
+        if (!every.isZero() && length.dividedBy(every) > MOST_KANBAN) {
+            nodes.error(node, "the step makes more than " + MOST_KANBAN + " kanban", "make 'every' longer");
+        }
+        Content content = content(fields);
+        return new TestCase.Send(
+                content.from(),
+                service(fields.get("to")),
+                number(fields.get("number"), content.from()),
+                content,
+                every,
+                length);
+    }
+
+    private Map<String, List<Content>> lists(@Nullable Node node, String what) {
+        Map<String, List<Content>> lists = new LinkedHashMap<>();
+        for (Entry entry : nodes.entries(node, what)) {
+            known(entry.key(), entry.at(), wiring.names());
+            List<Content> kanban = new ArrayList<>();
+            for (Node item : nodes.items(entry.value(), "what '" + entry.key() + "' gets")) {
+                kanban.add(content(nodes.fields(item, "an expected kanban", List.of("from", "key", "metadata"))));
+            }
+            lists.put(entry.key(), kanban);
+        }
+        return lists;
+    }
+
+    private Content content(Map<String, Node> fields) {
+        return new Content(
+                service(fields.get("from")),
+                nodes.text(fields.get("key")),
+                nodes.metadata(fields.get("metadata")),
+                nodes.items(fields.get("files"), "'files'").stream()
+                        .map(name -> file(name).toString())
+                        .toList());
+    }
+
+    private String service(@Nullable Node node) {
+        String name = nodes.text(node);
+        if (node != null) {
+            known(name, ShapeReader.at(node), wiring.services().keySet());
+        }
+        return name;
+    }
+
+    private void known(String name, At at, Set<String> names) {
+        if (!names.contains(name)) {
+            String hint = wiring.services().values().stream()
+                    .filter(service -> service.renamedFrom().equals(name))
+                    .map(service -> "it is now called " + service.name())
+                    .findFirst()
+                    .orElse(TestNodes.meant(name, names));
+            nodes.faults().error(at, "services.yml has no microservice '" + name + "'", hint);
+        }
+    }
+
+    private int number(@Nullable Node node, String sender) {
+        if (node == null) {
+            return 1;
+        }
+        int scale = wiring.file().microservice(sender).map(Microservice::scale).orElse(1);
+        String text = nodes.text(node);
+        if (text.matches("[1-9][0-9]{0,2}") && Integer.parseInt(text) <= scale) {
+            return Integer.parseInt(text);
+        }
+        nodes.error(node, "'number: " + text + "' is no instance of the sender", "its scale is " + scale);
+        return 1;
+    }
+
+    private Instant start(@Nullable Node node) {
+        if (node == null) {
+            return START;
+        }
+        try {
+            return OffsetDateTime.parse(nodes.text(node)).toInstant();
+        } catch (DateTimeParseException e) {
+            nodes.error(
+                    node,
+                    "'" + nodes.text(node) + "' is not a time with its offset",
+                    "as in: 2026-03-01T05:59:00+09:00");
+            return START;
+        }
+    }
+
+    private Path file(Node node) {
+        Path file = folder.resolve(nodes.text(node).replace("\0", ""))
+                .toAbsolutePath()
+                .normalize();
+        if (!Files.isRegularFile(file)) {
+            nodes.error(node, "there is no file " + file, "a path begins in the folder of the test file");
+        }
+        return file;
+    }
+}

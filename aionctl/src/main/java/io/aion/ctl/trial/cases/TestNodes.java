@@ -1,0 +1,129 @@
+package io.aion.ctl.trial.cases;
+
+import io.aion.ctl.json.PlainValues;
+import io.aion.services.Faults;
+import io.aion.services.Spelling;
+import io.aion.services.shape.ShapeReader;
+import io.aion.services.yaml.MappingEntries;
+import io.aion.services.yaml.MappingEntries.Entry;
+import io.aion.services.yaml.Scalars;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+
+/** Reads the YAML nodes of a test file. What is wrong is reported, and counts as empty. A null node is a key that is not given. */
+record TestNodes(Faults faults) {
+
+    /** As in JSON. YAML 1.1 would also make numbers of {@code 0010} and {@code 12:30}. */
+    private static final Pattern WHOLE = Pattern.compile("-?(0|[1-9][0-9]*)");
+
+    private static final Pattern DECIMAL = Pattern.compile(WHOLE + "(\\.[0-9]+)?([eE][-+]?[0-9]{1,2})?");
+
+    void error(Node node, String message, String hint) {
+        faults.error(ShapeReader.at(node), message, hint);
+    }
+
+    /** The entries of a mapping with names of the user's choice. */
+    List<Entry> entries(@Nullable Node node, String what) {
+        if (node instanceof MappingNode mapping) {
+            return new MappingEntries(faults).of(mapping);
+        }
+        wrong(node, what + " must be a mapping");
+        return List.of();
+    }
+
+    /** The values of a mapping that may have only these keys. */
+    Map<String, Node> fields(Node node, String what, List<String> keys) {
+        Map<String, Node> fields = new LinkedHashMap<>();
+        for (Entry entry : entries(node, what)) {
+            if (keys.contains(entry.key())) {
+                fields.put(entry.key(), entry.value());
+            } else {
+                faults.error(entry.at(), "unknown key '" + entry.key() + "' in " + what, meant(entry.key(), keys));
+            }
+        }
+        return fields;
+    }
+
+    List<Node> items(@Nullable Node node, String what) {
+        if (node instanceof SequenceNode list) {
+            return list.getValue();
+        }
+        wrong(node, what + " must be a list");
+        return List.of();
+    }
+
+    String text(@Nullable Node node) {
+        if (node instanceof ScalarNode scalar) {
+            return scalar.getValue();
+        }
+        wrong(node, "this must be a text");
+        return "";
+    }
+
+    Duration length(@Nullable Node node) {
+        if (node == null) {
+            return Duration.ZERO;
+        }
+        OptionalLong millis = Scalars.milliseconds(text(node));
+        if (millis.orElse(0) == 0) {
+            error(node, "'" + text(node) + "' is not a length of time above 0", "as in: 100ms, 30s, 10m, 2h or 1d");
+        }
+        return Duration.ofMillis(millis.orElse(0));
+    }
+
+    Map<String, @Nullable Object> metadata(@Nullable Node node) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        entries(node, "'metadata'").forEach(entry -> fields.put(entry.key(), value(entry.value())));
+        return fields;
+    }
+
+    static String meant(String written, Collection<String> known) {
+        return Spelling.nearest(written, known)
+                .map(near -> "did you mean " + near + "?")
+                .orElse("there are " + String.join(", ", known));
+    }
+
+    private @Nullable Object value(Node node) {
+        if (node instanceof SequenceNode list) {
+            List<@Nullable Object> values = new ArrayList<>();
+            list.getValue().forEach(item -> values.add(value(item)));
+            return values;
+        }
+        if (!(node instanceof ScalarNode scalar)) {
+            return metadata(node);
+        }
+        String text = scalar.getValue();
+        if (!scalar.isPlain()) {
+            return text;
+        }
+        if (WHOLE.matcher(text).matches()) {
+            return PlainValues.whole(new BigInteger(text));
+        }
+        if (DECIMAL.matcher(text).matches()) {
+            return Double.valueOf(text);
+        }
+        if (scalar.getTag().equals(Tag.BOOL)) {
+            return Scalars.bool(text).orElseThrow();
+        }
+        return scalar.getTag().equals(Tag.NULL) ? null : text;
+    }
+
+    private void wrong(@Nullable Node node, String message) {
+        if (node != null && !ShapeReader.nothing(node)) {
+            error(node, message + ", not " + ShapeReader.kind(node), "");
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package io.aion.ctl.trial.cases;
+
+import io.aion.ctl.trial.cases.TestCase.Content;
+import io.aion.ctl.trial.cases.TestCase.Play;
+import io.aion.ctl.trial.cases.TestCase.Send;
+import io.aion.ctl.trial.cases.TestCase.Step;
+import io.aion.ctl.trial.cases.TestCase.Wait;
+import io.aion.ctl.trial.engine.Finished;
+import io.aion.ctl.trial.engine.Pipeline;
+import io.aion.ctl.trial.engine.Stage;
+import io.aion.ctl.trial.engine.Wiring;
+import io.aion.ctl.trial.programs.Playback;
+import io.aion.ctl.trial.programs.Programs;
+import io.aion.ctl.trial.recording.RecordingFile;
+import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanId;
+import io.aion.services.Microservice;
+import io.aion.topology.Names.Instance;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Runs one test. Every rule runs; a program runs only if the test expects something behind it. */
+public final class TestRun {
+
+    private final TestCase test;
+    private final Wiring wiring;
+    private final Programs programs;
+
+    /** Runs nothing yet. */
+    public TestRun(TestCase test, Wiring wiring, Programs programs) {
+        this.test = test;
+        this.wiring = wiring;
+        this.programs = programs;
+    }
+
+    /** Runs it, and returns what has arrived. */
+    public Verdict run() {
+        Set<String> runs = runs();
+        Verdict verdict = new Verdict(test, wiring, runs);
+        Playback playback = new Playback(wiring, runs, programs);
+        Pipeline pipeline = new Pipeline(wiring, runs, this::stage, verdict);
+        try {
+            Instant now = test.start();
+            if (test.given().isEmpty() || !(test.given().getFirst() instanceof Play)) {
+                pipeline.begin(now);
+            }
+            for (Step step : test.given()) {
+                now = switch (step) {
+                    case Wait wait -> now.plus(wait.length());
+                    case Send send -> send(send, now, pipeline);
+                    case Play play -> playback.play(new RecordingFile(play.recording()), pipeline, _ -> {});
+                };
+            }
+            pipeline.end(now);
+            return verdict;
+        } finally {
+            programs.stop();
+        }
+    }
+
+    private Set<String> runs() {
+        Set<String> standIns = new HashSet<>();
+        Set<String> addressed = new HashSet<>();
+        for (Step step : test.given()) {
+            if (step instanceof Send send) {
+                standIns.add(send.from());
+                addressed.add(send.to());
+            }
+        }
+        Predicate<String> canRun = name -> !standIns.contains(name)
+                && (test.answers().containsKey(name)
+                        || wiring.isRule(name)
+                        || (wiring.isProgram(name)
+                                && (addressed.contains(name)
+                                        || !wiring.senders(name).isEmpty())));
+        Set<String> wanted = new HashSet<>(test.expect().keySet());
+        wanted.addAll(test.dead().keySet());
+        Set<String> runs = new HashSet<>(wiring.before(wanted, canRun));
+        runs.addAll(test.dead().keySet());
+        wiring.names().stream().filter(wiring::isRule).forEach(runs::add);
+        runs.removeIf(canRun.negate());
+        return runs;
+    }
+
+    private Stage stage(Microservice service, int number) {
+        if (!(test.answers().get(service.name()) instanceof Content answer)) {
+            return programs.stage(service, number);
+        }
+        Instance own = new Instance(service.name(), number);
+        return (kanban, _, _, results) -> kanban.forEach(one -> {
+            Map<String, @Nullable Object> metadata =
+                    new LinkedHashMap<>(one.kanban().metadata());
+            metadata.putAll(answer.metadata());
+            results.finished(new Finished(
+                    own,
+                    KanbanId.derived(one.id(), own.service(), number, 0),
+                    one.flow(),
+                    one.time(),
+                    one.at(),
+                    one.kanban().withConnectionKey(answer.key()).withMetadata(metadata),
+                    "",
+                    Duration.ZERO,
+                    one));
+        });
+    }
+
+    /** Returns the time behind the step. */
+    private static Instant send(Send step, Instant start, Pipeline pipeline) {
+        Content content = step.content();
+        Kanban kanban =
+                Kanban.of(content.metadata()).withConnectionKey(content.key()).withFiles("", content.files());
+        Instance sender = new Instance(step.from().isEmpty() ? "(given)" : step.from(), step.number());
+        Instant end = start.plus(step.length());
+        Instant now = start;
+        do {
+            String id = KanbanId.first(Clock.fixed(now, ZoneOffset.UTC));
+            pipeline.give(new Finished(sender, id, id, now, now, kanban, step.to(), Duration.ZERO, null));
+            now = now.plus(step.every());
+        } while (now.isBefore(end));
+        return end;
+    }
+}

@@ -1,0 +1,163 @@
+package io.aion.ctl.trial.cases;
+
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.trial.cases.TestCase.Content;
+import io.aion.ctl.trial.engine.Finished;
+import io.aion.ctl.trial.engine.Pipeline;
+import io.aion.ctl.trial.engine.Wiring;
+import io.aion.topology.Names.Instance;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** What has arrived in a test, beside what the test expects. */
+public final class Verdict implements Pipeline.Observer {
+
+    /** Of those that arrive beyond the expected ones, so many are kept. */
+    private static final int FURTHER = 1_000;
+
+    private static final int SHOWN = 3;
+
+    private record Arrival(Finished kanban, String reason) {}
+
+    /** The kanban of one microservice. */
+    private static final class Arrivals {
+        private final List<Content> expected;
+        private final List<Arrival> first = new ArrayList<>();
+        private long count;
+
+        Arrivals(List<Content> expected) {
+            this.expected = expected;
+        }
+
+        void add(Finished kanban, String reason) {
+            if (count++ < expected.size() + FURTHER) {
+                first.add(new Arrival(kanban, reason));
+            }
+        }
+    }
+
+    private final TestCase test;
+    private final Wiring wiring;
+    private final Set<String> runs;
+    private final Map<String, Arrivals> received = new LinkedHashMap<>();
+    private final Map<String, Arrivals> parked = new LinkedHashMap<>();
+    /** Those that got kanban and did not run. */
+    private final Set<String> idle = new TreeSet<>();
+
+    Verdict(TestCase test, Wiring wiring, Set<String> runs) {
+        this.test = test;
+        this.wiring = wiring;
+        this.runs = runs;
+        test.expect().forEach((name, kanban) -> received.put(name, new Arrivals(kanban)));
+        test.dead().forEach((name, kanban) -> parked.put(name, new Arrivals(kanban)));
+    }
+
+    @Override
+    public void received(Instance receiver, Finished kanban) {
+        if (received.get(receiver.service()) instanceof Arrivals its) {
+            its.add(kanban, "");
+        }
+        if (!runs.contains(receiver.service())) {
+            idle.add(receiver.service());
+        }
+    }
+
+    @Override
+    public void parked(String service, Finished kanban, String reason) {
+        parked.computeIfAbsent(service, _ -> new Arrivals(List.of())).add(kanban, reason);
+    }
+
+    /** What differs, for a person; empty if the test has passed. */
+    public List<String> failures() {
+        List<String> lines = new ArrayList<>();
+        parked.forEach((name, its) -> lines.addAll(failures(name, "gave up", its)));
+        received.forEach((name, its) -> {
+            lines.addAll(failures(name, "received", its));
+            if (its.count < its.expected.size()) {
+                wiring.before(Set.of(name), runs::contains).stream()
+                        .filter(idle::contains)
+                        .forEach(sender -> lines.add("  " + sender
+                                + " got kanban but does not run in a test; 'answers' can say what it finishes"));
+            }
+        });
+        return lines;
+    }
+
+    /** What each microservice of {@code expect} has received. */
+    Map<String, List<Content>> received() {
+        return contents(received);
+    }
+
+    /** What each microservice has given up. */
+    Map<String, List<Content>> parked() {
+        return contents(parked);
+    }
+
+    private static Map<String, List<Content>> contents(Map<String, Arrivals> all) {
+        Map<String, List<Content>> contents = new LinkedHashMap<>();
+        all.forEach((name, its) -> {
+            if (its.count > its.first.size()) {
+                throw new Failure(
+                        ExitCode.REFUSED,
+                        "a test would have to list " + its.count + " kanban of " + name
+                                + "; write a shorter one by hand");
+            }
+            contents.put(
+                    name,
+                    its.first.stream()
+                            .map(arrival -> Content.of(arrival.kanban()))
+                            .toList());
+        });
+        return contents;
+    }
+
+    private List<String> failures(String name, String verb, Arrivals its) {
+        List<String> lines = new ArrayList<>();
+        int wrong = 0;
+        for (int i = 0; i < Math.max(its.expected.size(), its.first.size()); i++) {
+            Content expected = i < its.expected.size() ? its.expected.get(i) : null;
+            Arrival arrival = i < its.first.size() ? its.first.get(i) : null;
+            if ((expected == null || arrival == null || !expected.fits(arrival.kanban())) && ++wrong <= SHOWN) {
+                lines.addAll(pair(i + 1, expected, verb, arrival));
+            }
+        }
+        if (wrong > SHOWN) {
+            lines.add("  ... and further ones");
+        }
+        if (wrong > 0) {
+            String expected =
+                    its.count == its.expected.size() ? "but not the expected ones" : "expected " + its.expected.size();
+            lines.addFirst(name + " " + verb + " " + its.count + " kanban, " + expected);
+        }
+        return lines;
+    }
+
+    private List<String> pair(int number, @Nullable Content expected, String verb, @Nullable Arrival arrival) {
+        List<String> lines = new ArrayList<>();
+        lines.add("  %-4s expected  %s".formatted(number + ".", expected == null ? "nothing" : expected.line()));
+        lines.add("       %-8s  %s"
+                .formatted(
+                        verb,
+                        arrival == null
+                                ? "nothing"
+                                : Content.of(arrival.kanban()).line()));
+        if (arrival != null) {
+            Finished kanban = arrival.kanban();
+            String time = test.given().stream().anyMatch(TestCase.Play.class::isInstance)
+                    ? "at " + kanban.at()
+                    : "after " + Duration.between(test.start(), kanban.at()).toMillis() / 1_000.0 + " s";
+            lines.add("       way       " + kanban.way() + " here, " + time);
+            if (!arrival.reason().isEmpty()) {
+                lines.add("       reason    " + arrival.reason());
+            }
+        }
+        return lines;
+    }
+}

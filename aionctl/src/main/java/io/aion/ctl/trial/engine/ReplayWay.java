@@ -1,0 +1,55 @@
+package io.aion.ctl.trial.engine;
+
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.services.Microservice;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * How kanban of the past reach the microservices that a replay names.
+ *
+ * @param sources those whose recorded kanban begin the way, in the order of the file
+ * @param runs the rules and programs between, which run beside the real ones
+ */
+public record ReplayWay(List<String> sources, List<String> runs) {
+
+    private static final Set<String> MACHINES = Set.of("modbus", "s7", "opcua");
+
+    /** @throws Failure for a target that would let the replay reach more than was named */
+    public static ReplayWay to(Set<String> targets, Wiring wiring) {
+        targets.forEach(name -> check(wiring.file().microservice(name).orElseThrow(), wiring));
+        // A schedule is a source: its times are those of the log.
+        Predicate<String> between =
+                name -> wiring.canRun(name) && !wiring.senders(name).isEmpty();
+        Set<String> before = new HashSet<>(wiring.before(targets, between));
+        List<String> all =
+                wiring.sendersFirst().stream().filter(before::contains).toList();
+        return new ReplayWay(
+                all.stream().filter(between.negate()).toList(),
+                all.stream().filter(between).toList());
+    }
+
+    private static void check(Microservice target, Wiring wiring) {
+        String name = target.name();
+        Set<String> next = wiring.after(Set.of(name), _ -> false);
+        if (target.readyMade()
+                .filter(chosen -> MACHINES.contains(chosen.name()))
+                .isPresent()) {
+            throw new Failure(ExitCode.REFUSED, name + " writes to a machine, which a replay never does");
+        }
+        if (!next.isEmpty()) {
+            throw new Failure(
+                    ExitCode.REFUSED,
+                    name + " would hand the kanban on to " + String.join(", ", next)
+                            + "; name the microservice at the end of the way, and the replay runs those before it");
+        }
+        if (target.isRule() || wiring.senders(name).isEmpty()) {
+            throw new Failure(
+                    ExitCode.REFUSED,
+                    name + (target.isRule() ? " is a rule, which has no effect" : " has no sender on this device"));
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package io.aion.ctl.trial.engine;
+
+import io.aion.kanban.KanbanId;
+import io.aion.rules.Output;
+import io.aion.rules.Refusal;
+import io.aion.rules.Rule;
+import io.aion.rules.RuleRun;
+import io.aion.topology.Names.Instance;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** One instance of a rule. Its clock is the time at which its kanban were sent. */
+final class RuleStage implements Stage {
+
+    private final Instance instance;
+    private final Rule rule;
+    private @Nullable RuleRun run;
+    private long now;
+
+    /** It starts at the time of the first call. */
+    RuleStage(Instance instance, Rule rule) {
+        this.instance = instance;
+        this.rule = rule;
+    }
+
+    @Override
+    public void handle(List<Finished> kanban, Instant until, boolean last, Results results) {
+        if (run == null) {
+            now = until.toEpochMilli();
+            run = new RuleRun(rule, now);
+        }
+        for (Finished one : kanban) {
+            advance(run, one.at(), results);
+            try {
+                finish(run.receive(one.kanban(), one.time().toEpochMilli(), now), one, results);
+            } catch (Refusal e) {
+                results.gaveUp(one, e.reason());
+            }
+        }
+        advance(run, until, results);
+    }
+
+    /** Step by step: to a schedule, a jump would be a device that slept. */
+    private void advance(RuleRun running, Instant until, Results results) {
+        long end = until.toEpochMilli();
+        while (running.nextTime().orElse(Long.MAX_VALUE) <= end) {
+            now = Math.max(now, running.nextTime().orElseThrow());
+            finish(running.advance(now), null, results);
+        }
+        now = Math.max(now, end);
+    }
+
+    private void finish(List<Output> outputs, @Nullable Finished parent, Results results) {
+        for (int i = 0; i < outputs.size(); i++) {
+            Output output = outputs.get(i);
+            Instant time = Instant.ofEpochMilli(output.time());
+            boolean continues = parent != null && parent.time().equals(time);
+            String id = parent != null && continues
+                    ? KanbanId.derived(parent.id(), instance.service(), instance.number(), i)
+                    : KanbanId.first(Clock.fixed(time, ZoneOffset.UTC));
+            results.finished(new Finished(
+                    instance,
+                    id,
+                    parent != null && continues ? parent.flow() : id,
+                    time,
+                    parent == null ? Instant.ofEpochMilli(now) : parent.at(),
+                    output.kanban(),
+                    "",
+                    Duration.ZERO,
+                    parent));
+        }
+    }
+}

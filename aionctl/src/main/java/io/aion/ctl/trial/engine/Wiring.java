@@ -1,0 +1,179 @@
+package io.aion.ctl.trial.engine;
+
+import io.aion.services.Microservice;
+import io.aion.services.ServicesFile;
+import io.aion.services.yaml.Scalars;
+import io.aion.topology.Destination;
+import io.aion.topology.InstanceRoutes;
+import io.aion.topology.InstanceRoutes.Edge;
+import io.aion.topology.Names.Instance;
+import io.aion.topology.Numbers;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Where kanban go, by the {@link InstanceRoutes} that also make the topology on RabbitMQ. A receiver on a device that the file does not
+ * run is called {@code DEVICE/NAME}.
+ */
+public final class Wiring {
+
+    private final ServicesFile file;
+    private final Set<String> workers;
+    private final InstanceRoutes routes;
+    private final Map<String, Set<String>> next = new HashMap<>();
+    private final Map<String, Set<String>> previous = new HashMap<>();
+
+    /** @param workers other devices whose microservices are in the file too */
+    public Wiring(ServicesFile file, Set<String> workers) {
+        this.file = file;
+        this.workers = Set.copyOf(workers);
+        routes = InstanceRoutes.of(file);
+        for (Edge edge : routes.edges()) {
+            String target = name(edge.device(), edge.target());
+            next.computeIfAbsent(edge.source(), _ -> new LinkedHashSet<>()).add(target);
+            previous.computeIfAbsent(target, _ -> new LinkedHashSet<>()).add(edge.source());
+        }
+    }
+
+    /** The microservices by name, in the order of the file. */
+    public Map<String, Microservice> services() {
+        return file.microservices();
+    }
+
+    /** The file. */
+    public ServicesFile file() {
+        return file;
+    }
+
+    /** All names that can receive a kanban: those of the file, and those on other devices. */
+    public Set<String> names() {
+        Set<String> names = new LinkedHashSet<>(services().keySet());
+        names.addAll(previous.keySet());
+        return names;
+    }
+
+    /** Whether it is a rule. */
+    public boolean isRule(String name) {
+        return file.microservice(name).filter(Microservice::isRule).isPresent();
+    }
+
+    /** Whether it is a program of the user that takes kanban. */
+    public boolean isProgram(String name) {
+        return file.microservice(name)
+                .filter(service ->
+                        !service.isRule() && service.readyMadeProgram().isEmpty() && service.hasQueue())
+                .isPresent();
+    }
+
+    /** Whether a pipeline can run it. The other ready-mades touch the world, and never run. */
+    public boolean canRun(String name) {
+        return isRule(name) || isProgram(name);
+    }
+
+    /** For how long kanban of the past can shape an output of it: the spans of the rules that run, from the source up to it. */
+    public Duration memory(String name, Set<String> runs) {
+        Map<String, Long> millis = new HashMap<>();
+        for (String each : sendersFirst()) {
+            if (runs.contains(each) || each.equals(name)) {
+                long before = senders(each).stream()
+                        .mapToLong(sender -> millis.getOrDefault(sender, 0L))
+                        .max()
+                        .orElse(0);
+                millis.put(each, before + (isRule(each) ? span(each) : 0));
+            }
+        }
+        return Duration.ofMillis(millis.getOrDefault(name, 0L));
+    }
+
+    private long span(String rule) {
+        Map<String, String> settings = file.microservice(rule)
+                .flatMap(Microservice::readyMade)
+                .orElseThrow()
+                .values();
+        return Stream.of("every", "for", "silence")
+                .mapToLong(key ->
+                        Scalars.milliseconds(settings.getOrDefault(key, "")).orElse(0))
+                .sum();
+    }
+
+    /** The instances that get this kanban. */
+    public List<Instance> receivers(Finished kanban) {
+        if (!kanban.receiver().isEmpty()) {
+            return List.of(new Instance(kanban.receiver(), 1));
+        }
+        List<Instance> receivers = new ArrayList<>();
+        Instance sender = kanban.sender();
+        for (Destination target : routes.targets(sender.service(), kanban.key(), sender.number())) {
+            String name = name(target.device(), target.service());
+            int scale = file.microservice(name).map(Microservice::scale).orElse(target.number());
+            receivers.add(new Instance(name, Numbers.same(target.number(), scale)));
+        }
+        return receivers;
+    }
+
+    /** Whether a kanban without a receiver has reached the end of its flow; otherwise it is unrouted. */
+    public boolean ends(Finished kanban) {
+        return routes.ends(kanban.sender().service(), kanban.key());
+    }
+
+    /** Those that hand kanban on to it. */
+    public Set<String> senders(String name) {
+        return previous.getOrDefault(name, Set.of());
+    }
+
+    /** All that kanban of these can reach, going on only through those that {@code through} accepts. */
+    public Set<String> after(Collection<String> names, Predicate<String> through) {
+        return reach(names, next, through);
+    }
+
+    /** All whose kanban can reach these, likewise. */
+    public Set<String> before(Collection<String> names, Predicate<String> through) {
+        return reach(names, previous, through);
+    }
+
+    /** The microservices, each behind its senders as far as loops allow. */
+    public List<String> sendersFirst() {
+        List<String> order = new ArrayList<>();
+        Set<String> seen = new HashSet<>();
+        services().keySet().forEach(name -> add(name, seen, order));
+        return order;
+    }
+
+    private void add(String name, Set<String> seen, List<String> order) {
+        if (seen.add(name)) {
+            senders(name).forEach(sender -> add(sender, seen, order));
+            order.add(name);
+        }
+    }
+
+    private static Set<String> reach(
+            Collection<String> from, Map<String, Set<String>> edges, Predicate<String> through) {
+        Set<String> reached = new LinkedHashSet<>();
+        Deque<String> open = new ArrayDeque<>(from);
+        while (!open.isEmpty()) {
+            for (String name : edges.getOrDefault(open.remove(), Set.of())) {
+                if (reached.add(name) && through.test(name)) {
+                    open.add(name);
+                }
+            }
+        }
+        return reached;
+    }
+
+    private String name(String device, String service) {
+        return device.isEmpty() || device.equals(file.deviceName()) || workers.contains(device)
+                ? service
+                : device + "/" + service;
+    }
+}

@@ -1,0 +1,111 @@
+package io.aion.ctl.trial.programs;
+
+import io.aion.ctl.trial.engine.Finished;
+import io.aion.ctl.trial.engine.Pipeline;
+import io.aion.ctl.trial.engine.Wiring;
+import io.aion.ctl.trial.recording.Entries;
+import io.aion.ctl.trial.recording.Recording;
+import io.aion.services.Microservice;
+import io.aion.topology.Names.Instance;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Gives a pipeline the recorded kanban of those microservices that do not run in it, with their files where a program needs them. */
+public final class Playback {
+
+    /** What a left-out kanban has caused follows it closely in the log. */
+    private static final int REMEMBERED = 100_000;
+
+    private final Wiring wiring;
+    private final Set<String> runs;
+    private final Programs programs;
+    private final Set<String> needFiles = new HashSet<>();
+    private final Map<String, String> newNames = new HashMap<>();
+    private final SequencedSet<String> flowsLeftOut = new LinkedHashSet<>();
+    private long given;
+    private long leftOut;
+
+    /** @param runs the microservices that run in the pipeline */
+    public Playback(Wiring wiring, Set<String> runs, Programs programs) {
+        this.wiring = wiring;
+        this.runs = runs;
+        this.programs = programs;
+        for (Microservice service : wiring.services().values()) {
+            if (!service.renamedFrom().isEmpty()) {
+                newNames.put(service.renamedFrom(), service.name());
+            }
+            if (runs.contains(service.name()) && wiring.isProgram(service.name())) {
+                needFiles.add(service.name());
+            }
+        }
+        needFiles.addAll(wiring.before(Set.copyOf(needFiles), runs::contains));
+        needFiles.retainAll(runs);
+    }
+
+    /**
+     * Plays a recording, and returns the time up to which it is complete.
+     *
+     * @param recorded sees each kanban that is not left out, under the present name of its sender
+     */
+    public Instant play(Recording recording, Pipeline pipeline, Consumer<Finished> recorded) {
+        return recording.read(entry -> {
+            if (!Entries.isKanban(entry)) {
+                return;
+            }
+            Finished kanban = renamed(Entries.finished(entry));
+            if (runs.contains(kanban.sender().service())) {
+                if (!flowsLeftOut.contains(kanban.flow())) {
+                    recorded.accept(kanban);
+                }
+                return;
+            }
+            List<String> receivers =
+                    wiring.receivers(kanban).stream().map(Instance::service).toList();
+            Optional<Finished> whole = receivers.stream().anyMatch(needFiles::contains)
+                    ? programs.withFiles(kanban, entry, recording)
+                    : Optional.of(kanban);
+            if (whole.isEmpty()) {
+                leaveOut(kanban);
+                return;
+            }
+            if (receivers.stream().anyMatch(runs::contains)) {
+                given++;
+            }
+            recorded.accept(kanban);
+            if (pipeline.give(whole.get())) {
+                programs.dropCopies();
+            }
+        });
+    }
+
+    /** How many recorded kanban went to a microservice that runs. */
+    public long given() {
+        return given;
+    }
+
+    /** How many were left out because a program would miss their files or payloads. */
+    public long leftOut() {
+        return leftOut;
+    }
+
+    private Finished renamed(Finished kanban) {
+        return newNames.get(kanban.sender().service()) instanceof String name
+                ? kanban.from(new Instance(name, kanban.sender().number()))
+                : kanban;
+    }
+
+    private void leaveOut(Finished kanban) {
+        leftOut++;
+        if (flowsLeftOut.add(kanban.flow()) && flowsLeftOut.size() > REMEMBERED) {
+            flowsLeftOut.removeFirst();
+        }
+    }
+}

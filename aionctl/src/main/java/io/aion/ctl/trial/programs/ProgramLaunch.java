@@ -1,0 +1,134 @@
+package io.aion.ctl.trial.programs;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.services.Expansion;
+import io.aion.services.Microservice;
+import io.aion.services.ReadyMade;
+import io.aion.services.ServicesFile;
+import io.aion.topology.Names;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** How one instance of a program is started in a {@link Sandbox}: as on a device, with nothing that leads to the real AION. */
+record ProgramLaunch(Env env, ServicesFile file, Path servicesDir, Microservice service, int number) {
+
+    private static final Pattern SECRET = Pattern.compile("\\$\\{secret:([A-Za-z0-9._-]+)}");
+    private static final Pattern INHERITED = Pattern.compile(
+            "PATH|HOME|USER|LOGNAME|SHELL|LANG|LANGUAGE|LC_.*|TZ|TMPDIR|JAVA_HOME|LD_LIBRARY_PATH|SSL_CERT_.*");
+
+    String name() {
+        return Names.instance(service.name(), number);
+    }
+
+    String queue() {
+        return Names.beforeQueue(service.name(), number);
+    }
+
+    /** Each instance has its own, so that its outputs need no sorting. */
+    String exchange() {
+        return Names.after(name());
+    }
+
+    String device() {
+        return file.deviceName().isEmpty() ? "trial" : file.deviceName();
+    }
+
+    Path output(Sandbox sandbox) {
+        return sandbox.home().resolve(name() + ".log");
+    }
+
+    /** In a session of its own, so that its children can be ended with it. */
+    Process start(Sandbox sandbox) throws IOException {
+        Path directory = directory(sandbox);
+        Map<String, String> variables = variables(sandbox);
+        List<String> command = new ArrayList<>();
+        (service.command().isEmpty() ? List.of("./run") : service.command())
+                .forEach(part -> command.add(Expansion.expand(part, variables)));
+        String program = command.getFirst();
+        if (program.contains("/")) {
+            Stream.of(directory.resolve(program), servicesDir.resolve(program), directory.resolveSibling(program))
+                    .filter(Files::exists)
+                    .findFirst()
+                    .ifPresent(found -> command.set(0, found.normalize().toString()));
+        }
+        command.addFirst("setsid");
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(directory.toFile())
+                .redirectInput(new File("/dev/null"))
+                .redirectOutput(output(sandbox).toFile())
+                .redirectErrorStream(true);
+        builder.environment().keySet().removeIf(INHERITED.asMatchPredicate().negate());
+        // As on a device, a program in Java gets AION's own.
+        Path java = Path.of(System.getProperty("java.home"));
+        builder.environment().put("JAVA_HOME", java.toString());
+        builder.environment().merge("PATH", java + "/bin", (path, bin) -> bin + ":" + path);
+        builder.environment().putAll(variables);
+        Files.createDirectories(sandbox.home().resolve("Data").resolve(service.name() + "_" + number));
+        Process process = builder.start();
+        sandbox.guard(process);
+        return process;
+    }
+
+    /** What lies beside the file goes before what is installed on this machine. */
+    private Path directory(Sandbox sandbox) throws IOException {
+        Path below = Path.of(service.position().folder(), service.directoryPath());
+        Path own = sandbox.home().resolve(below);
+        Path installed = realHome().resolve(below);
+        return !Files.isDirectory(own) && Files.isDirectory(installed) ? installed : Files.createDirectories(own);
+    }
+
+    private Map<String, String> variables(Sandbox sandbox) {
+        Map<String, String> all = new HashMap<>(sandbox.variables());
+        all.put("AION_TRIAL", "true");
+        all.put("AION_SERVICES_DIR", servicesDir.toString());
+        all.put("DEVICE_NAME", device());
+        all.put("SERVICE_NAME", service.name());
+        all.put("MS_NUMBER", Integer.toString(number));
+        all.put("MSNUMBER", Integer.toString(number));
+        all.put("AION_SCALE", Integer.toString(service.scale()));
+        all.put("AION_QUEUE", queue());
+        all.put("AION_EXCHANGE", exchange());
+        all.put("DEBUG", Boolean.toString(file.debug()));
+        service.env().forEach((name, value) -> all.put(name, filled(value, all)));
+        service.readyMade().ifPresent(own -> {
+            Map<String, String> settings = new HashMap<>();
+            own.values().forEach((path, value) -> settings.put(path, filled(value, all)));
+            all.put(ReadyMade.VARIABLE, own.json(settings));
+        });
+        // The file may name the real servers.
+        all.putAll(sandbox.variables());
+        return all;
+    }
+
+    private String filled(String text, Map<String, String> variables) {
+        return SECRET.matcher(Expansion.expand(text, variables))
+                .replaceAll(found -> Matcher.quoteReplacement(secret(found.group(1))));
+    }
+
+    private String secret(String name) {
+        Path path = realHome().resolve("secrets").resolve(name);
+        try {
+            return Files.readString(path).replaceFirst("\r?\n\\z", "");
+        } catch (IOException e) {
+            throw new Failure(
+                    ExitCode.REFUSED,
+                    service.name() + " needs the secret '" + name + "', but " + path
+                            + " can't be read; write one there");
+        }
+    }
+
+    private Path realHome() {
+        return Path.of(env.variable("AION_HOME").isEmpty() ? "/var/lib/aion" : env.variable("AION_HOME"));
+    }
+}

@@ -1,0 +1,237 @@
+package io.aion.ctl.trial.programs;
+
+import com.rabbitmq.client.AMQP.BasicProperties;
+import com.rabbitmq.client.BuiltinExchangeType;
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Delivery;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.output.Ages;
+import io.aion.ctl.output.Table;
+import io.aion.ctl.trial.engine.Finished;
+import io.aion.ctl.trial.engine.OwnTime;
+import io.aion.ctl.trial.engine.Stage;
+import io.aion.kanban.KanbanCodec;
+import io.aion.kanban.KanbanLimits;
+import io.aion.kanban.Trail;
+import io.aion.messaging.message.DeadHeaders;
+import io.aion.messaging.message.Micros;
+import io.aion.messaging.message.Receipt;
+import io.aion.messaging.message.TrailHeaders;
+import io.aion.services.Secrets;
+import io.aion.topology.FinishedKey;
+import io.aion.topology.Names;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One instance of a user's program. A client answers every kanban with outputs, a receipt or a copy in {@code dead}
+ * (docs/clients/amqp.md). A wave has passed when all its kanban have an answer.
+ */
+final class ProgramStage implements Stage {
+
+    /** A handler's outputs come in one burst. One that is later still counts, with the next wave or at the program's end. */
+    private static final long BURST_MILLIS = 25;
+    /** A client gives a kanban up when the fifth process has ended with it. */
+    private static final int MOST_STARTS = 7;
+    /** A client gives its handler 10 s after SIGTERM. */
+    private static final long STOP_SECONDS = 15;
+
+    private static final String MARK = "end";
+    private static final int LAST_LINES = 10;
+
+    private final ProgramLaunch launch;
+    private final Supplier<Sandbox> sandbox;
+    private final Duration patience;
+    private final BlockingQueue<Delivery> arrived = new LinkedBlockingQueue<>();
+    /** Of this wave and the one before, by id. */
+    private final Map<String, Finished> given = new HashMap<>();
+
+    private final Set<String> unanswered = new HashSet<>();
+    private List<Finished> waveBefore = List.of();
+    private List<Finished> wave = List.of();
+    private @Nullable Channel channel;
+    private @Nullable Process process;
+    private String answers = "";
+
+    ProgramStage(ProgramLaunch launch, Supplier<Sandbox> sandbox, Duration patience) {
+        this.launch = launch;
+        this.sandbox = sandbox;
+        this.patience = patience;
+    }
+
+    @Override
+    public void handle(List<Finished> kanban, Instant until, boolean last, Results results) {
+        try {
+            if (!kanban.isEmpty()) {
+                send(kanban);
+                awaitAnswers(until, results);
+            }
+            if (last && process != null) {
+                stop(process, until, results);
+            }
+        } catch (IOException e) {
+            throw new Failure(ExitCode.FAILED, launch.name() + " can't be run: " + e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Failure(ExitCode.INTERRUPTED, "");
+        }
+    }
+
+    void kill() {
+        if (process != null) {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly().onExit().join();
+            process = null;
+        }
+    }
+
+    private void send(List<Finished> kanban) throws IOException {
+        waveBefore.forEach(old -> given.remove(old.id()));
+        waveBefore = wave;
+        wave = kanban;
+        for (Finished one : kanban) {
+            given.put(one.id(), one);
+            unanswered.add(one.id());
+            Trail trail = new Trail(
+                    one.id(),
+                    one.flow(),
+                    List.of(),
+                    one.sender().service(),
+                    one.sender().number(),
+                    Micros.of(one.at()),
+                    0,
+                    0,
+                    "");
+            // Nothing here needs to outlive its RabbitMQ.
+            BasicProperties properties = TrailHeaders.write(trail, KanbanCodec.JSON)
+                    .builder()
+                    .deliveryMode(1)
+                    .build();
+            channel().basicPublish("", launch.queue(), properties, KanbanCodec.toJson(one.kanban(), KanbanLimits.GRPC));
+        }
+    }
+
+    private void awaitAnswers(Instant until, Results results) throws IOException, InterruptedException {
+        long answered = System.nanoTime();
+        int starts = 0;
+        while (true) {
+            boolean ended = process == null || !process.isAlive();
+            Delivery message = arrived.poll(BURST_MILLIS, TimeUnit.MILLISECONDS);
+            if (message != null) {
+                int before = unanswered.size();
+                take(message, until, results);
+                if (unanswered.size() < before) {
+                    answered = System.nanoTime();
+                    starts = 0;
+                }
+            } else if (unanswered.isEmpty()) {
+                return;
+            } else if (ended) {
+                if (++starts > MOST_STARTS && process != null) {
+                    throw failure("ended again and again, at last with exit code " + process.exitValue());
+                }
+                process = launch.start(sandbox.get());
+            }
+            if (System.nanoTime() - answered > patience.toNanos()) {
+                String time = Ages.of(patience);
+                throw failure(
+                        channel().consumerCount(launch.queue()) == 0
+                                ? "did not read its queue within " + time
+                                        + "; only programs that speak to RabbitMQ can run here"
+                                : "has answered no kanban for " + time + "; if it needs longer, use --wait");
+            }
+        }
+    }
+
+    /** A client ends only when RabbitMQ has its outputs, so a mark behind them shows that all have arrived. */
+    private void stop(Process running, Instant until, Results results) throws IOException, InterruptedException {
+        running.descendants().forEach(ProcessHandle::destroy);
+        running.destroy();
+        running.waitFor(STOP_SECONDS, TimeUnit.SECONDS);
+        kill();
+        channel()
+                .basicPublish(
+                        "", answers, new BasicProperties.Builder().type(MARK).build(), new byte[0]);
+        Delivery message;
+        while ((message = arrived.poll(STOP_SECONDS, TimeUnit.SECONDS)) != null
+                && !MARK.equals(message.getProperties().getType())) {
+            take(message, until, results);
+        }
+    }
+
+    private void take(Delivery message, Instant until, Results results) {
+        BasicProperties properties = message.getProperties();
+        String routingKey = message.getEnvelope().getRoutingKey();
+        if (message.getEnvelope().getExchange().equals(Names.DEAD)) {
+            if (unanswered.remove(properties.getMessageId())
+                    && given.get(properties.getMessageId()) instanceof Finished kanban) {
+                results.gaveUp(kanban, String.valueOf(properties.getHeaders().get(DeadHeaders.REASON)));
+            }
+        } else if (Names.isReceipt(routingKey)) {
+            Receipt.read(properties, message.getBody())
+                    .forEach(handled -> handled.parents().forEach(unanswered::remove));
+        } else if (!Names.isProgress(routingKey)
+                && FinishedKey.read(routingKey).orElse(null) instanceof FinishedKey key) {
+            Trail trail = TrailHeaders.read(properties, Clock.systemUTC());
+            trail.parents().forEach(unanswered::remove);
+            Finished parent =
+                    trail.parents().isEmpty() ? null : given.get(trail.parents().getFirst());
+            results.finished(new Finished(
+                    new Names.Instance(launch.service().name(), key.number()),
+                    trail.id(),
+                    trail.flow(),
+                    parent == null ? until : OwnTime.of(trail.flow(), parent.time()),
+                    parent == null ? until : parent.at(),
+                    KanbanCodec.decode(properties.getContentType(), message.getBody(), KanbanLimits.GRPC)
+                            .kanban(),
+                    key.device().isEmpty() ? "" : key.device() + "/",
+                    Duration.of(trail.left() - trail.entered(), ChronoUnit.MICROS),
+                    parent));
+        }
+    }
+
+    private Channel channel() throws IOException {
+        if (channel == null) {
+            channel = sandbox.get().connection().createChannel();
+            answers = channel.queueDeclare().getQueue();
+            // An earlier test may have left kanban in it.
+            channel.queueDelete(launch.queue());
+            channel.queueDeclare(launch.queue(), true, false, false, Map.of());
+            channel.exchangeDelete(launch.exchange());
+            channel.exchangeDeclare(launch.exchange(), BuiltinExchangeType.FANOUT);
+            channel.exchangeDeclare(Names.DEAD, BuiltinExchangeType.DIRECT);
+            channel.queueBind(answers, launch.exchange(), "");
+            channel.queueBind(answers, Names.DEAD, launch.queue());
+            channel.basicConsume(answers, true, (_, message) -> arrived.add(message), _ -> {});
+        }
+        return channel;
+    }
+
+    private Failure failure(String what) throws IOException {
+        List<String> lines = new String(Files.readAllBytes(launch.output(sandbox.get())), StandardCharsets.UTF_8)
+                .lines()
+                .toList();
+        String last = lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()).stream()
+                .map(line -> "\n    " + Table.printable(Secrets.mask(line)))
+                .collect(Collectors.joining());
+        return new Failure(
+                ExitCode.FAILED, launch.name() + " " + what + (last.isEmpty() ? "" : ". Its last lines:" + last));
+    }
+}

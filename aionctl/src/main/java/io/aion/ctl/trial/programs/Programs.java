@@ -1,0 +1,140 @@
+package io.aion.ctl.trial.programs;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.trial.engine.Finished;
+import io.aion.ctl.trial.engine.Stage;
+import io.aion.ctl.trial.recording.Entries;
+import io.aion.ctl.trial.recording.Recording;
+import io.aion.kanban.Kanban;
+import io.aion.services.Microservice;
+import io.aion.services.ServicesFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The user's own programs of one file. Their {@link Sandbox} starts when the first of them gets a kanban. */
+public final class Programs implements AutoCloseable {
+
+    /** Below Data: the copies of the files of given kanban. No instance has this folder, since it ends with no number. */
+    private static final String GIVEN = "given";
+
+    private final Env env;
+    private final ServicesFile file;
+    private final Path servicesDir;
+    private final Duration patience;
+    private final List<ProgramStage> stages = new ArrayList<>();
+    private @Nullable Sandbox sandbox;
+    private long copies;
+
+    /**
+     * Starts nothing yet.
+     *
+     * @param servicesDir the folder of the file
+     * @param patience how long a program may take to start, and to answer one kanban
+     */
+    public Programs(Env env, ServicesFile file, Path servicesDir, Duration patience) {
+        this.env = env;
+        this.file = file;
+        this.servicesDir = servicesDir;
+        this.patience = patience;
+    }
+
+    /** The stage of one instance. Its process starts with its first kanban. */
+    public Stage stage(Microservice service, int number) {
+        ProgramStage stage =
+                new ProgramStage(new ProgramLaunch(env, file, servicesDir, service, number), this::sandbox, patience);
+        stages.add(stage);
+        return stage;
+    }
+
+    /** A recorded kanban with copies of its files, so that no program changes the real ones; empty if files or payloads are gone. */
+    public Optional<Finished> withFiles(Finished kanban, Json entry, Recording recording) {
+        if (kanban.kanban().metadata().containsKey(Entries.PAYLOADS)) {
+            return Optional.empty();
+        }
+        if (kanban.kanban().fileList().isEmpty()) {
+            // Programs write where the kanban's dataPath says.
+            return Optional.of(kanban.with(kanban.kanban().withFiles(given().toString(), List.of())));
+        }
+        Path folder = given().resolve(Long.toString(++copies));
+        try {
+            return recording
+                    .copyFiles(entry, folder)
+                    .map(names -> kanban.with(kanban.kanban().withFiles(folder.toString(), names)));
+        } catch (IOException e) {
+            throw new Failure(ExitCode.FAILED, "the files of kanban " + kanban.id() + " can't be copied: " + e);
+        }
+    }
+
+    /** Deletes the copies of all kanban but the latest, which may still be on its way. */
+    public void dropCopies() {
+        if (copies == 0) {
+            return;
+        }
+        Path latest = given().resolve(Long.toString(copies));
+        try (Stream<Path> all = Files.walk(given())) {
+            all.filter(path -> !path.startsWith(latest) && !path.equals(given()))
+                    .sorted(Comparator.reverseOrder())
+                    .forEach(path -> path.toFile().delete());
+        } catch (IOException e) {
+            throw new Failure(ExitCode.FAILED, "the copies in " + given() + " can't be deleted: " + e);
+        }
+    }
+
+    /** A kanban as the real AION can get it; empty if it has payloads, or files that end with the sandbox. */
+    public Optional<Kanban> outside(Kanban kanban) {
+        if (kanban.metadata().containsKey(Entries.PAYLOADS)) {
+            return Optional.empty();
+        }
+        String home = sandbox == null ? null : sandbox.home().toString();
+        if (home == null
+                || Stream.concat(Stream.of(kanban.dataPath()), kanban.fileList().stream())
+                        .noneMatch(path -> path.startsWith(home))) {
+            return Optional.of(kanban);
+        }
+        return kanban.fileList().isEmpty() ? Optional.of(kanban.withFiles("", List.of())) : Optional.empty();
+    }
+
+    /** Ends the programs. The sandbox stays for further ones. */
+    public void stop() {
+        stages.forEach(ProgramStage::kill);
+        stages.clear();
+    }
+
+    @Override
+    public void close() {
+        stop();
+        if (sandbox != null) {
+            sandbox.close();
+        }
+    }
+
+    private Path given() {
+        Path folder = sandbox().home().resolve("Data").resolve(GIVEN);
+        folder.toFile().mkdirs();
+        return folder;
+    }
+
+    private Sandbox sandbox() {
+        if (sandbox == null) {
+            env.say("starting a RabbitMQ for your programs");
+            env.err().flush();
+            try {
+                sandbox = new Sandbox(env, servicesDir);
+            } catch (IOException e) {
+                throw new Failure(ExitCode.FAILED, "no RabbitMQ could be started for the programs: " + e);
+            }
+        }
+        return sandbox;
+    }
+}

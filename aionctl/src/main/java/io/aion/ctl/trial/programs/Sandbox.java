@@ -1,0 +1,97 @@
+package io.aion.ctl.trial.programs;
+
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ConnectionFactory;
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.Map;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * The servers and the home that {@code scripts/sandbox} keeps for as long as this process holds its input open. So nothing stays
+ * behind, however this process ends.
+ */
+final class Sandbox implements AutoCloseable {
+
+    static {
+        // RabbitMQ's client would warn that nothing takes its log.
+        System.setProperty("slf4j.internal.verbosity", "ERROR");
+    }
+
+    private final Process script;
+    private final PrintStream groups;
+    private final Path home;
+    private final String url;
+    private final String cachePort;
+    private final Connection connection;
+
+    /** Starts the servers, which takes some seconds. */
+    Sandbox(Env env, Path servicesDir) throws IOException {
+        String scripts = env.variable("AION_SCRIPTS");
+        if (!Path.of(scripts, "sandbox").isAbsolute()
+                || !Path.of(scripts, "sandbox").toFile().exists()) {
+            throw new Failure(
+                    ExitCode.USAGE, "this aionctl can't run programs; use that of AION's package or of a clone");
+        }
+        // In a session of its own, so that Ctrl-C does not interrupt its clearing up.
+        script = new ProcessBuilder("setsid", scripts + "/sandbox", servicesDir.toString()).start();
+        groups = new PrintStream(script.getOutputStream(), true, StandardCharsets.UTF_8);
+        BufferedReader said = script.inputReader();
+        String first = said.readLine();
+        if (first == null) {
+            throw new Failure(
+                    ExitCode.FAILED,
+                    "no RabbitMQ could be started for the programs:\n"
+                            + new String(script.getErrorStream().readAllBytes(), StandardCharsets.UTF_8).strip());
+        }
+        home = Path.of(first);
+        url = said.readLine();
+        cachePort = said.readLine();
+        try {
+            ConnectionFactory factory = new ConnectionFactory();
+            factory.setUri(url);
+            factory.setAutomaticRecoveryEnabled(false);
+            connection = factory.newConnection("aionctl");
+        } catch (URISyntaxException | GeneralSecurityException | TimeoutException e) {
+            throw new IOException(e);
+        }
+    }
+
+    Path home() {
+        return home;
+    }
+
+    Connection connection() {
+        return connection;
+    }
+
+    /** What tells a program where these servers are. */
+    Map<String, String> variables() {
+        return Map.of(
+                "AION_HOME", home.toString(),
+                "AION_AMQP_URL", url,
+                "RABBITMQ_URL", url,
+                "REDIS_HOST", "127.0.0.1",
+                "REDIS_PORT", cachePort);
+    }
+
+    /** Ends this process and its group together with the sandbox. */
+    void guard(Process program) {
+        groups.println(program.pid());
+    }
+
+    @Override
+    public void close() {
+        connection.abort();
+        groups.close();
+        script.onExit().join();
+    }
+}

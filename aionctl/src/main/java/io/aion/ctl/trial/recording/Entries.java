@@ -1,0 +1,93 @@
+package io.aion.ctl.trial.recording;
+
+import io.aion.ctl.json.Json;
+import io.aion.ctl.json.PlainValues;
+import io.aion.ctl.trial.engine.Finished;
+import io.aion.ctl.trial.engine.OwnTime;
+import io.aion.kanban.Kanban;
+import io.aion.messaging.message.ByHand;
+import io.aion.topology.Names.Instance;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What an entry of a {@link Recording} says. */
+public final class Entries {
+
+    /** Where a kanban's metadata refers to its payloads. */
+    public static final String PAYLOADS = "aion-payloads";
+
+    private Entries() {}
+
+    /** Whether it is a kanban that went its way. A receipt, a note on a parked kanban and a replay are none. */
+    public static boolean isKanban(Json entry) {
+        boolean note = entry.at("service").text().equals(ByHand.SERVICE)
+                && (!entry.at("parents").items().isEmpty()
+                        || entry.at("key").text().equals(ByHand.REPLAYED));
+        return !note
+                && !entry.at("key").text().isEmpty()
+                && entry.at("bad").text().isEmpty();
+    }
+
+    /**
+     * When it was sent.
+     *
+     * @throws DateTimeParseException if it does not say
+     */
+    public static Instant at(Json entry) {
+        return Instant.parse(entry.at("at").text());
+    }
+
+    /** The kanban. */
+    public static Finished finished(Json entry) {
+        Instant at = at(entry);
+        String flow = entry.at("flow").text();
+        int number = Math.max(1, (int) entry.at("number").number(1));
+        Kanban kanban = new Kanban(
+                entry.at("startAt").text(),
+                entry.at("finishAt").text(),
+                entry.at("toDevice").text(),
+                entry.at("key").text(),
+                number,
+                entry.at("priorSuccess").isTrue(),
+                entry.at("dataPath").text(),
+                entry.at("fileList").items().stream().map(Json::text).toList(),
+                PlainValues.fields(entry.at("metadata")));
+        String device = kanban.nextDeviceName();
+        return new Finished(
+                new Instance(entry.at("service").text(), number),
+                entry.at("id").text(),
+                flow,
+                OwnTime.of(flow, at),
+                at,
+                kanban,
+                device.isEmpty() ? entry.at("toService").text() : device + "/",
+                work(entry),
+                null);
+    }
+
+    /** A name for each file of its list, within a folder of its own. One that leads elsewhere keeps only its last part. */
+    static List<String> fileNames(Json entry) {
+        List<String> names = new ArrayList<>();
+        for (Json file : entry.at("fileList").items()) {
+            String name = file.text().replace('\0', '_');
+            if (name.startsWith("/") || List.of(name.split("/")).contains("..")) {
+                name = name.substring(name.lastIndexOf('/') + 1).replace("..", "_");
+            }
+            names.add(
+                    name.isEmpty() || names.contains(name)
+                            ? names.size() + "/" + name + (name.isEmpty() ? "file" : "")
+                            : name);
+        }
+        return names;
+    }
+
+    private static Duration work(Json entry) {
+        return entry.at("entered") instanceof Json.Text(String entered)
+                        && entry.at("left") instanceof Json.Text(String left)
+                ? Duration.between(Instant.parse(entered), Instant.parse(left))
+                : Duration.ZERO;
+    }
+}

@@ -1,0 +1,106 @@
+package io.aion.ctl.trial.recording;
+
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.json.JsonWriter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** Writes a recording into a file: as CSV if its name ends with {@code .csv}, else as JSON Lines. Only its owner may read it. */
+public final class RecordingWriter {
+
+    private final Recording recording;
+    private final Path file;
+    private final boolean withFiles;
+    private final SortedSet<String> services = new TreeSet<>();
+    private long written;
+    private long swept;
+
+    /** @param withFiles whether the files of each kanban go into the folder {@code FILE.files} */
+    public RecordingWriter(Recording recording, Path file, boolean withFiles) {
+        this.recording = recording;
+        this.file = file;
+        this.withFiles = withFiles;
+    }
+
+    /**
+     * Writes its kanban. The file appears when it is complete.
+     *
+     * @throws Failure if it can't be written
+     */
+    public void write() {
+        try {
+            Path lines = temporary();
+            try (Writer out = Files.newBufferedWriter(lines)) {
+                recording.read(entry -> {
+                    if (Entries.isKanban(entry)) {
+                        write(entry, out);
+                    }
+                });
+            }
+            Path complete = lines;
+            if (file.toString().toLowerCase(Locale.ROOT).endsWith(".csv")) {
+                complete = temporary();
+                Csv.write(new RecordingFile(lines), complete);
+                Files.delete(lines);
+            }
+            Files.move(complete, file, StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException | UncheckedIOException e) {
+            throw new Failure(ExitCode.USAGE, "'" + file + "' can't be written: " + e);
+        }
+    }
+
+    /** How many kanban the file has. */
+    public long written() {
+        return written;
+    }
+
+    /** How many were left out because their files are gone. */
+    public long swept() {
+        return swept;
+    }
+
+    /** The microservices that finished the kanban of the file. */
+    public SortedSet<String> services() {
+        return services;
+    }
+
+    private Path temporary() throws IOException {
+        Path path = Files.createTempFile(file.toAbsolutePath().getParent(), ".recording-", "");
+        path.toFile().deleteOnExit();
+        return path;
+    }
+
+    private void write(Json entry, Writer out) {
+        try {
+            Json line = entry;
+            if (withFiles && !entry.at("fileList").items().isEmpty()) {
+                String folder = file.getFileName() + ".files/" + (written + swept + 1);
+                Optional<List<String>> names = recording.copyFiles(entry, file.resolveSibling(folder));
+                if (names.isEmpty()) {
+                    swept++;
+                    return;
+                }
+                line = entry.with("dataPath", Json.of(folder))
+                        .with(
+                                "fileList",
+                                new Json.Arr(names.get().stream().map(Json::of).toList()));
+            }
+            out.append(JsonWriter.line(line)).append('\n');
+            services.add(entry.at("service").text());
+            written++;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

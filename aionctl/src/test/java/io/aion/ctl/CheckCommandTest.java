@@ -1,0 +1,61 @@
+package io.aion.ctl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+class CheckCommandTest extends CommandTest {
+
+    private static final String FLEET = """
+            deviceName: office
+            devices:
+              press-1: {values: {plc: 10.0.0.1}}
+              press-2: {values: {%s: 10.0.0.2}}
+            microservices:
+              press:
+                targetNode: press-*
+                env: {PLC: "${value:plc}", PASSWORD: "${secret:plc}"}
+                nextService: {default: [{name: archive}]}
+              archive: {readyMade: {sql: {url: "sqlite:a.db", table: a, columns: {a: "{a}"}}}}
+            """;
+
+    @Test
+    void itAsksNobodyAndNamesWhatOnlyADeviceCanTell() throws IOException {
+        Files.writeString(Path.of(file()), FLEET.formatted("plc").replace("\n", "\r\n"), StandardCharsets.UTF_16);
+
+        CommandResult result = run("check", home.toString());
+
+        assertThat(result.code()).as(result.err()).isZero();
+        assertThat(result.out().lines())
+                .containsExactly(
+                        file() + " has no errors: 2 microservices",
+                        "only a device can tell whether these secrets are there: plc",
+                        "only a device can tell whether these workers have joined, or are nodes of a cluster: press-*",
+                        "only a device can tell whether the programs of these are installed: press");
+        assertThat(aion.calls()).isEmpty();
+    }
+
+    @Test
+    void itChecksThePartOfEachWorker() throws IOException {
+        Files.writeString(Path.of(file()), FLEET.formatted("pcl"));
+
+        CommandResult result = run("check", "-f", file());
+
+        assertThat(result.code()).isEqualTo(3);
+        assertThat(result.err()).contains(file() + ":8:", "press-2").doesNotContain("press-1");
+    }
+
+    @Test
+    void itFindsAWrongExpression() throws IOException {
+        Files.writeString(Path.of(file()), "microservices:\n  a:\n    readyMade: {compute: {where: bar > > 1}}\n");
+
+        CommandResult result = run("check", file());
+
+        assertThat(result.code()).isEqualTo(3);
+        assertThat(result.err()).contains(file() + ":3:");
+    }
+}

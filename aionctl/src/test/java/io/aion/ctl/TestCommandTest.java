@@ -1,0 +1,170 @@
+package io.aion.ctl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Test;
+import org.w3c.dom.Element;
+
+/** Pipelines of rules. {@code TrialTest} in system-tests runs programs. */
+class TestCommandTest extends CommandTest {
+
+    static final String PRESS = """
+            microservices:
+              press: {nextService: {default: [{name: to-bar}]}}
+              to-bar:
+                readyMade: {compute: {set: {bar: raw / 100}}}
+                nextService: {default: [{name: too-high}, {name: per-10s}]}
+              too-high:
+                readyMade: {alarm: {when: bar > 180, for: 3s}}
+                nextService: {default: [{name: foreman}]}
+              per-10s:
+                readyMade: {window: {every: 10s, fields: {bar: [max, count]}}}
+                nextService: {default: [{name: history}]}
+              at-six:
+                readyMade: {schedule: {cron: "0 6 * * *", timeZone: Asia/Tokyo}}
+                nextService: {default: [{name: last-shift}]}
+              last-shift:
+                readyMade: {sql: {url: "sqlite:a.db", query: select 1}}
+                nextService: {default: [{name: foreman}]}
+              history: {always: yes}
+              foreman: {always: yes}
+            """;
+
+    @Test
+    void windowsAreWholeAcrossManyWavesAndCloseOnTime() throws IOException {
+        CommandResult result = test("""
+                long:
+                  given:
+                    - {from: press, metadata: {raw: 100}, every: 4ms, for: 20s}
+                    - {wait: 2s}
+                  expect:
+                    history:
+                      - {metadata: {window: {start: "2026-01-01T00:00:00.000Z"}, bar: {count: 2500}}}
+                      - {from: per-10s, metadata: {bar: {count: 2500, max: 1.0}}}
+                """);
+
+        assertThat(result.out()).isEqualTo("✓ long\n1 passed, 0 failed\n");
+        assertThat(result.code()).isZero();
+    }
+
+    @Test
+    void aFailureShowsExpectedBesideReceivedAndTheWay() throws Exception {
+        Path junit = home.resolve("junit.xml");
+
+        CommandResult result = test("""
+                a <peak> & "more":
+                  given: [{from: press, metadata: {raw: 20000}, every: 1s, for: 5s}]
+                  expect: {foreman: [{key: cleared}]}
+                """, "--junit", junit.toString());
+
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.out())
+                .contains(
+                        "services.test.yml:1)",
+                        "foreman received 1 kanban, but not the expected ones",
+                        "expected  {\"key\":\"cleared\"}",
+                        "received  {\"from\":\"too-high\",\"key\":\"raised\"",
+                        "too-high -(raised)-> here, after 3.0 s",
+                        "0 passed, 1 failed");
+        Element suite = DocumentBuilderFactory.newInstance()
+                .newDocumentBuilder()
+                .parse(junit.toFile())
+                .getDocumentElement();
+        assertThat(suite.getAttribute("failures")).isEqualTo("1");
+        assertThat(((Element) suite.getElementsByTagName("testcase").item(0)).getAttribute("name"))
+                .isEqualTo("a <peak> & \"more\"");
+    }
+
+    @Test
+    void aKanbanThatIsGivenUpFailsTheTestUnlessItIsExpected() throws IOException {
+        CommandResult result = test("""
+                surprise:
+                  given: [{from: press, metadata: {rwa: 1}}]
+                  expect: {foreman: []}
+                expected:
+                  given: [{from: press, metadata: {rwa: 1}}]
+                  dead: {to-bar: [{metadata: {rwa: 1}}]}
+                """);
+
+        assertThat(result.out())
+                .contains("✗ surprise", "to-bar gave up 1 kanban, expected 0", "press -> here", "✓ expected")
+                .containsPattern("reason .*raw");
+    }
+
+    @Test
+    void aReadyMadeNeverRunsButCanBeGivenItsAnswer() throws IOException {
+        CommandResult result = test("""
+                with:
+                  start: 2026-03-01T05:59:00+09:00
+                  given: [{wait: 1d}, {wait: 2m}]
+                  answers: {last-shift: {metadata: {rows: [{most: 240}]}}}
+                  expect:
+                    foreman:
+                      - {metadata: {schedule: {time: "2026-02-28T21:00:00.000Z"}, rows: [{most: 240}]}}
+                      - {metadata: {schedule: {previous: "2026-02-28T21:00:00.000Z"}}}
+                without:
+                  given: [{wait: 1d}]
+                  expect: {foreman: [{}]}
+                """);
+
+        assertThat(result.out()).contains("✓ with", "✗ without", "last-shift got kanban but does not run in a test");
+        assertThat(home.resolve("a.db")).doesNotExist();
+    }
+
+    @Test
+    void valuesStayWhatTheFileSays() throws IOException {
+        CommandResult result = test("""
+                exact:
+                  given: [{from: press, metadata: {raw: 1, serial: 340123450000000017, part: 0010}}]
+                  expect: {too-high: [{metadata: {serial: 340123450000000017, part: "0010"}}]}
+                rounded:
+                  given: [{from: press, metadata: {raw: 1, serial: 340123450000000017}}]
+                  expect: {too-high: [{metadata: {serial: 340123450000000000}}]}
+                """);
+
+        assertThat(result.out()).contains("✓ exact", "✗ rounded");
+    }
+
+    @Test
+    void allFaultsOfTheFileComeAtOnce() throws IOException {
+        CommandResult result = test("""
+                a:
+                  given:
+                    - {from: pres}
+                    - {from: press, every: 1s}
+                    - {wait: soon}
+                    - {recording: none.jsonl}
+                  expect: {forman: []}
+                b:
+                  given: []
+                c:
+                  expcet: {}
+                """);
+
+        assertThat(result.code()).isEqualTo(3);
+        assertThat(result.out()).isEmpty();
+        assertThat(result.err())
+                .contains(
+                        ":3:14: error: services.yml has no microservice 'pres' (did you mean press?)",
+                        ":4:7: error: 'every' and 'for' belong together",
+                        ":5:14: error: 'soon' is not a length of time",
+                        ":6:19: error: there is no file",
+                        "did you mean foreman?",
+                        ":8:1: error: the test expects nothing",
+                        "did you mean expect?");
+    }
+
+    private CommandResult test(String tests, String... options) throws IOException {
+        Files.writeString(Path.of(file()), PRESS);
+        Files.writeString(home.resolve("services.test.yml"), tests);
+        String[] arguments = new String[options.length + 2];
+        arguments[0] = "test";
+        arguments[1] = file();
+        System.arraycopy(options, 0, arguments, 2, options.length);
+        return run(arguments);
+    }
+}

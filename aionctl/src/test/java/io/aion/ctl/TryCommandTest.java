@@ -1,0 +1,108 @@
+package io.aion.ctl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** On a recording. {@code TrialTest} in system-tests reads the log of a real device. */
+class TryCommandTest extends CommandTest {
+
+    private static final Instant BEGIN = Instant.parse("2026-11-22T10:00:00Z");
+    private static final String FILE = """
+            microservices:
+              press: {nextService: {default: [{name: %1$s}]}}
+              %1$s:
+                readyMade: {compute: {set: {bar: %2$s}}}
+                nextService: {default: [{name: %3$s}]}
+                %4$s
+              too-high:
+                readyMade: {alarm: {when: bar > 180}}
+                nextService: {default: [{name: foreman}]}
+              foreman: {always: yes}
+            """;
+
+    /** A minute of the press, with a peak of 170 bar in the middle. */
+    @BeforeEach
+    void record() throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (int second = 0; second < 60; second++) {
+            int raw = second == 30 ? 17_000 : 10_000;
+            lines.add(entry(second, "press", "{\"raw\": " + raw + "}"));
+            lines.add(entry(second, "to-bar", "{\"raw\": " + raw + ", \"bar\": " + raw / 100 + "}"));
+        }
+        Files.write(home.resolve("day.jsonl"), lines);
+    }
+
+    @Test
+    void theSameFileGivesNoDifference() throws IOException {
+        CommandResult result = tried("to-bar", "raw / 100", "");
+
+        assertThat(result.out()).contains("60 kanban of 59s", "to-bar     finished 60, would finish the same");
+        assertThat(result.code()).isZero();
+    }
+
+    @Test
+    void differencesAreGroupedByFieldAndKeyAndBecomeATest() throws IOException {
+        Path tests = home.resolve("services.test.yml");
+
+        CommandResult result = tried("to-bar", "'raw > 15000 ? raw / 80 : raw / 100'", "", "--save", tests.toString());
+
+        assertThat(result.code()).as(result.err()).isEqualTo(1);
+        assertThat(result.out())
+                .contains(
+                        "1 with another bar, first at 2026-11-22T10:00:30Z: 170 -> 212.5",
+                        "finished 0, would finish 2: 1 more cleared, 1 more raised",
+                        "foreman    would get 2 kanban instead of 0 (did not run)");
+        assertThat(run("test", file()).out()).contains("1 passed, 0 failed");
+        Files.writeString(Path.of(file()), FILE.formatted("to-bar", "raw / 100", "too-high", ""));
+        assertThat(run("test", file()).out()).contains("foreman received 0 kanban, expected 2");
+    }
+
+    @Test
+    void aFieldCanBeIgnoredAndNumbersMayDifferALittle() throws IOException {
+        assertThat(tried("to-bar", "raw / 100 + 0.01", "").code()).isEqualTo(1);
+        assertThat(tried("to-bar", "raw / 100 + 0.01", "", "--tolerance", "0.02")
+                        .code())
+                .isZero();
+        assertThat(tried("to-bar", "raw / 100 + 1", "", "--ignore", "bar").code())
+                .isZero();
+    }
+
+    @Test
+    void whatWouldBeGivenUpIsNamedWithItsReason() throws IOException {
+        assertThat(tried("to-bar", "rwa / 100", "").out()).containsPattern("would give up 60: .*rwa");
+    }
+
+    @Test
+    void aRenamedMicroserviceIsComparedWithItsPast() throws IOException {
+        assertThat(tried("scale", "raw / 100", "renamedFrom: to-bar").out())
+                .containsPattern("scale +finished 60, would finish the same");
+    }
+
+    @Test
+    void aSpanWithoutKanbanAndAFileThatIsNoRecordingAreRefused() throws IOException {
+        assertThat(tried("to-bar", "raw", "", "--since", "10m").err()).contains("there is no kanban in this span");
+        Files.writeString(home.resolve("day.jsonl"), "at,service\n");
+        assertThat(tried("to-bar", "raw", "").err()).contains("day.jsonl:1: error: this is no recorded kanban");
+    }
+
+    private CommandResult tried(String name, String bar, String more, String... options) throws IOException {
+        Files.writeString(Path.of(file()), FILE.formatted(name, bar, "too-high", more));
+        List<String> arguments = new ArrayList<>(List.of(
+                "try", "-f", file(), "--recording", home.resolve("day.jsonl").toString()));
+        arguments.addAll(List.of(options));
+        return run(arguments.toArray(String[]::new));
+    }
+
+    private static String entry(int second, String service, String metadata) {
+        return """
+                {"id": "%2$s-%1$d", "flow": "flow-%1$d", "service": "%2$s", "number": 1, "key": "default", "at": "%3$s", "metadata": %4$s}""".formatted(second, service, BEGIN.plusSeconds(second), metadata);
+    }
+}

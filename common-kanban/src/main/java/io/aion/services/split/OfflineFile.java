@@ -1,0 +1,99 @@
+package io.aion.services.split;
+
+import io.aion.services.Faults;
+import io.aion.services.ServicesParser;
+import io.aion.services.shape.TextRules;
+import io.aion.services.yaml.WrongYaml;
+import io.aion.services.yaml.YamlNodes;
+import io.aion.services.yaml.YamlReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.yaml.snakeyaml.nodes.Node;
+
+/**
+ * A {@code services.yml} that is read without its device. It assumes the best of what only a device knows: each {@code targetNode}
+ * is a worker that has joined, and every secret is there.
+ *
+ * @param split the file for these workers
+ * @param nodes each {@code targetNode} that does not name the file's own device
+ * @param secrets the names of the secrets that the file uses
+ */
+public record OfflineFile(SplitFile split, SortedSet<String> nodes, SortedSet<String> secrets) {
+
+    /** Any key will do, since nobody connects. */
+    private static final String PUBLIC_KEY = "MCowBQYDK2VwAyEA" + "A".repeat(43) + "=";
+
+    /**
+     * Reads a file. It never throws: the faults are in {@link #split()}.
+     *
+     * @param content in UTF-8
+     * @param fileName what messages call it
+     * @param known names of workers that the file need not name itself
+     */
+    public static OfflineFile read(byte[] content, String fileName, Set<String> known) {
+        return read(
+                content,
+                known,
+                workers -> ServicesSplitter.split(
+                        content, fileName, workers, Set.of(), () -> ServicesParser.parse(content, fileName)));
+    }
+
+    /** The same for a file that an AION has accepted before. */
+    public static OfflineFile readAccepted(byte[] content, String fileName, Set<String> known) {
+        return read(content, known, workers -> ServicesSplitter.splitAccepted(content, fileName, workers, Set.of()));
+    }
+
+    private static OfflineFile read(byte[] content, Set<String> known, Function<List<Worker>, SplitFile> splitter) {
+        SortedSet<String> nodes = new TreeSet<>();
+        SortedSet<String> secrets = new TreeSet<>();
+        List<Worker> workers = new ArrayList<>();
+        root(content).ifPresent(root -> {
+            String own = YamlNodes.textAt(root, "deviceName");
+            for (Node service : entries(root, "microservices").values()) {
+                nodes.add(YamlNodes.textAt(service, Placement.TARGET_NODE));
+            }
+            nodes.removeIf(node -> node.isEmpty() || node.equals(own));
+            YamlNodes.mapScalars(root, scalar -> {
+                DeviceValues.SECRET.matcher(scalar.getValue()).results().forEach(found -> secrets.add(found.group(1)));
+                return scalar;
+            });
+            Worker.MasterAddress master = new Worker.MasterAddress(own.isEmpty() ? "master" : own, "localhost", 1);
+            Set<String> devices = new TreeSet<>(known);
+            devices.addAll(entries(root, "devices").keySet());
+            nodes.stream()
+                    .flatMap(node -> members(node, devices).stream())
+                    .filter(name -> TextRules.DEVICE_NAME.wrong(name).isEmpty())
+                    .distinct()
+                    .forEach(name -> workers.add(new Worker(name, PUBLIC_KEY, master, secrets, false)));
+        });
+        return new OfflineFile(splitter.apply(workers), nodes, secrets);
+    }
+
+    /** Those of the file's devices that a node or a group names, else one that it could name. */
+    private static List<String> members(String node, Set<String> devices) {
+        List<String> listed = Placement.isGroup(node)
+                ? devices.stream()
+                        .filter(Placement.group(node).asMatchPredicate())
+                        .toList()
+                : List.of();
+        return listed.isEmpty() ? List.of(node.replace('*', '1')) : listed;
+    }
+
+    private static Map<String, Node> entries(Node root, String key) {
+        return YamlNodes.find(root, key).map(YamlNodes::entries).orElse(Map.of());
+    }
+
+    private static Optional<Node> root(byte[] content) {
+        try {
+            return YamlReader.read(content).map(document -> YamlNodes.merged(document.root(), new Faults("")));
+        } catch (WrongYaml e) {
+            return Optional.empty(); // the parser reports it
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package io.aion.system;
+
+import static io.aion.testing.Patience.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code aionctl test} as a process, with programs on the RabbitMQ that it starts. */
+class TestFilesTest {
+
+    @Test
+    void everyExampleHasTestsAndPassesThem(@TempDir Path folder) throws IOException {
+        try (Stream<Path> examples = Files.list(Programs.root().resolve("examples"))) {
+            for (Path example : examples.toList()) {
+                List<Path> tests = named(example, ".*\\.test\\.yml");
+                assertThat(tests).as("tests of %s", example).isNotEmpty();
+                for (Path test : tests) {
+                    new Aionctl(folder, Map.of())
+                            .run("test", test.toString().replace(".test.yml", ".yml"))
+                            .exits(0);
+                }
+            }
+        }
+    }
+
+    @Test
+    @Tag("more")
+    void aProgramThatNeverReadsOrAlwaysEndsFailsItsTestWithAClearWord(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("services.yml"), """
+                microservices:
+                  deaf: {command: [sh, -c, 'echo "trial: $AION_TRIAL"; exec sleep 600'], nextService: {default: [{name: end}]}}
+                  broken: {command: [sh, -c, 'exit 4'], nextService: {default: [{name: end}]}}
+                  end: {always: yes}
+                """);
+        Files.writeString(folder.resolve("services.test.yml"), """
+                deaf: {given: [{to: deaf}], expect: {end: [{}]}}
+                broken: {given: [{to: broken}], expect: {end: [{}]}}
+                """);
+
+        Aionctl.Result result = new Aionctl(folder, Map.of("TMPDIR", folder.toString()))
+                .run("test", folder.toString(), "--wait", "5s")
+                .exits(1);
+
+        assertThat(result.out())
+                .contains(
+                        "deaf-001 did not read its queue within 5s",
+                        "trial: true",
+                        "broken-001 ended again and again, at last with exit code 4");
+        assertThat(named(folder, "aion-sandbox.*")).isEmpty();
+    }
+
+    @Test
+    @Tag("more")
+    void aKilledCommandLeavesNoProcessAndNoFile(@TempDir Path folder) throws Exception {
+        Files.writeString(folder.resolve("services.yml"), """
+                microservices:
+                  deaf: {command: [sh, -c, 'echo $$$$ > $(AION_SERVICES_DIR)/pid; exec sleep 600'], nextService: {default: [{name: end}]}}
+                  end: {always: yes}
+                """);
+        Files.writeString(folder.resolve("services.test.yml"), "deaf: {given: [{to: deaf}], expect: {end: [{}]}}");
+        ProcessBuilder builder =
+                new ProcessBuilder(Programs.root().resolve("scripts/aionctl").toString(), "test", folder.toString());
+        builder.environment().putAll(Map.of("TMPDIR", folder.toString(), "XDG_CACHE_HOME", folder.toString()));
+        Process command = builder.start();
+        try {
+            await().atMost(Progress.LIMIT)
+                    .until(() -> folder.resolve("pid").toFile().length() > 0);
+        } finally {
+            command.destroyForcibly();
+        }
+        Path program = Path.of("/proc", Files.readString(folder.resolve("pid")).strip(), "cwd");
+
+        await().atMost(Progress.LIMIT)
+                .until(() -> !Files.exists(program)
+                        && named(folder, "aion-sandbox.*").isEmpty());
+    }
+
+    private static List<Path> named(Path folder, String pattern) throws IOException {
+        try (Stream<Path> all = Files.list(folder)) {
+            return all.filter(path -> path.getFileName().toString().matches(pattern))
+                    .toList();
+        }
+    }
+}

@@ -1,0 +1,274 @@
+package io.aion.system;
+
+import static io.aion.testing.Patience.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanCodec;
+import io.aion.kanban.KanbanId;
+import io.aion.kanban.Trail;
+import io.aion.messaging.message.Micros;
+import io.aion.messaging.message.TrailHeaders;
+import io.aion.testing.Seeds;
+import io.aion.topology.Names;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * {@code try}, {@code replay} and recordings on the log of a whole device. The sources have sent a kanban every 20 minutes until now,
+ * so the live rules work off a backlog. No window or alarm is due on the clock while a test runs.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init") // set before all tests
+class TrialTest {
+
+    private static final Duration STEP = Duration.ofMinutes(20);
+    private static final int STEPS = 60;
+    /** In rounds of ten. */
+    private static final int RANDOM_PIPELINES = Boolean.getBoolean("aion.long") ? 200 : 10;
+
+    private final StringBuilder inEffect = new StringBuilder();
+    private Path folder;
+    private Device device;
+    private Aionctl aionctl;
+
+    @BeforeAll
+    void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path temporary) throws IOException {
+        folder = temporary;
+        device = Device.onShared(
+                folder, "--aion.service-broker.queue-limit=1MB", "--aion.service-broker.log-limit=100MB");
+        aionctl = device.aionctl();
+    }
+
+    @AfterAll
+    void stop() {
+        if (device != null) {
+            device.close();
+        }
+    }
+
+    @Test
+    void aChangeIsTriedWithoutEffectAndThenReplayedWithIt() throws Exception {
+        Instant now = Instant.now();
+        String file = """
+                microservices:
+                  press: {nextService: {default: [{name: to-bar}]}}
+                  to-bar:
+                    readyMade: {compute: {set: {bar: raw / 100}}}
+                    nextService: {default: [{name: too-high}, {name: hourly}, {name: checker}]}
+                  too-high:
+                    readyMade: {alarm: {when: bar > 180}}
+                    nextService: {default: [{name: foreman}]}
+                  hourly:
+                    readyMade: {window: {every: 1h, wait: %s, fields: {bar: [max]}}}
+                    nextService: {default: [{name: history}]}
+                  checker: {always: yes, command: %s}
+                  history: {always: yes, command: %2$s}
+                  foreman: {always: yes, command: [sleep, "600"]}
+                """.formatted(waitOffTheClock(now), Programs.part("Middle"));
+        Path picture = Files.writeString(
+                Files.createDirectories(device.data().resolve("press_1")).resolve("a.jpg"), "picture");
+        apply(file);
+        send(
+                "press",
+                now,
+                step -> Kanban.of(Map.of("raw", step == 30 ? 17_000 : 10_000, "note", "=1+1"))
+                        .withFiles(
+                                picture.getParent().toString(),
+                                step == 10 ? List.of("a.jpg") : step == 11 ? List.of("swept.jpg") : List.of()));
+        await().atMost(Progress.LIMIT).until(() -> logged("checker").size() == STEPS);
+        assertThat(untilTheSame("--run", "to-bar").out()).containsPattern("to-bar +finished 60, would finish the same");
+        int windows = logged("hourly").size();
+
+        Aionctl.Result lower = tried(file.replace("bar > 180", "bar > 160")).exits(1);
+        Aionctl.Result program = tried(file, "--run", "checker").exits(0);
+
+        assertThat(lower.out())
+                .contains(
+                        "60 kanban of",
+                        "finished 0, would finish 2: 1 more cleared, 1 more raised",
+                        "would get 2 kanban instead of 0 (did not run)")
+                .doesNotContain("to-bar");
+        assertThat(program.err()).contains("These programs of yours will run", "checker");
+        assertThat(program.out())
+                .contains("finished 59, would finish the same", "1 more are left out", "ms for each kanban");
+        assertThat(logged("too-high")).isEmpty();
+        assertThat(logged("checker")).hasSize(STEPS);
+        recordingsHaveEveryKanban();
+
+        apply(file.replace("raw / 100", "raw / 50"));
+        assertThat(aionctl.run("replay", "--since", "6h", "--to", "history")
+                        .exits(5)
+                        .err())
+                .contains("through to-bar, hourly", "nothing was sent");
+        assertThat(aionctl.run("replay", "--since", "6h", "--to", "to-bar", "-y")
+                        .exits(5)
+                        .err())
+                .contains("would hand the kanban on");
+        String said = aionctl.run("replay", "--since", "6h", "--to", "history", "-y")
+                .exits(0)
+                .out();
+
+        int sent = Integer.parseInt(said.replaceFirst("(?s) kanban sent to history.*", ""));
+        assertThat(sent).isBetween(5, 6);
+        await().atMost(Progress.LIMIT)
+                .until(() -> logged("history").size() == windows + sent
+                        && logged("(by%20hand)").size() == sent);
+        assertThat(logged("history").subList(0, sent))
+                .allMatch(row -> row.at("/metadata/bar/max").asInt() == 200);
+        assertThat(logged("(by%20hand)"))
+                .allMatch(kanban -> kanban.path("key").asString().equals("replayed"));
+        assertThat(logged("too-high")).isEmpty();
+        assertThat(logged("hourly")).hasSize(windows);
+    }
+
+    private void recordingsHaveEveryKanban() throws IOException {
+        Path day = folder.resolve("day.jsonl");
+        Path table = folder.resolve("day.csv");
+        assertThat(aionctl.run("get", "kanban", "--service", "press", "--save", day.toString(), "--files")
+                        .exits(0)
+                        .err())
+                .contains("saved 59 kanban", "1 more are left out");
+        aionctl.run("get", "kanban", "--service", "press", "--from", "2d", "--save", table.toString())
+                .exits(0);
+
+        assertThat(folder.resolve("day.jsonl.files/11/a.jpg")).hasContent("picture");
+        List<String> rows = Files.readAllLines(table);
+        assertThat(rows).hasSize(STEPS + 1);
+        assertThat(rows.subList(1, rows.size())).isSorted().allMatch(row -> row.contains(",'=1+1"));
+    }
+
+    @Test
+    void randomRulesGiveTheSameInTheEngineAsOnRabbitMq() {
+        Seeds.once(random -> {
+            for (int first = 0; first < RANDOM_PIPELINES; first += 10) {
+                Instant now = Instant.now();
+                StringBuilder file = new StringBuilder("microservices:\n");
+                for (int i = first; i < first + 10; i++) {
+                    String rule = rule("r" + i, 3, false, now, random, file);
+                    file.append("  source-%d: {nextService: {default: [{name: %s}]}}\n".formatted(i, rule));
+                }
+                apply(file.toString());
+                for (int i = first; i < first + 10; i++) {
+                    // The last hours are quiet, so that no alarm is pending.
+                    send(
+                            "source-" + i,
+                            now,
+                            step -> Kanban.of(Map.of(
+                                    "x",
+                                    step < STEPS - 12 ? random.nextInt(100) : 0,
+                                    "left",
+                                    STEPS - step,
+                                    "line",
+                                    random.nextInt(2))));
+                }
+                int rules = file.toString().split("readyMade").length - 1;
+                assertThat(untilTheSame("--all").out().lines().filter(line -> line.matches(".*finished [1-9].*")))
+                        .hasSizeGreaterThan(rules / 2);
+            }
+        });
+    }
+
+    /** Adds a rule and those behind it to the file, and returns its name. */
+    private static String rule(
+            String name, int depth, boolean behindWindow, Instant now, Random random, StringBuilder file) {
+        int kind = behindWindow ? random.nextInt(2) : random.nextInt(depth == 1 ? 5 : 4);
+        String x = behindWindow ? "x.max" : "x";
+        String settings = switch (kind) {
+            case 0 ->
+                "compute: {set: {y: %s * 0.%d}, key: \"%1$s > 50 ? 'high' : 'low'\"}"
+                        .formatted(x, 1 + random.nextInt(99));
+            case 1 -> "alarm: {when: %s > %d, until: %1$s < 20}".formatted(x, 20 + random.nextInt(60));
+            case 2 -> "compute: {where: left %% %d != 0}".formatted(2 + random.nextInt(3));
+            case 3 ->
+                "window: {every: %dm, wait: %s, fields: {x: [min, max, mean, count]}}"
+                        .formatted(20 * (1 + random.nextInt(3)), waitOffTheClock(now));
+            default -> "alarm: {when: x > %d, for: 30m, by: line}".formatted(random.nextInt(50));
+        };
+        List<String> next = new ArrayList<>();
+        // An alarm's outputs are too rare to keep a window behind it going.
+        for (int i = 0; depth > 1 && kind != 1 && i < 1 + random.nextInt(2); i++) {
+            next.add("{name: " + rule(name + "-" + i, depth - 1, behindWindow || kind == 3, now, random, file) + "}");
+        }
+        String key = kind == 0 && depth == 2 && behindWindow ? "high: [], default" : "default";
+        file.append("  %s: {readyMade: {%s}, nextService: {%s: %s}}\n".formatted(name, settings, key, next));
+        return name;
+    }
+
+    /** A {@code wait} with which each window closes about ten minutes away from now. */
+    private static String waitOffTheClock(Instant now) {
+        return now.getEpochSecond() / 60 % STEP.toMinutes() + 10 + "m";
+    }
+
+    private void apply(String file) {
+        device.apply(file);
+        inEffect.replace(0, inEffect.length(), file);
+        await().atMost(Progress.LIMIT)
+                .until(() -> device.get("/api/topology").path("inPlace").asBoolean());
+    }
+
+    private void send(String source, Instant last, IntFunction<Kanban> kanban) throws Exception {
+        try (Connection connection = device.host().connect();
+                Channel channel = connection.createChannel()) {
+            channel.confirmSelect();
+            for (int step = 0; step < STEPS; step++) {
+                Instant time = last.minus(STEP.multipliedBy(STEPS - 1 - step));
+                Trail trail =
+                        Trail.first(KanbanId.first(Clock.fixed(time, ZoneOffset.UTC)), source, 1, Micros.of(time));
+                channel.basicPublish(
+                        Names.after(source),
+                        Names.afterKey(Kanban.DEFAULT_KEY, 1),
+                        TrailHeaders.write(trail, KanbanCodec.JSON),
+                        KanbanCodec.toJson(kanban.apply(step)));
+            }
+            channel.waitForConfirmsOrDie(Progress.LIMIT.toMillis());
+        }
+    }
+
+    /** The live rules need a while, and the log lacks their outputs until then. */
+    private Aionctl.Result untilTheSame(String... options) {
+        Instant sent = Instant.now();
+        await().atMost(Progress.LIMIT)
+                .until(() -> Instant.parse(device.get("/api/kanban/lag")
+                                .path("storedUntil")
+                                .asString())
+                        .isAfter(sent.plusSeconds(2)));
+        return await().atMost(Progress.LIMIT)
+                .until(() -> tried(inEffect.toString(), options), result -> result.exit() == 0);
+    }
+
+    private Aionctl.Result tried(String file, String... options) throws IOException {
+        Path changed = Files.writeString(folder.resolve("new.yml"), file);
+        List<String> arguments = new ArrayList<>(List.of("try", "-f", changed.toString(), "--since", "24h"));
+        arguments.addAll(List.of(options));
+        return aionctl.run(arguments.toArray(String[]::new));
+    }
+
+    /** Newest first, without receipts. */
+    private List<JsonNode> logged(String service) {
+        return device.get("/api/kanban?limit=1000&service=" + service)
+                .path("kanban")
+                .valueStream()
+                .filter(kanban -> !kanban.path("key").asString().isEmpty())
+                .toList();
+    }
+}
