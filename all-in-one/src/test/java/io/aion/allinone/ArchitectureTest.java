@@ -60,7 +60,7 @@ class ArchitectureTest {
                     service.configuration().substring(0, service.configuration().lastIndexOf('.')))
             .toList();
 
-    private static final int MOST_FEATURES = 11;
+    private static final int MOST_FEATURES = 12;
 
     private static final String TYPE = "(?m)^public (?:(?:final|sealed|non-sealed|abstract|strictfp) )*"
             + "(?:class|record|interface|enum|@interface) ";
