@@ -44,8 +44,15 @@ public record WorkerReport(
      * @param version SHA-256 of the {@code services.yml} in effect
      * @param fromMaster whether that is a part from a master
      * @param secrets names of the files in {@code AION_HOME/secrets}
+     * @param edited whether somebody else than a master has written it last; null from an AION that does not say
+     * @param aionVersion of the AION that runs there; null from one that does not say
      */
-    public record FileStatus(String version, boolean fromMaster, Set<String> secrets) {
+    public record FileStatus(
+            String version,
+            boolean fromMaster,
+            Set<String> secrets,
+            @Nullable Boolean edited,
+            @Nullable String aionVersion) {
 
         public FileStatus {
             Objects.requireNonNull(version);

@@ -75,6 +75,11 @@ public final class Placement {
         return workers;
     }
 
+    /** The microservices as they are written, by name. */
+    Map<String, Node> services() {
+        return services;
+    }
+
     boolean has(String service) {
         return devices.containsKey(service);
     }

@@ -6,6 +6,7 @@ import io.aion.broker.fleet.rollout.RolloutView;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** A master's newest roll-out over HTTP. Each call answers how it stands, or 409 if its state does not allow the call. */
@@ -42,9 +43,16 @@ public final class RolloutController {
         return workers.steer(State.UNDONE);
     }
 
-    /** Gives all workers the change now, without a verdict. */
+    /** Gives all workers the change now. If no kanban has tried it, AION still takes it back when they fail. */
     @PostMapping("/promote")
     public RolloutView promote() {
-        return workers.steer(State.DONE);
+        return workers.steer(State.PROMOTED);
+    }
+
+    /** Chooses the worker that gets each change first, from the next roll-out on. Without a name, AION chooses again. */
+    @PostMapping("/first")
+    public RolloutView first(@RequestParam(defaultValue = "") String worker) {
+        workers.chooseFirst(worker);
+        return workers.rollout();
     }
 }

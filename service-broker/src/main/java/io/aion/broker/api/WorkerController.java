@@ -12,12 +12,17 @@ import io.aion.spring.SecretFiles;
 import io.aion.spring.WorkerReport.Assignment;
 import io.aion.spring.WorkerReport.FileStatus;
 import io.aion.spring.WorkerReport.Roster;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.stream.Stream;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
@@ -31,14 +36,17 @@ public final class WorkerController {
     private final DesiredFile file;
     private final ServicesDir place;
     private final SecretFiles secrets;
+    private final String aionVersion;
 
     public WorkerController(
-            Workers workers, OriginalWorkers original, DesiredFile file, ServicesDir place, AionHome home) {
+            Workers workers, OriginalWorkers original, DesiredFile file, ServicesDir place, AionHome home)
+            throws IOException {
         this.workers = workers;
         this.original = original;
         this.file = file;
         this.place = place;
         secrets = new SecretFiles(home.root().resolve("secrets"));
+        aionVersion = aionVersion();
     }
 
     /** On a master: whether each worker has its part. */
@@ -55,6 +63,18 @@ public final class WorkerController {
         return workers.update(roster);
     }
 
+    /** On a master: keeps a worker at its revision. It gets no part until it is released, and no take-back either. */
+    @PostMapping("/api/workers/{name}/hold")
+    public WorkerStatus hold(@PathVariable String name) {
+        return workers.hold(name, true);
+    }
+
+    /** On a master: ends a hold, so that the worker gets the part that is due. */
+    @PostMapping("/api/workers/{name}/release")
+    public WorkerStatus release(@PathVariable String name) {
+        return workers.hold(name, false);
+    }
+
     /** On a worker: what its master has to know. */
     @GetMapping("/api/file/status")
     public FileStatus status() {
@@ -63,6 +83,20 @@ public final class WorkerController {
                 // If a program was deleted here, or the disk was too full, the master has to send the part again.
                 file.isKept() && place.lacking(file.current().programs()).isEmpty() ? TextVersion.of(text) : "",
                 DevicePart.masterOf(new String(text, StandardCharsets.UTF_8)).isPresent(),
-                secrets.names());
+                secrets.names(),
+                !file.author().via().equals("master"),
+                aionVersion);
+    }
+
+    /** Maven writes it into each jar. */
+    private static String aionVersion() throws IOException {
+        Properties build = new Properties();
+        try (InputStream in =
+                WorkerController.class.getResourceAsStream("/META-INF/maven/io.aion/service-broker/pom.properties")) {
+            if (in != null) {
+                build.load(in);
+            }
+        }
+        return build.getProperty("version", "not packaged");
     }
 }

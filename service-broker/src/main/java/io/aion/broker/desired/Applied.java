@@ -51,8 +51,9 @@ public record Applied(
      *
      * @param name of the worker
      * @param changes empty where only the order or the spelling differs
+     * @param endsEverything whether it runs microservices, and is left without any. A client should ask first
      */
-    public record WorkerChanges(String name, List<Change> changes) {}
+    public record WorkerChanges(String name, List<Change> changes, boolean endsEverything) {}
 
     /** What lies between two files without errors. */
     static Applied between(SplitFile before, SplitFile after, boolean changed, List<Fault> warnings) {
@@ -63,9 +64,10 @@ public record Applied(
             DevicePart was = before.workers().getOrDefault(name, new DevicePart("", ServicesFile.empty(), List.of()));
             boolean runsAny = !was.file().microservices().isEmpty()
                     || !part.file().microservices().isEmpty();
-            if (runsAny && !was.text().equals(part.text())) {
+            if (runsAny && part.errors().isEmpty() && !was.text().equals(part.text())) {
                 List<Change> its = Changes.between(was.file(), part.file());
-                workers.add(new WorkerChanges(name, its));
+                workers.add(
+                        new WorkerChanges(name, its, part.file().microservices().isEmpty()));
                 changes.add(new Change(
                         Change.Kind.ADDED,
                         "device",

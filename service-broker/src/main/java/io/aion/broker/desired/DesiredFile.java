@@ -1,7 +1,6 @@
 package io.aion.broker.desired;
 
 import io.aion.services.Fault;
-import io.aion.services.ProgramPins;
 import io.aion.services.ServicesFile;
 import io.aion.services.split.DevicePart;
 import io.aion.services.split.SplitFile;
@@ -44,7 +43,7 @@ public final class DesiredFile implements Desired, AutoCloseable {
     private boolean takenBack;
     private boolean sawTakeBack;
     private List<Worker> splitFor = List.of();
-    private String revision = "";
+    private volatile Optional<Revision> revision = Optional.empty();
 
     private DesiredFile(
             ServicesSource source,
@@ -106,13 +105,22 @@ public final class DesiredFile implements Desired, AutoCloseable {
     /** The last valid file, after a change of the workers or a take-back has had its effect on it. */
     public synchronized FileInEffect inEffect() {
         followFleet();
-        return new FileInEffect(new String(good, StandardCharsets.UTF_8), revision, split, takenBack);
+        return new FileInEffect(
+                new String(good, StandardCharsets.UTF_8),
+                revision.map(Revision::id).orElse(""),
+                split,
+                takenBack);
     }
 
     /** Splits the file anew if the workers have changed, and goes back to the earlier one if a roll-out has taken it back. */
     public synchronized void followFleet() {
         followWorkers();
         followRollout();
+    }
+
+    /** Who has written the last valid file. */
+    public Author author() {
+        return revision.map(Revision::author).orElse(Author.UNKNOWN);
     }
 
     /** The part of each worker in the last valid file. */
@@ -236,7 +244,7 @@ public final class DesiredFile implements Desired, AutoCloseable {
             if (recalled.own().isPresent()) {
                 split = recalled;
                 good = content;
-                revision = kept.id();
+                revision = Optional.of(kept);
                 return;
             }
         }
@@ -273,7 +281,7 @@ public final class DesiredFile implements Desired, AutoCloseable {
     }
 
     private SplitFile parse(byte[] content) {
-        return ServicesText.parse(content, source.name(), limit, fleet, ProgramPins.sameFile(content, good));
+        return ServicesText.parse(content, source.name(), limit, fleet, new ParsedFile(good, split));
     }
 
     /** Reads the file if it is another one than last time. */

@@ -54,14 +54,12 @@ final class Revisions {
         }
     }
 
-    /** Its id; empty if there is none, or the last good file could not be kept. */
-    String newest() {
+    /** Empty if there is none, or the last good file could not be kept. */
+    Optional<Revision> newest() {
         try {
-            return failure.isEmpty()
-                    ? list().stream().findFirst().map(Revision::id).orElse("")
-                    : "";
+            return failure.isEmpty() ? list().stream().findFirst() : Optional.empty();
         } catch (IOException e) {
-            return "";
+            return Optional.empty();
         }
     }
 

@@ -2,13 +2,17 @@ package io.aion.broker.desired;
 
 import io.aion.services.Fault;
 import io.aion.services.Fault.Severity;
+import io.aion.services.ProgramPins;
 import io.aion.services.ServicesParser;
+import io.aion.services.split.DevicePart;
+import io.aion.services.split.LostWorkersCheck;
 import io.aion.services.split.ServicesSplitter;
 import io.aion.services.split.SplitFile;
 import io.aion.services.yaml.TextEncoding;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What a text would mean. */
 public final class ServicesText {
@@ -37,10 +41,10 @@ public final class ServicesText {
      * Reads a file for this device and its workers.
      *
      * @param limit bytes it may have
-     * @param inEffect whether it is the file in effect. A worker that has joined since may lack a value; that holds up only this
-     *     worker. In a new file it is an error
+     * @param inEffect the file that runs. A worker may lack a value or a secret of it, and is held then. That does not keep the others
+     *     from getting a new file
      */
-    static SplitFile parse(byte[] content, String name, long limit, FleetFacts fleet, boolean inEffect) {
+    static SplitFile parse(byte[] content, String name, long limit, FleetFacts fleet, ParsedFile inEffect) {
         if (content.length > limit) {
             return SplitFile.wrong(List.of(new Fault(
                     Severity.ERROR,
@@ -52,12 +56,37 @@ public final class ServicesText {
         }
         SplitFile split = ServicesSplitter.split(
                 content, name, fleet.workers(), fleet.joined(), () -> ServicesParser.parse(content, name));
+        boolean same = ProgramPins.sameFile(content, inEffect.text());
+        List<Fault> lost = same
+                ? List.of()
+                : LostWorkersCheck.errors(
+                        content, name, fleet.workers(), inEffect.split().workers());
+        if (!lost.isEmpty()) {
+            // The warning at the same place would say less.
+            Stream<Fault> others = split.faults().stream()
+                    .filter(fault -> lost.stream()
+                            .noneMatch(one -> one.line() == fault.line() && one.column() == fault.column()));
+            return SplitFile.wrong(Stream.concat(lost.stream(), others).toList());
+        }
         if (split.own().isEmpty() || !Applied.anyError(split.faults())) {
             return split;
         }
-        return inEffect
+        return same || holdsNoFurtherWorker(split, inEffect.split(), fleet)
                 ? new SplitFile(split.own(), split.ownText(), split.workers(), FileFaults.asWarnings(split.faults()))
                 : SplitFile.wrong(split.faults());
+    }
+
+    /** Whether each error in a worker's part is one that the worker has already. */
+    private static boolean holdsNoFurtherWorker(SplitFile next, SplitFile before, FleetFacts fleet) {
+        return fleet.workers().stream()
+                .filter(worker -> !worker.removed())
+                .allMatch(worker -> errors(before, worker.name()).containsAll(errors(next, worker.name())));
+    }
+
+    private static List<String> errors(SplitFile file, String worker) {
+        return file.workers().get(worker) instanceof DevicePart part
+                ? part.errors().stream().map(Fault::message).toList()
+                : List.of();
     }
 
     /** The same for a revision, which an AION has accepted before. */

@@ -13,17 +13,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** What a master keeps on disk about its fleet: the workers, their programs, and the newest roll-out. */
+/** What a master keeps on disk about its fleet: the workers, their parts and programs, and the newest roll-out. */
 public final class FleetStore implements FleetFacts {
 
     private final WorkerList workers;
-    private final RolloutFile rollouts;
+    private final StoredJson<RolloutState> rollouts;
+    private final StoredJson<PartLedger> ledger;
     private final Programs programs;
 
     /** @param folder {@code AION_HOME/config} */
     public FleetStore(Path folder, Programs programs) {
         workers = new WorkerList(folder);
-        rollouts = new RolloutFile(folder);
+        rollouts = new StoredJson<>(folder.resolve("rollout.json"), RolloutState.class);
+        ledger = new StoredJson<>(folder.resolve("parts.json"), PartLedger.class);
         this.programs = programs;
     }
 
@@ -36,8 +38,12 @@ public final class FleetStore implements FleetFacts {
         return workers;
     }
 
-    RolloutFile rollouts() {
+    StoredJson<RolloutState> rollouts() {
         return rollouts;
+    }
+
+    StoredJson<PartLedger> ledger() {
+        return ledger;
     }
 
     Programs programs() {
@@ -48,6 +54,7 @@ public final class FleetStore implements FleetFacts {
     public void read() {
         workers.read();
         rollouts.synchronize();
+        ledger.synchronize();
     }
 
     @Override
@@ -62,23 +69,27 @@ public final class FleetStore implements FleetFacts {
 
     @Override
     public boolean hasTakenBack() {
-        return rollouts.state() instanceof RolloutState state && state.takenBack();
+        return rollouts.get() instanceof RolloutState state && state.takenBack();
     }
 
     @Override
     public Optional<TakeBack> takeBackOf(byte[] content) {
-        return rollouts.takenBack(content)
+        return takenBack(content)
                 .map(state -> new TakeBack(
                         state.earlier().text(), state.rollout() instanceof Rollout rollout ? rollout.why() : ""));
     }
 
     @Override
     public void tryAgain(byte[] content) {
-        rollouts.takenBack(content).ifPresent(state -> rollouts.replace(state, state.atOnce(state.earlier())));
+        takenBack(content).ifPresent(state -> rollouts.replace(state, state.atOnce(state.earlier())));
     }
 
     @Override
     public ParsedFile pinned(ParsedFile next, ParsedFile inEffect, String name, Function<byte[], SplitFile> parse) {
         return MissingPins.complete(next, inEffect, programs, name, parse);
+    }
+
+    private Optional<RolloutState> takenBack(byte[] content) {
+        return Optional.ofNullable(rollouts.get()).filter(state -> state.tookBack(content));
     }
 }

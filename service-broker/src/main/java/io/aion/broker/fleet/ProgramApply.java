@@ -9,9 +9,12 @@ import io.aion.broker.desired.ServicesText;
 import io.aion.broker.fleet.programs.Programs;
 import io.aion.broker.fleet.programs.Programs.PinnedText;
 import io.aion.broker.fleet.programs.Programs.Unpinned;
+import io.aion.broker.fleet.rollout.RolloutWords;
 import io.aion.services.Fault;
+import io.aion.services.Fault.Severity;
 import io.aion.services.ProgramPins;
 import io.aion.services.split.DevicePart;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -26,11 +29,13 @@ public final class ProgramApply {
     private final DesiredFile file;
     private final DesiredSettings settings;
     private final FleetStore store;
+    private final Workers workers;
 
-    public ProgramApply(DesiredFile file, DesiredSettings settings, FleetStore store) {
+    public ProgramApply(DesiredFile file, DesiredSettings settings, FleetStore store, Workers workers) {
         this.file = file;
         this.settings = settings;
         this.store = store;
+        this.workers = workers;
     }
 
     /**
@@ -66,9 +71,25 @@ public final class ProgramApply {
                         ProgramPins.of(file.text()).keySet());
     }
 
-    private static Applied with(Applied applied, PinnedText pinned) {
-        List<Fault> all = Stream.concat(applied.faults().stream(), pinned.faults().values().stream())
+    private Applied with(Applied applied, PinnedText pinned) {
+        List<Fault> all = Stream.of(applied.faults(), pinned.faults().values(), unknownParts())
+                .flatMap(Collection::stream)
                 .toList();
         return Applied.anyError(all) ? new Applied(false, all) : applied.withFaults(all);
+    }
+
+    /** The plan shows the changes from the master's file, and not from what these workers really run. */
+    private List<Fault> unknownParts() {
+        List<String> names = workers.withUnknownParts();
+        return names.isEmpty()
+                ? List.of()
+                : List.of(new Fault(
+                        Severity.WARNING,
+                        "services.yml",
+                        1,
+                        1,
+                        RolloutWords.names(names) + (names.size() == 1 ? " runs " : " run ") + WorkerHolds.UNKNOWN_PART
+                                + ". A worker keeps it until a file changes that worker",
+                        "to give it its part of this file in any case: aionctl device release NAME"));
     }
 }

@@ -3,6 +3,7 @@ package io.aion.broker.fleet;
 import io.aion.broker.desired.DesiredFile;
 import io.aion.broker.desired.FileInEffect;
 import io.aion.broker.desired.TextVersion;
+import io.aion.broker.fleet.rollout.Activity;
 import io.aion.broker.fleet.rollout.ActivityHistory;
 import io.aion.broker.fleet.rollout.AffectedWorker;
 import io.aion.broker.fleet.rollout.Baseline;
@@ -22,15 +23,17 @@ import io.aion.services.split.DevicePart;
 import io.aion.services.split.SplitFile;
 import io.aion.spring.Problem;
 import io.aion.spring.WorkerReport;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +51,7 @@ final class RolloutOwner {
 
     private final DesiredFile file;
     private final FleetStore store;
+    private final WorkerHolds holds;
     private final boolean staged;
     private final long slotNanos;
     private final Clock clock;
@@ -59,6 +63,7 @@ final class RolloutOwner {
     private SplitFile split = SplitFile.wrong(List.of());
 
     private @Nullable RolloutState planned;
+    private String revisionInEffect = "";
 
     private Map<String, PartChanges.Entry> changes = Map.of();
     private StepVerdict verdict = StepVerdict.NONE;
@@ -70,9 +75,11 @@ final class RolloutOwner {
     private record Watch(List<String> devices, Phase phase, long since) {}
 
     /** @param step shortest time of a step; zero for no roll-outs */
-    RolloutOwner(DesiredFile file, FleetStore store, Duration step, Clock clock, LongSupplier nanos) {
+    RolloutOwner(
+            DesiredFile file, FleetStore store, WorkerHolds holds, Duration step, Clock clock, LongSupplier nanos) {
         this.file = file;
         this.store = store;
+        this.holds = holds;
         staged = step.isPositive();
         slotNanos = Math.max(1, step.toNanos() / ActivityHistory.STEP);
         this.clock = clock;
@@ -86,7 +93,7 @@ final class RolloutOwner {
         reports.forEach((name, report) -> history(name).add(slot, report.file().version(), report.health()));
         followFile();
         boolean due = watch == null || nanos.getAsLong() - judgedAt >= slotNanos / VERDICTS_IN_A_SLOT;
-        if (due && planned instanceof RolloutState state && state.rollout() instanceof Rollout now && now.active()) {
+        if (due && planned instanceof RolloutState state && state.rollout() instanceof Rollout now && now.judged()) {
             advance(state, now);
         }
     }
@@ -99,7 +106,18 @@ final class RolloutOwner {
                 : split.workers().get(worker);
     }
 
-    /** Whether a change for this worker is held back. */
+    /** The id of the revision that {@link #part} is from; may be empty. */
+    String revision(String worker) {
+        return planned != null && waits(worker) ? planned.earlier().revision() : revisionInEffect;
+    }
+
+    WorkerHolds.Target target(String worker) {
+        return new WorkerHolds.Target(
+                planned == null ? "" : planned.inEffect().version(),
+                split.workers().get(worker) instanceof DevicePart part ? part.text() : "");
+    }
+
+    /** Whether this worker's step has yet to come. */
     boolean waits(String worker) {
         return changes.containsKey(worker)
                 && planned instanceof RolloutState state
@@ -118,10 +136,12 @@ final class RolloutOwner {
         return RolloutView.of(
                 now,
                 affected(),
-                now.active() ? verdict : now.verdict(),
+                now.judged() ? verdict : now.verdict(),
                 state.target().revision(),
                 state.earlier().revision(),
-                Duration.ofNanos(left).toSeconds());
+                Duration.ofNanos(left).toSeconds(),
+                split.workers().keySet().stream().filter(this::isHeld).toList(),
+                now.state() == State.RUNNING && hasWaitedLong());
     }
 
     /** See {@link Workers#steer}. */
@@ -129,9 +149,16 @@ final class RolloutOwner {
         if (!(planned instanceof RolloutState state && state.rollout() instanceof Rollout now)) {
             throw Problem.conflict("there is no roll-out; one begins when 'aionctl apply' changes a worker's part");
         }
-        boolean ends = wanted == State.DONE || wanted == State.UNDONE;
+        Instant at = clock.instant();
         if (now.active()) {
-            set(state.with(ends ? now.ended(wanted, verdict, "", clock.instant()) : now.with(wanted)));
+            set(state.with(
+                    switch (wanted) {
+                        case PROMOTED -> RolloutPlan.promote(now, affected(), verdict, at);
+                        case UNDONE -> now.ended(wanted, verdict, "", at);
+                        default -> now.with(wanted);
+                    }));
+        } else if (now.judged() && wanted == State.PROMOTED) {
+            set(state.with(now.ended(now.state(), verdict, "", at)));
         } else if (!now.takenBack() || wanted == State.PAUSED || wanted == State.UNDONE) {
             throw Problem.conflict(
                     now.takenBack()
@@ -139,11 +166,10 @@ final class RolloutOwner {
                             : "the roll-out is done; 'aionctl rollback' takes all devices back");
         } else if (!file.inEffect().replacesTakenBack()) {
             throw Problem.conflict("services.yml no longer holds the change; apply it again");
+        } else if (wanted == State.PROMOTED) {
+            set(state.with(RolloutPlan.promote(now, List.of(), verdict, at).ended(wanted, now.verdict(), "", at)));
         } else {
-            set(
-                    ends
-                            ? state.with(now.ended(wanted, now.verdict(), "", clock.instant()))
-                            : state.atOnce(state.earlier()));
+            set(state.atOnce(state.earlier()));
         }
     }
 
@@ -151,7 +177,7 @@ final class RolloutOwner {
     private void followFile() {
         RolloutState state;
         do {
-            state = store.rollouts().state();
+            state = store.rollouts().get();
         } while (!follow(state, file.inEffect()));
     }
 
@@ -164,10 +190,7 @@ final class RolloutOwner {
         }
         Map<String, DevicePart> parts = inEffect.split().workers();
         if (state != null || !parts.isEmpty()) {
-            Release release = new Release(
-                    TextVersion.of(inEffect.text().getBytes(StandardCharsets.UTF_8)),
-                    inEffect.revision(),
-                    inEffect.text());
+            Release release = new Release(TextVersion.of(inEffect.text()), inEffect.revision(), inEffect.text());
             ReleasePlan plan = plan(release, parts);
             RolloutState next =
                     state == null ? RolloutState.of(release) : plan.next(state, release, verdict, clock.instant());
@@ -178,6 +201,7 @@ final class RolloutOwner {
             changes = plan.changes(next);
         }
         split = inEffect.split();
+        revisionInEffect = inEffect.revision();
         histories.keySet().retainAll(parts.keySet());
         return true;
     }
@@ -207,17 +231,21 @@ final class RolloutOwner {
         new TreeMap<>(histories).forEach((name, history) -> {
             PartChanges.Entry entry = changes.get(name);
             Map<String, Baseline> before = state.baselines().getOrDefault(name, Map.of());
-            // Harm may show late, so earlier steps are still judged. The last step has no others to compare with.
-            boolean judged = step.contains(name) || (entry != null && !now.atLastStep() && now.reaches(name));
-            if (!judged) {
+            if (entry == null || !now.judges(name)) {
                 others.add(new ComparedWorker(name, history, before, false));
-            } else if (entry != null && history.version().equals(entry.version())) {
+            } else if (history.version().equals(entry.version())) {
                 changed.add(
                         new ComparedWorker(name, history, before, entry.change().rewires()));
             }
         });
         worseSince = verdict.worse() ? worseSince : judgedAt;
         verdict = StepVerdict.of(changed, others);
+        if (now.accepted() || hasWaitedLong()) {
+            Set<String> concerned = changes.values().stream()
+                    .flatMap(entry -> entry.toTry().stream())
+                    .collect(Collectors.toSet());
+            verdict = verdict.onlyFailures(concerned);
+        }
         Rollout next = RolloutPlan.next(
                 now,
                 workers,
@@ -231,20 +259,40 @@ final class RolloutOwner {
         }
     }
 
+    private boolean hasWaitedLong() {
+        return watch != null
+                && watch.phase() == Phase.UNTRIED
+                && nanos.getAsLong() - watch.since() >= ActivityHistory.LONGEST_STEP * slotNanos;
+    }
+
+    private boolean isHeld(String worker) {
+        return holds.reason(worker, target(worker)).isPresent();
+    }
+
     private List<AffectedWorker> affected() {
         List<AffectedWorker> all = new ArrayList<>();
         changes.forEach((name, entry) -> {
             WorkerReport report = connected.get(name);
             ActivityHistory history = history(name);
             boolean changed = history.version().equals(entry.version());
+            boolean held = isHeld(name);
             all.add(new AffectedWorker(
                     name,
-                    report != null && !(changed && history.lacksFigures(slot())),
-                    report != null && report.obeys() && !report.refusedVersion().equals(entry.version()),
+                    report != null && !(changed ? history.lacksFigures(slot()) : held),
+                    held,
+                    name.equals(holds.ledger().first()),
+                    report != null
+                            && !held
+                            && report.obeys()
+                            && !report.refusedVersion().equals(entry.version()),
                     changed,
                     history.troubled(),
                     history.idle(),
-                    entry.change().after().microservices().keySet()));
+                    entry.change().after().microservices().keySet(),
+                    entry.toTry().stream()
+                            .collect(Collectors.toMap(
+                                    service -> service,
+                                    service -> changed ? history.sinceChange(service) : Activity.NONE))));
         });
         return all;
     }
@@ -259,7 +307,7 @@ final class RolloutOwner {
             return false;
         }
         if (next.rollout() instanceof Rollout now && !now.step().devices().isEmpty()) {
-            String summary = RolloutWords.summary(now, Phase.DELIVERING);
+            String summary = RolloutWords.summary(now, affected());
             if (now.state() == State.STOPPED) {
                 log.error(summary);
             } else {

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param microservices how many its part has
  * @param ageMs of the health; null without one
  * @param health the last one, also while it is away; null if none has come since this broker started
+ * @param revision id of the master's revision whose part it ran when it last reported; empty if unknown
+ * @param aionVersion of the AION on it; empty if unknown
  * @param original whether it runs the original AION, which has no health and answers no calls
  */
 public record WorkerStatus(
@@ -27,24 +29,20 @@ public record WorkerStatus(
         int microservices,
         @Nullable Long ageMs,
         @Nullable WorkerHealth health,
+        String revision,
+        String aionVersion,
         boolean original) {
 
-    WorkerStatus(
-            String name,
-            String state,
-            String why,
-            int microservices,
-            @Nullable Long ageMs,
-            @Nullable WorkerHealth health) {
-        this(name, state, why, microservices, ageMs, health, false);
-    }
-
     WorkerStatus asOriginal() {
-        return new WorkerStatus(name, state, why, microservices, null, null, true);
+        return new WorkerStatus(name, state, why, microservices, null, null, "", "", true);
     }
 
     WorkerStatus withHealth(WorkerHealth last, Duration age) {
-        return new WorkerStatus(name, state, why, microservices, age.toMillis(), last);
+        return new WorkerStatus(name, state, why, microservices, age.toMillis(), last, revision, aionVersion, original);
+    }
+
+    WorkerStatus running(String itsRevision, String itsAion) {
+        return new WorkerStatus(name, state, why, microservices, ageMs, health, itsRevision, itsAion, original);
     }
 
     enum State {
@@ -68,7 +66,10 @@ public record WorkerStatus(
                     why.isEmpty() || note.isEmpty() ? why + note : why + "; " + note,
                     microservices,
                     null,
-                    null);
+                    null,
+                    "",
+                    "",
+                    false);
         }
     }
 
@@ -79,6 +80,7 @@ public record WorkerStatus(
      * @param version of the part's text
      * @param report the worker's last one since this broker started
      * @param waits whether a roll-out has a newer part for a later step
+     * @param hold why it gets no part for now; empty if it is not held
      */
     static Decision decide(
             Worker worker,
@@ -86,6 +88,7 @@ public record WorkerStatus(
             String version,
             @Nullable WorkerReport report,
             boolean waits,
+            String hold,
             boolean connected) {
         if (worker.removed()) {
             return stay(State.REMOVED, "services.yml still needs it: join it again, or change targetNode");
@@ -102,6 +105,9 @@ public record WorkerStatus(
         }
         boolean has = report != null && report.file().version().equals(version);
         boolean empty = part.file().microservices().isEmpty();
+        if (!hold.isEmpty()) {
+            return stay(connected ? State.HELD : State.AWAY, hold);
+        }
         if (report == null || !connected) {
             return stay(
                     State.AWAY, has && !waits ? "it has its part" : empty ? "" : "it gets its part when it is back");

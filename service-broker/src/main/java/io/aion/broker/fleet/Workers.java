@@ -2,17 +2,19 @@ package io.aion.broker.fleet;
 
 import io.aion.broker.desired.DesiredFile;
 import io.aion.broker.desired.TextVersion;
+import io.aion.broker.fleet.PartLedger.GivenPart;
 import io.aion.broker.fleet.WorkerStatus.Decision;
 import io.aion.broker.fleet.rollout.Rollout;
 import io.aion.broker.fleet.rollout.RolloutView;
 import io.aion.services.split.DevicePart;
 import io.aion.services.split.Worker;
+import io.aion.spring.Problem;
 import io.aion.spring.WorkerHealth;
 import io.aion.spring.WorkerReport;
 import io.aion.spring.WorkerReport.Assignment;
+import io.aion.spring.WorkerReport.FileStatus;
 import io.aion.spring.WorkerReport.Roster;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +22,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +41,7 @@ public final class Workers {
     private final WorkerList workers;
     private final Clock clock;
     private final LongSupplier nanos;
+    private final WorkerHolds holds;
     private final RolloutOwner rollouts;
     private final Map<String, History> histories = new HashMap<>();
     private Roster roster = new Roster(Map.of(), Map.of(), Map.of());
@@ -65,7 +69,8 @@ public final class Workers {
      */
     public Workers(DesiredFile file, FleetStore store, Duration step, Clock clock, LongSupplier nanos) {
         this.nanos = nanos;
-        rollouts = new RolloutOwner(file, store, step, clock, nanos);
+        holds = new WorkerHolds(file, store.ledger());
+        rollouts = new RolloutOwner(file, store, holds, step, clock, nanos);
         this.file = file;
         workers = store.workerList();
         this.clock = clock;
@@ -82,12 +87,17 @@ public final class Workers {
         list(now);
         followRollout();
         Map<String, Assignment> assignments = new TreeMap<>();
+        PartLedger ledger = holds.ledger();
         for (Worker worker : workers.of(false)) {
             History history = history(worker.name());
             WorkerReport report = now.connected().get(worker.name());
             if (report != null) {
                 noteChangeByHand(worker.name(), history, report);
                 history.report = report;
+                holds.observe(
+                        worker.name(),
+                        unknownPart(worker.name(), history, report.file()),
+                        rollouts.target(worker.name()));
                 if (report.health() != null && !report.health().equals(history.health)) {
                     history.health = report.health();
                     history.healthAt = rosterAt;
@@ -98,8 +108,13 @@ public final class Workers {
                 history.assigned = history.version;
                 assignments.put(worker.name(), new Assignment(history.version, history.part.text()));
             }
+            if (decision.send() || (report != null && report.file().version().equals(history.version))) {
+                ledger = ledger.with(worker.name(), new GivenPart(history.version, rollouts.revision(worker.name())));
+            }
             logChange(worker.name(), history, decision);
         }
+        // Before a worker has the part, or a kill would leave it with an unknown one.
+        holds.store(ledger);
         return assignments;
     }
 
@@ -108,23 +123,49 @@ public final class Workers {
         followRollout();
         return workers.of(false).stream()
                 .filter(worker -> !worker.removed() || file.parts().containsKey(worker.name()))
-                .map(worker -> {
-                    History history = history(worker.name());
-                    int count = history.part == null
-                            ? 0
-                            : history.part.file().microservices().size();
-                    WorkerStatus status =
-                            decide(worker, history).status(worker.name(), count, note(worker.name(), history));
-                    return history.health == null
-                            ? status
-                            : status.withHealth(history.health, Duration.ofNanos(nanos.getAsLong() - history.healthAt));
-                })
+                .map(this::status)
                 .toList();
     }
 
-    /** The ids of the programs that this worker may fetch: those of its part. */
+    /**
+     * Holds a worker at its revision, or releases it.
+     *
+     * @throws Problem if there is no such worker
+     */
+    public synchronized WorkerStatus hold(String name, boolean held) {
+        Worker worker = named(name);
+        if (held) {
+            holds.store(holds.ledger().withHold(name, true));
+        } else {
+            holds.release(name);
+        }
+        followRollout();
+        return status(worker);
+    }
+
+    /**
+     * Chooses the worker that gets each change first.
+     *
+     * @param name empty to let AION choose
+     * @throws Problem if there is no such worker
+     */
+    public synchronized void chooseFirst(String name) {
+        holds.store(holds.ledger().withFirst(name.isEmpty() ? name : named(name).name()));
+    }
+
+    /** The workers that run a part which this master never made. */
+    synchronized List<String> withUnknownParts() {
+        return workers.of(false).stream()
+                .map(Worker::name)
+                .filter(holds::runsUnknownPart)
+                .toList();
+    }
+
+    /** The ids of the programs that this worker may fetch: those of its part. A hold thus also ends a fetch that is under way. */
     public synchronized List<String> programs(String worker) {
-        return histories.get(worker) instanceof History history && history.part instanceof DevicePart part
+        return histories.get(worker) instanceof History history
+                        && history.part instanceof DevicePart part
+                        && holds.reason(worker, rollouts.target(worker)).isEmpty()
                 ? List.copyOf(part.file().programs().values())
                 : List.of();
     }
@@ -138,13 +179,48 @@ public final class Workers {
     /**
      * Steers the roll-out for a person.
      *
-     * @param wanted {@code RUNNING} begins anew after a take-back; {@code DONE} gives all workers the change now
-     * @throws io.aion.spring.Problem if the roll-out is in no state for that
+     * @param wanted {@code RUNNING} begins anew after a take-back; {@code PROMOTED} gives all workers the change now
+     * @throws Problem if the roll-out is in no state for that
      */
     public synchronized RolloutView steer(Rollout.State wanted) {
         followRollout();
         rollouts.steer(wanted);
         return rollout();
+    }
+
+    private Worker named(String name) {
+        return workers.of(false).stream()
+                .filter(worker -> worker.name().equals(name) && !worker.removed())
+                .findFirst()
+                .orElseThrow(() -> Problem.notFound(
+                        "'" + name + "' is no worker that has joined this device; 'aionctl get devices' lists them"));
+    }
+
+    private WorkerStatus status(Worker worker) {
+        History history = history(worker.name());
+        int count =
+                history.part == null ? 0 : history.part.file().microservices().size();
+        WorkerStatus status = decide(worker, history).status(worker.name(), count, note(worker.name(), history));
+        if (history.report instanceof WorkerReport report) {
+            status = status.running(
+                    holds.ledger()
+                            .find(worker.name(), report.file().version())
+                            .map(GivenPart::revision)
+                            .orElse(""),
+                    Objects.requireNonNullElse(report.file().aionVersion(), ""));
+        }
+        return history.health == null
+                ? status
+                : status.withHealth(history.health, Duration.ofNanos(nanos.getAsLong() - history.healthAt));
+    }
+
+    /** The version of a part that a master has written, and that this one does not know; else null. */
+    private @Nullable String unknownPart(String worker, History history, FileStatus runs) {
+        boolean edited = Objects.requireNonNullElse(runs.edited(), history.changedByHand != null);
+        boolean known = runs.version().isEmpty()
+                || runs.version().equals(history.version)
+                || holds.ledger().find(worker, runs.version()).isPresent();
+        return runs.fromMaster() && !edited && !known ? runs.version() : null;
     }
 
     private void followRollout() {
@@ -186,7 +262,7 @@ public final class Workers {
         DevicePart part = rollouts.part(worker);
         String text = part == null ? "" : part.text();
         if (history.part == null || !history.part.text().equals(text)) {
-            history.version = TextVersion.of(text.getBytes(StandardCharsets.UTF_8));
+            history.version = TextVersion.of(text);
             history.changedByHand = null;
         }
         history.part = part;
@@ -194,13 +270,20 @@ public final class Workers {
     }
 
     private Decision decide(Worker worker, History history) {
+        String name = worker.name();
+        boolean waits = rollouts.waits(name);
+        // The earlier part, which the others run while they wait, would be a downgrade for it.
+        String untilItsStep = waits && holds.runsUnknownPart(name)
+                ? "until its step of the roll-out, it runs " + WorkerHolds.UNKNOWN_PART
+                : "";
         return WorkerStatus.decide(
                 worker,
                 history.part,
                 history.version,
                 history.report,
-                rollouts.waits(worker.name()),
-                isFresh() && roster.connected().containsKey(worker.name()));
+                waits,
+                holds.reason(name, rollouts.target(name)).orElse(untilItsStep),
+                isFresh() && roster.connected().containsKey(name));
     }
 
     private boolean isFresh() {
@@ -225,9 +308,10 @@ public final class Workers {
                     + ", and gets nothing. On it, delete AION_HOME/devices, set another deviceName, and join."
                     + " If there is only one, it has lost its old connection, and this passes";
         }
-        return history.changedByHand == null
-                ? ""
-                : "was changed by hand at " + history.changedByHand + "; 'aionctl get revisions' there has that file";
+        if (history.changedByHand != null) {
+            return "was changed by hand at " + history.changedByHand + "; 'aionctl get revisions' there has that file";
+        }
+        return worker.equals(holds.ledger().first()) ? "it gets each change first" : "";
     }
 
     private static void logChange(String worker, History history, Decision decision) {

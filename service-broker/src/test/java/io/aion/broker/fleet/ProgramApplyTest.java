@@ -73,7 +73,7 @@ class ProgramApplyTest {
         assertThat(apply(FILE).changed()).isFalse();
 
         write("config/press/run", "two");
-        Applied plan = new ProgramApply(file, settings, fleet).compare(bytes(FILE), false);
+        Applied plan = programApply().compare(bytes(FILE), false);
         assertThat(home.resolve("programs/manifests").toFile().list()).hasSize(2);
         // The text in effect has the old pins, as that of `aionctl get file` has.
         Applied applied = apply(new String(file.text(), StandardCharsets.UTF_8));
@@ -158,7 +158,7 @@ class ProgramApplyTest {
         Files.createSymbolicLink(home.resolve("config/press/loop"), Path.of("."));
         Files.createSymbolicLink(home.resolve("config/press/lost"), Path.of("nothing"));
 
-        Applied refused = new ProgramApply(file, settings, fleet).apply(bytes(FILE), false, _ -> true, Author.UNKNOWN);
+        Applied refused = programApply().apply(bytes(FILE), false, _ -> true, Author.UNKNOWN);
 
         assertThat(refused.faults())
                 .map(Fault::toString)
@@ -215,6 +215,11 @@ class ProgramApplyTest {
         file = DesiredFile.open(settings.file(), settings, fleet, _ -> List.of(), () -> true, Clock.systemUTC());
     }
 
+    private ProgramApply programApply() {
+        return new ProgramApply(
+                file, settings, fleet, new Workers(file, fleet, Duration.ZERO, Clock.systemUTC(), () -> 0));
+    }
+
     private void restartWith(String text) throws IOException {
         close();
         write("config/services.yml", text);
@@ -233,13 +238,13 @@ class ProgramApplyTest {
     }
 
     private Applied apply(String text) throws CannotApply {
-        Applied applied = new ProgramApply(file, settings, fleet).apply(bytes(text), false, _ -> true, Author.UNKNOWN);
+        Applied applied = programApply().apply(bytes(text), false, _ -> true, Author.UNKNOWN);
         assertThat(applied.wrong()).as(applied.faults().toString()).isFalse();
         return applied;
     }
 
     private void rollback(byte[] revision) throws CannotApply {
-        assertThat(new ProgramApply(file, settings, fleet)
+        assertThat(programApply()
                         .apply(revision, true, _ -> true, Author.UNKNOWN)
                         .changed())
                 .isTrue();

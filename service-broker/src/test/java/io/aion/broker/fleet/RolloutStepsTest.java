@@ -47,7 +47,7 @@ class RolloutStepsTest {
         fleet.run(56);
         assertThat(fleet.running("better")).containsExactly("press-02");
         assertThat(fleet.workers().status().getLast().state()).isEqualTo("waiting");
-        fleet.run(60);
+        fleet.run(70);
         assertThat(fleet.running("better")).containsExactly("press-02", "press-03", "press-04");
         fleet.runToEnd();
         assertThat(fleet.rollout().state()).isEqualTo("done");
@@ -80,7 +80,7 @@ class RolloutStepsTest {
         fleet.apply(text("halves"));
         assertThat(fleet.rollout().state()).isEqualTo("running");
         fleet.runToEnd();
-        fleet.workers().steer(State.DONE);
+        fleet.workers().steer(State.PROMOTED);
         assertAllRun("halves");
         assertThat(fleet.file().faults()).isEmpty();
     }
@@ -120,6 +120,34 @@ class RolloutStepsTest {
         assertThat(fleet.running("good")).hasSize(WORKERS - 1);
         fleet.runToEnd();
         assertAllRun("good");
+    }
+
+    @Test
+    void aStopGoesBackToTheLastFileThatPassedAllItsSteps() throws Exception {
+        fleet.apply(text("better"));
+        fleet.runUntil(() -> fleet.running("better").size() == WORKERS);
+
+        fleet.apply(text("givesUp"));
+        fleet.runToEnd();
+
+        assertAllRun("good");
+        fleet.apply(text("better"));
+        fleet.run(4);
+        assertThat(fleet.running("better"))
+                .as("it was never accepted, so it goes in steps")
+                .hasSize(1);
+    }
+
+    @Test
+    void aLastStepWhoseWorkersFallSilentHasNotPassed() throws Exception {
+        fleet.apply(text("better"));
+        fleet.runUntil(() -> fleet.running("better").size() == WORKERS);
+        fleet.run(4);
+        fleet.away.addAll(fleet.rollout().steps().getLast().devices());
+
+        fleet.runToEnd();
+
+        assertThat(fleet.rollout().state()).isEqualTo("stopped");
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.broker.desired.CannotApply;
 import io.aion.broker.fleet.rollout.Evidence;
-import io.aion.broker.fleet.rollout.RolloutView.StepView;
 import io.aion.testing.Seeds;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,6 +90,13 @@ class RolloutVerdictTest {
                 load.micros *= 5;
                 load.errorsPerSecond = 3;
             };
+            fleet.run(400);
+            if (stands) {
+                assertThat(fleet.rollout().state())
+                        .as(fleet.rollout().summary())
+                        .isEqualTo("running");
+                return;
+            }
             assertPasses(fleet);
         });
     }
@@ -101,18 +107,6 @@ class RolloutVerdictTest {
             fleet.apply(text("halves") + "  zfilter: {targetNode: press-*}\n");
             fleet.runToEnd();
             assertThat(fleet.rollout().state()).isEqualTo("done");
-        });
-    }
-
-    @Test
-    void idleDevicesPassAfterFiveMinutesEach() {
-        withFleet(2, (fleet, _) -> {
-            fleet.surroundings = load -> load.perSecond = 0;
-            fleet.run(310);
-            fleet.apply(text("better"));
-
-            assertThat(fleet.runToEnd()).isBetween(600L, 620L);
-            assertThat(fleet.rollout().steps()).extracting(StepView::note).containsOnly("too few kanban to judge");
         });
     }
 

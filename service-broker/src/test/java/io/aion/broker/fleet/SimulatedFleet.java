@@ -27,6 +27,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.springframework.util.FileSystemUtils;
 
 /** A master's broker on real files, with a clock that the test moves. Its workers report what the {@code MODE} in their part would cause. */
 final class SimulatedFleet implements AutoCloseable {
@@ -100,6 +102,14 @@ final class SimulatedFleet implements AutoCloseable {
     @Override
     public void close() {
         file.close();
+    }
+
+    /** Puts a copy of the master's folder back, and starts the master. */
+    void restore(Path backup) throws IOException {
+        close();
+        FileSystemUtils.deleteRecursively(folder);
+        FileSystemUtils.copyRecursively(backup, folder);
+        open();
     }
 
     DesiredFile file() {
@@ -192,7 +202,8 @@ final class SimulatedFleet implements AutoCloseable {
             case "complains" -> load.errorsPerSecond = 5;
             case "crashes" -> load.down = true;
             case "swallows" -> load.swallows = true;
-            case "givesUpLate" -> load.shareGivenUp = seconds - press.changedAt > 70 ? 0.3 : 0;
+            case "givesUpLate" -> load.shareGivenUp = seconds - press.changedAt > 80 ? 0.3 : 0;
+            case "failsAll" -> load.shareGivenUp = 1;
             case "endsRabbitMq" -> load.hasFigures = false;
             default -> {}
         }
@@ -208,22 +219,26 @@ final class SimulatedFleet implements AutoCloseable {
         }
         // A program that is ended prints a stack trace.
         press.errors += events(load.errorsPerSecond) + (seconds - press.changedAt == REPORT_SECONDS ? 50 : 0);
-        WorkerHealth.Service service = new WorkerHealth.Service(
-                "press",
-                "running",
-                load.down ? "down" : "",
-                "its reason",
-                0,
-                press.handled,
-                press.sent,
-                press.givenUp,
-                press.micros,
-                0,
-                press.errors);
+        // A filter, where the part has one, sees what press sees.
+        List<WorkerHealth.Service> services = Stream.of("press", "zfilter")
+                .filter(name -> name.equals("press") || press.text.contains(name))
+                .map(name -> new WorkerHealth.Service(
+                        name,
+                        "running",
+                        load.down ? "down" : "",
+                        "its reason",
+                        0,
+                        press.handled,
+                        press.sent,
+                        press.givenUp,
+                        press.micros,
+                        0,
+                        press.errors))
+                .toList();
         return new WorkerReport(
                 1,
                 new MasterAddress("office", "127.0.0.1", 11_012),
-                new FileStatus(press.version, !press.version.isEmpty(), Set.of()),
+                new FileStatus(press.version, !press.version.isEmpty(), Set.of(), false, "1.2"),
                 true,
                 press.refused,
                 "disk full",
@@ -240,7 +255,7 @@ final class SimulatedFleet implements AutoCloseable {
                         0,
                         0,
                         press.givenUp,
-                        List.of(service)));
+                        services));
     }
 
     /** In the time of one report, if they come at random times. */

@@ -72,7 +72,12 @@ class WorkerPartsTest {
         assertThat(states()).containsExactly("press-1 pending", "press-2 pending", "press-3 held");
         assertThat(workers.status().getLast().why()).contains("line 4: 'press-3' has no value 'plc'");
         assertThat(file.compare(bytes(FILE)).wrong()).isFalse();
-        assertThat(file.compare(bytes(FILE + "  more: {}\n")).wrong()).isTrue();
+        Applied other = file.compare(bytes(FILE.replace("plc: a", "plc: c")));
+        assertThat(other.wrong()).as("a change for another worker").isFalse();
+        assertThat(other.workers()).extracting(Applied.WorkerChanges::name).containsExactly("press-1");
+        assertThat(file.compare(bytes(FILE.replace("{plc: b}", "{}"))).wrong())
+                .as("a further worker lacks it")
+                .isTrue();
         assertThat(file.revisions()).hasSize(1);
         ServicesView others = new ServicesView(folder.resolve("services.yml"));
         others.look();
@@ -142,7 +147,7 @@ class WorkerPartsTest {
 
         assertThat(update()).containsOnlyKeys("press-1");
         assertThat(workers.status())
-                .containsExactly(new WorkerStatus("press-1", "refused", "disk full", 1, null, null));
+                .containsExactly(new WorkerStatus("press-1", "refused", "disk full", 1, null, null, "", "", false));
         apply(FILE.replace("plc: a", "plc: c"));
         assertThat(states()).containsExactly("press-1 pending");
         take("press-1");
@@ -163,6 +168,36 @@ class WorkerPartsTest {
 
         connect("press-2");
         assertThat(states()).containsExactly("press-2 pending");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pres-*", "Press-*", "press_*", "pres-1", "pres-*, renamedFrom: press"})
+    void aSlipInTargetNodeEndsNoMicroservice(String slip) throws Exception {
+        connect("press-1");
+        connect("press-2");
+        String text = "microservices:\n  recorder: {}\n  check: {targetNode: press-*}\n  %s: {targetNode: %s}\n";
+        apply(text.formatted("press", "press-*"));
+
+        Applied applied = file.apply(bytes(text.formatted(slip.contains("renamed") ? "stamp" : "press", slip)));
+
+        assertThat(applied.wrong()).isTrue();
+        assertThat(applied.faults())
+                .singleElement()
+                .satisfies(fault -> assertThat(fault.line()).isEqualTo(4));
+        assertThat(part("press-2").text()).contains("press:");
+    }
+
+    @Test
+    void thePlanNamesEachWorkerThatIsLeftWithNothing() throws Exception {
+        connect("press-1");
+        connect("press-2");
+        apply("microservices: {press: {targetNode: press-*}}");
+
+        assertThat(apply("microservices: {press: {targetNode: press-1*}, later: {targetNode: oven-*}}")
+                        .workers())
+                .filteredOn(Applied.WorkerChanges::endsEverything)
+                .extracting(Applied.WorkerChanges::name)
+                .containsExactly("press-2");
     }
 
     @Test
@@ -195,7 +230,7 @@ class WorkerPartsTest {
     }
 
     private void report(String worker, String version, String refused) {
-        FileStatus status = new FileStatus(version, !version.equals("own"), Set.of());
+        FileStatus status = new FileStatus(version, !version.equals("own"), Set.of(), false, null);
         MasterAddress master = new MasterAddress("office", "127.0.0.1", 11_012);
         connected.put(
                 worker, new WorkerReport(1, master, status, true, refused, refused.isEmpty() ? "" : "disk full", null));

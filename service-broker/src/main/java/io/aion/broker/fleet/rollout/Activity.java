@@ -22,7 +22,11 @@ public record Activity(
         long errorLines,
         double downSeconds) {
 
-    static final Activity NONE = new Activity(0, 0, 0, 0, 0, 0, 0, 0);
+    /** With so many, a halved rate or a tenth given up stands out from chance. */
+    static final int ENOUGH_KANBAN = 100;
+
+    /** Before the first report. */
+    public static final Activity NONE = new Activity(0, 0, 0, 0, 0, 0, 0, 0);
 
     Activity plus(Activity other) {
         return new Activity(

@@ -35,6 +35,9 @@ public final class ActivityHistory {
     private static final Set<String> DOWN = Set.of("down", "crashing");
 
     private final Map<String, NavigableMap<Long, Activity>> slots = new HashMap<>();
+    /** Sums that outlast the slots, for kanban that are hours apart. They leave out what the earlier instance may have done. */
+    private final Map<String, Activity> sinceChange = new HashMap<>();
+
     private final Map<String, Long> firstKanban = new HashMap<>();
     private String version = "";
     private long changedAt;
@@ -51,6 +54,7 @@ public final class ActivityHistory {
             version = runs;
             changedAt = slot;
             slots.clear();
+            sinceChange.clear();
             firstKanban.clear();
         }
         if (health == null || !health.complete()) {
@@ -90,7 +94,11 @@ public final class ActivityHistory {
 
     private void put(long slot, String service, Activity activity) {
         slots.computeIfAbsent(service, _ -> new TreeMap<>()).merge(slot, activity, Activity::plus);
-        if (activity.kanban() > 0 && slot >= changedAt + ENDING) {
+        if (slot < changedAt + ENDING) {
+            return;
+        }
+        sinceChange.merge(service, activity, Activity::plus);
+        if (activity.kanban() > 0) {
             firstKanban.putIfAbsent(service, slot);
         }
     }
@@ -117,6 +125,11 @@ public final class ActivityHistory {
     /** Whether its figures have ceased for more than a step, as when its RabbitMQ is down. */
     public boolean lacksFigures(long slot) {
         return last != null && slot - lastAt > STEP;
+    }
+
+    /** All that a microservice has done since its restart for the present part, however long ago that was. */
+    public Activity sinceChange(String service) {
+        return sinceChange.getOrDefault(service, Activity.NONE);
     }
 
     long changedAt() {

@@ -1,10 +1,13 @@
 package io.aion.broker.fleet.rollout;
 
 import io.aion.services.ServicesFile;
+import io.aion.services.change.Change;
+import io.aion.services.change.Changes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -27,6 +30,19 @@ public record PartChange(ServicesFile before, ServicesFile after) {
     /** Whether it gets other microservices, edges or intervals. */
     public boolean rewires() {
         return !wiring(before).equals(wiring(after));
+    }
+
+    /**
+     * The microservices that kanban must try: those that are new, or get another program, setting or edge. If the change concerns none
+     * of them, any kanban on the device tries it.
+     */
+    Set<String> toTry() {
+        Set<String> names = Changes.between(before, after).stream()
+                .filter(change -> Set.of("microservice", "edge").contains(change.subject()))
+                .map(Change::name)
+                .filter(after.microservices()::containsKey)
+                .collect(Collectors.toCollection(TreeSet::new));
+        return names.isEmpty() && !after.microservices().isEmpty() ? Set.of(ActivityHistory.DEVICE) : names;
     }
 
     private static Set<List<String>> incoming(ServicesFile part) {

@@ -3,9 +3,9 @@ package io.aion.broker.fleet.rollout;
 import io.aion.broker.desired.TextVersion;
 import io.aion.services.split.DevicePart;
 import io.aion.services.split.Worker;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The workers whose part differs between two files. A first part is no such change: there is nothing that it could harm. */
@@ -16,8 +16,9 @@ public final class PartChanges {
      *
      * @param earlier the part that the worker keeps until its turn
      * @param version of the new part
+     * @param toTry see {@link PartChange#toTry}
      */
-    public record Entry(DevicePart earlier, String version, PartChange change) {}
+    public record Entry(DevicePart earlier, String version, PartChange change, Set<String> toTry) {}
 
     private PartChanges() {}
 
@@ -32,8 +33,9 @@ public final class PartChanges {
                     && !was.file().microservices().isEmpty()
                     && part.errors().isEmpty()
                     && !was.text().equals(part.text())) {
-                String version = TextVersion.of(part.text().getBytes(StandardCharsets.UTF_8));
-                all.put(worker.name(), new Entry(was, version, new PartChange(was.file(), part.file())));
+                String version = TextVersion.of(part.text());
+                PartChange change = new PartChange(was.file(), part.file());
+                all.put(worker.name(), new Entry(was, version, change, change.toTry()));
             }
         }
         return all;

@@ -5,7 +5,6 @@ import io.aion.broker.fleet.rollout.Rollout.State;
 import io.aion.broker.fleet.rollout.RolloutState.Release;
 import io.aion.services.split.DevicePart;
 import io.aion.services.split.Worker;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -37,8 +36,8 @@ public record ReleasePlan(
         if (release.version().equals(state.inEffect().version())) {
             return state;
         }
-        if (state.rollout() instanceof Rollout rollout && rollout.active()) {
-            if (release.version().equals(state.earlier().version())) {
+        if (state.rollout() instanceof Rollout rollout && rollout.judged()) {
+            if (rollout.active() && release.version().equals(state.earlier().version())) {
                 return state.with(rollout.ended(State.UNDONE, verdict, "", now));
             }
             if (texts(state.target()).equals(texts(release))) {
@@ -48,9 +47,9 @@ public record ReleasePlan(
         return begin(state, release, now);
     }
 
-    /** The workers that an active roll-out changes; else none. */
+    /** The workers that the roll-out changes, while it is judged; else none. */
     public Map<String, PartChanges.Entry> changes(RolloutState state) {
-        return state.active() ? changes(state.earlier(), state.target()) : Map.of();
+        return state.judged() ? changes(state.earlier(), state.target()) : Map.of();
     }
 
     private RolloutState begin(RolloutState state, Release release, Instant now) {
@@ -71,7 +70,7 @@ public record ReleasePlan(
         Map<String, DevicePart> earlier = parts.apply(state.base());
         histories.forEach((name, history) -> {
             boolean runsEarlier = earlier.get(name) instanceof DevicePart part
-                    && history.version().equals(TextVersion.of(part.text().getBytes(StandardCharsets.UTF_8)));
+                    && history.version().equals(TextVersion.of(part.text()));
             if (runsEarlier && (history.isLongEnough() || !baselines.containsKey(name))) {
                 baselines.put(name, history.baselines());
             }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param verdict on that step, as it was when the roll-out ended
  * @param why it was stopped, for a person; else empty
  * @param startedAt when it began
- * @param endedAt null while it is active
+ * @param endedAt null while AION judges it. That outlasts the last step if too few kanban have come
  */
 public record Rollout(
         State state,
@@ -25,11 +25,12 @@ public record Rollout(
         Instant startedAt,
         @Nullable Instant endedAt) {
 
-    /** {@code STOPPED} by AION, {@code UNDONE} by a person. */
+    /** {@code DONE} and {@code STOPPED} by AION, {@code PROMOTED} and {@code UNDONE} by a person. */
     public enum State {
         RUNNING,
         PAUSED,
         DONE,
+        PROMOTED,
         STOPPED,
         UNDONE
     }
@@ -42,7 +43,11 @@ public record Rollout(
      * @param devices empty until it begins
      * @param note for a person; may be empty
      */
-    public record Step(String name, int size, List<String> devices, String note) {}
+    public record Step(String name, int size, List<String> devices, String note) {
+
+        /** The note of a step that a person has promoted. */
+        static final String PROMOTED = "promoted without a verdict";
+    }
 
     /**
      * No worker changes before {@link RolloutPlan#next}.
@@ -65,7 +70,17 @@ public record Rollout(
         return new Rollout(State.RUNNING, steps, 0, StepVerdict.NONE, "", now, null);
     }
 
-    /** Whether it has not ended. */
+    /** Whether AION still takes the change back if it does harm. */
+    public boolean judged() {
+        return endedAt == null;
+    }
+
+    /** Whether it has passed all its steps, or a person has let it skip them. */
+    public boolean accepted() {
+        return state == State.DONE || state == State.PROMOTED;
+    }
+
+    /** Whether a step is under way. */
     public boolean active() {
         return state == State.RUNNING || state == State.PAUSED;
     }
@@ -85,17 +100,22 @@ public record Rollout(
         return atLastStep() || steps.stream().anyMatch(step -> step.devices().contains(worker));
     }
 
+    /** Whether this worker's figures count for the verdict. Harm may show late, so earlier steps do, until the last one needs them as the others. */
+    public boolean judges(String worker) {
+        return step().devices().contains(worker) || (reaches(worker) && (!atLastStep() || state == State.PROMOTED));
+    }
+
     /** The current one. */
     public Step step() {
         return steps.get(current);
     }
 
-    /** @param next {@code RUNNING} or {@code PAUSED} */
+    /** In another state, and still judged. */
     public Rollout with(State next) {
         return new Rollout(next, steps, current, verdict, why, startedAt, endedAt);
     }
 
-    /** @param end {@code DONE}, {@code STOPPED} or {@code UNDONE} */
+    /** In its last state, and no longer judged. */
     public Rollout ended(State end, StepVerdict last, String reason, Instant now) {
         return new Rollout(end, steps, current, last, reason, startedAt, now);
     }

@@ -1,8 +1,9 @@
 package io.aion.broker.fleet.rollout;
 
-import io.aion.broker.fleet.rollout.Rollout.State;
+import io.aion.services.ProgramPins;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -51,9 +52,24 @@ public record RolloutState(
         return rollout != null && rollout.active();
     }
 
+    /** Whether AION still takes the target back if it does harm. */
+    public boolean judged() {
+        return rollout != null && rollout.judged();
+    }
+
     /** Whether the target is not in effect, although services.yml may hold it. */
     public boolean takenBack() {
         return rollout != null && rollout.takenBack();
+    }
+
+    /** Whether a file with this content was taken back. One that was changed on the disk may lack pins there. */
+    public boolean tookBack(byte[] content) {
+        return takenBack()
+                && !Arrays.equals(earlier.bytes(), content)
+                && ProgramPins.sameFile(target.bytes(), content)
+                && ProgramPins.of(target.bytes())
+                        .entrySet()
+                        .containsAll(ProgramPins.of(content).entrySet());
     }
 
     /** What the master itself runs. */
@@ -61,11 +77,9 @@ public record RolloutState(
         return takenBack() ? earlier : target;
     }
 
-    /** What a further change starts from. A roll-out at its last step counts as done, or most workers would change back and forth. */
+    /** What a further change starts from, and goes back to if it does harm: the last release that was accepted. */
     public Release base() {
-        return rollout == null || rollout.state() == State.DONE || (rollout.active() && rollout.atLastStep())
-                ? target
-                : earlier;
+        return rollout == null || rollout.accepted() ? target : earlier;
     }
 
     /** Whether going to this release is a rollback, which needs no roll-out. */

@@ -12,17 +12,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * The answer to {@code GET /api/rollout}.
  *
- * @param state {@code none}, or a {@link Rollout.State} in lower case
+ * @param state {@code none}, or a {@link Rollout.State} in lower case. A promoted roll-out is {@code done}
  * @param summary for a person
  * @param revision id of the new file
  * @param previous id of the file that a stop goes back to
  * @param startedAt null without a roll-out
- * @param endedAt null until then
+ * @param endedAt null while AION judges it, which may outlast {@code done}
  * @param secondsLeft until the current step may end
  * @param steps in their order
  * @param evidence the worse figures first
  * @param givenUp kanban since the change, by device
  * @param away affected workers that are not connected
+ * @param held workers that keep their part, whatever the roll-out does
+ * @param untried whether the step has waited for kanban for as long as a step lasts at most. It goes on waiting
  */
 public record RolloutView(
         String state,
@@ -35,13 +37,15 @@ public record RolloutView(
         List<StepView> steps,
         List<Evidence> evidence,
         Map<String, Long> givenUp,
-        List<String> away) {
+        List<String> away,
+        List<String> held,
+        boolean untried) {
 
     /** While the last change has needed none. */
-    public static final RolloutView NONE =
-            new RolloutView("none", "", "", "", null, null, 0, List.of(), List.of(), Map.of(), List.of());
+    public static final RolloutView NONE = new RolloutView(
+            "none", "", "", "", null, null, 0, List.of(), List.of(), Map.of(), List.of(), List.of(), false);
 
-    /** @param state {@code waiting}, {@code running}, {@code passed} or {@code stopped} */
+    /** @param state {@code waiting}, {@code running}, {@code passed}, {@code skipped} or {@code stopped} */
     public record StepView(String name, String state, int size, List<String> devices, String note) {}
 
     /** @param verdict on the current step */
@@ -51,15 +55,17 @@ public record RolloutView(
             StepVerdict verdict,
             String revision,
             String previous,
-            long secondsLeft) {
+            long secondsLeft,
+            List<String> held,
+            boolean untried) {
         List<StepView> steps = new ArrayList<>();
         for (Step step : rollout.steps()) {
             steps.add(
                     new StepView(step.name(), state(rollout, steps.size()), step.size(), step.devices(), step.note()));
         }
         return new RolloutView(
-                rollout.state().name().toLowerCase(Locale.ROOT),
-                RolloutWords.summary(rollout, RolloutPlan.phase(rollout, workers)),
+                rollout.accepted() ? "done" : rollout.state().name().toLowerCase(Locale.ROOT),
+                RolloutWords.summary(rollout, workers),
                 revision,
                 previous,
                 rollout.startedAt(),
@@ -69,12 +75,18 @@ public record RolloutView(
                 verdict.evidence(),
                 verdict.givenUp(),
                 workers.stream()
-                        .filter(worker -> !worker.connected())
+                        .filter(worker -> !worker.connected() && !worker.held())
                         .map(AffectedWorker::name)
-                        .toList());
+                        .toList(),
+                held,
+                untried);
     }
 
     private static String state(Rollout rollout, int step) {
+        if (rollout.steps().get(step).note().equals(Step.PROMOTED)
+                && (step < rollout.current() || rollout.accepted())) {
+            return "skipped";
+        }
         if (step < rollout.current() || rollout.state() == State.DONE) {
             return "passed";
         }

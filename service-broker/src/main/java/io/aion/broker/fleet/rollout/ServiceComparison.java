@@ -1,5 +1,7 @@
 package io.aion.broker.fleet.rollout;
 
+import static io.aion.broker.fleet.rollout.Activity.ENOUGH_KANBAN;
+
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -16,9 +18,6 @@ import org.jspecify.annotations.Nullable;
  * workers have moved since. The limits are wide because AION looks every second, at every microservice.
  */
 final class ServiceComparison {
-
-    /** With so many, a halved rate or a tenth given up stands out from chance. */
-    private static final int ENOUGH_KANBAN = 100;
 
     private static final int DEVIATIONS = 5;
     private static final double LOWEST_RATE = 0.7;
@@ -60,9 +59,13 @@ final class ServiceComparison {
         return settled(_ -> true).now().kanban() >= ENOUGH_KANBAN;
     }
 
-    /** Counts from the change on: a restart gives up no kanban. */
+    /** Counts from the change on: a restart gives up no kanban. Where the last minutes had few kanban, those before count too. */
     Optional<Evidence> givenUp() {
-        Sides own = whole();
+        Sides own = sides(changed, worker -> {
+            Activity recent = worker.history().all(service);
+            Activity total = worker.history().sinceChange(service);
+            return recent.kanban() < ENOUGH_KANBAN && total.seconds() > recent.seconds() ? total : recent;
+        });
         Sides rest = othersSinceChange();
         ToDoubleFunction<Activity> kanban = activity -> activity.kanban() + activity.givenUp();
         double count = kanban.applyAsDouble(own.now());

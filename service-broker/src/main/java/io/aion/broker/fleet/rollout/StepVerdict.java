@@ -58,6 +58,22 @@ public record StepVerdict(List<Evidence> evidence, boolean enough, Map<String, L
                 List.copyOf(evidence), !busy.isEmpty() && busy.stream().allMatch(ServiceComparison::enough), givenUp);
     }
 
+    /**
+     * Only the figures that still mean something hours after the change. A rate or a time differs between shifts, and a microservice that
+     * did not change fails for reasons of its own.
+     *
+     * @param changed names of the microservices that the change concerns
+     */
+    public StepVerdict onlyFailures(Set<String> changed) {
+        return new StepVerdict(
+                evidence.stream()
+                        .filter(one -> one.figure().equals("givenUp")
+                                || (one.figure().equals("restarts") && changed.contains(one.microservice())))
+                        .toList(),
+                enough,
+                givenUp);
+    }
+
     /** Whether the change does harm. The first evidence then says how. */
     public boolean worse() {
         return !evidence.isEmpty() && evidence.getFirst().worse();

@@ -17,6 +17,7 @@ import io.aion.broker.desired.DesiredSettings;
 import io.aion.broker.fleet.FleetStore;
 import io.aion.broker.fleet.OriginalWorkers;
 import io.aion.broker.fleet.ProgramApply;
+import io.aion.broker.fleet.Workers;
 import io.aion.services.Fault;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -110,7 +111,8 @@ class OriginalToolsTest {
         server = new OriginalServer(
                 new InetSocketAddress("127.0.0.1", 0),
                 file,
-                new ProgramApply(file, settings, store),
+                new ProgramApply(
+                        file, settings, store, new Workers(file, store, Duration.ZERO, Clock.systemUTC(), () -> 0)),
                 workers,
                 List::of,
                 acts::get);

@@ -8,35 +8,29 @@ import io.aion.broker.fleet.rollout.RolloutState.Release;
 import io.aion.broker.fleet.rollout.StepVerdict;
 import io.aion.services.ProgramPins;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class RolloutFileTest {
+class RolloutStateTest {
 
     /** Else the file on the disk would take effect again after each stop, and harm the next worker. */
     @Test
-    void aFileThatWasTakenBackIsKnownWithAnyOfItsPins(@TempDir Path folder) {
+    void aFileThatWasTakenBackIsKnownWithAnyOfItsPins() {
         byte[] written = "microservices: {a: {}, b: {}}".getBytes(StandardCharsets.UTF_8);
         String one = "1".repeat(64);
         byte[] pinned = ProgramPins.with(written, Map.of("./a", one, "./b", one));
         Rollout stopped = Rollout.begin(2, false, Instant.EPOCH)
                 .ended(Rollout.State.STOPPED, StepVerdict.NONE, "harm", Instant.EPOCH);
-        RolloutFile file = new RolloutFile(folder);
 
-        file.replace(
-                null,
-                RolloutState.of(new Release("1", "1", "microservices: {}\n"))
-                        .rollingOut(
-                                new Release("2", "2", new String(pinned, StandardCharsets.UTF_8)), stopped, Map.of()));
+        RolloutState state = RolloutState.of(new Release("1", "1", "microservices: {}\n"))
+                .rollingOut(new Release("2", "2", new String(pinned, StandardCharsets.UTF_8)), stopped, Map.of());
 
-        assertThat(file.takenBack(written)).isPresent();
-        assertThat(file.takenBack(ProgramPins.with(written, Map.of("./a", one))))
-                .isPresent();
-        assertThat(file.takenBack(ProgramPins.with(written, Map.of("./a", "2".repeat(64)))))
+        assertThat(state.tookBack(written)).isTrue();
+        assertThat(state.tookBack(ProgramPins.with(written, Map.of("./a", one))))
+                .isTrue();
+        assertThat(state.tookBack(ProgramPins.with(written, Map.of("./a", "2".repeat(64)))))
                 .as("with a corrected program")
-                .isEmpty();
+                .isFalse();
     }
 }

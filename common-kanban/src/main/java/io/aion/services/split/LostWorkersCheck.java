@@ -1,0 +1,63 @@
+package io.aion.services.split;
+
+import io.aion.services.Fault;
+import io.aion.services.Faults;
+import io.aion.services.Spelling;
+import io.aion.services.shape.ShapeReader;
+import io.aion.services.yaml.YamlNodes;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import org.yaml.snakeyaml.nodes.Node;
+
+/**
+ * Finds a slip in {@code targetNode} that would end a microservice on all its workers at once. No roll-out could catch that: a
+ * microservice that is gone shows no harm.
+ */
+public final class LostWorkersCheck {
+
+    private LostWorkersCheck() {}
+
+    /**
+     * An error for each microservice that workers run, and whose {@code targetNode} is now a group without workers, or nearly the name of one of
+     * its workers.
+     *
+     * @param content of the new file, in UTF-8
+     * @param running each worker's part of the file in effect
+     */
+    public static List<Fault> errors(
+            byte[] content, String fileName, Collection<Worker> workers, Map<String, DevicePart> running) {
+        Faults faults = new Faults(fileName);
+        if (!running.isEmpty()) {
+            ServicesSplitter.read(content).ifPresent(document -> {
+                Node root = YamlNodes.merged(document.root(), new Faults(fileName));
+                Placement placement = new Placement(root, workers);
+                placement.services().forEach((name, service) -> check(name, service, placement, running, faults));
+            });
+        }
+        return faults.inOrder();
+    }
+
+    private static void check(
+            String name, Node service, Placement placement, Map<String, DevicePart> running, Faults faults) {
+        List<String> names = List.of(name, YamlNodes.textAt(service, "renamedFrom"));
+        List<String> before = running.entrySet().stream()
+                .filter(part -> names.stream().anyMatch(part.getValue().file().microservices()::containsKey))
+                .map(Map.Entry::getKey)
+                .toList();
+        String target = YamlNodes.textAt(service, Placement.TARGET_NODE);
+        List<String> after = placement.devicesOf(name);
+        boolean misspelt = after.contains(Placement.MASTER)
+                && !target.isEmpty()
+                && !target.equals(placement.masterName())
+                && Spelling.nearest(target, before).isPresent();
+        if (!before.isEmpty() && (after.isEmpty() || misspelt)) {
+            faults.error(
+                    ShapeReader.at(
+                            YamlNodes.find(service, Placement.TARGET_NODE).orElse(service)),
+                    "no worker matches '" + target + "', so this would end '" + name + "' on " + before.getFirst()
+                            + (before.size() > 1 ? " and " + (before.size() - 1) + " more" : ""),
+                    "correct targetNode. If it is meant so, first apply the file without this microservice");
+        }
+    }
+}
