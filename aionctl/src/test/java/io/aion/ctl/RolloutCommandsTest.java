@@ -33,6 +33,21 @@ class RolloutCommandsTest extends CommandTest {
     }
 
     @Test
+    void statusDoesNotCallAnUntriedChangeDone() {
+        aion.on("GET /api/rollout", 200, RUNNING)
+                .on(
+                        "GET /api/rollout",
+                        200,
+                        RUNNING.replace("\"previous\"", "\"untried\":true,\"held\":[\"press-4\"],\"previous\""));
+
+        CommandResult run = run("rollout", "status");
+
+        assertThat(run.code()).isEqualTo(8);
+        assertThat(run.out()).contains("keeps what it runs: press-4");
+        assertThat(run.err()).contains("aionctl rollout promote");
+    }
+
+    @Test
     void statusNeedNotWaitAndNeedsNoRollOut() {
         assertThat(run("rollout", "status").out()).startsWith("There is no roll-out.");
         aion.on("GET /api/rollout", 200, RUNNING);

@@ -49,6 +49,18 @@ class WorkerCommandsTest extends CommandTest {
     }
 
     @Test
+    void aHeldWorkerShowsItsRevisionAndItsAion() {
+        String held = """
+                {"name":"press-1","state":"held","why":"a person holds it","revision":"20260131T134300123Z-0a.yml","aionVersion":"1.2.0"}""";
+        aion.on("POST /api/workers/press-1/hold", 200, held)
+                .on("GET /api/devices", 200, "[]")
+                .on("GET /api/workers", 200, "[" + held + "]");
+
+        assertThat(run("device", "hold", "press-1").out()).isEqualTo("press-1: held (a person holds it)\n");
+        assertThat(run("get", "devices").out()).containsPattern("press-1 +held +20260131T134300 +1.2.0");
+    }
+
+    @Test
     void aNewDeviceGetsItsNameBeforeItJoins() {
         aion.on("GET /api/services", 200, "[]")
                 .on("PUT /api/file", 200, "{\"changed\":true}")

@@ -68,6 +68,7 @@ class WorkersTest {
             aHarmfulChangeIsTakenBackFromOneWorker(master, one, two, file);
             String changed = file.replace("10.0.4.2", "10.0.4.9");
             aChangeReachesOnlyItsWorker(master, one, two, changed);
+            aHeldWorkerKeepsItsPart(master, two, changed);
             aChangeByHandIsUndone(master, one);
             aWorkerThatWasAwayGetsItsPartOnlyWhileItObeys(master, one, changed.replace("10.0.4.1", "10.0.4.8"));
         }
@@ -155,6 +156,25 @@ class WorkersTest {
         assertThat(two.text("/api/file")).contains("10.0.4.9", "${secret:plc}");
         assertThat(revisions(one)).isEqualTo(before);
         assertThat(before.path(0).path("author").path("via").asString()).isEqualTo("master");
+    }
+
+    /** No kanban ever reaches gauge, so its change waits for a person. */
+    private void aHeldWorkerKeepsItsPart(Device master, Device two, String file) throws IOException {
+        soon().until(() ->
+                master.get("/api/rollout").path("summary").asString().contains("waits for kanban to try gauge"));
+        master.aionctl().run("rollout", "promote", PATIENCE).exits(0);
+        master.aionctl().run("device", "hold", "press-2", PATIENCE).exits(0);
+        assertThat(apply(master, file.replace("10.0.4.9", "10.0.4.7")).exits(0).err())
+                .contains("press-2: held");
+        assertThat(two.text("/api/file")).contains("10.0.4.9");
+
+        apply(master, file).exits(0);
+        master.aionctl().run("device", "release", "press-2", PATIENCE).exits(0);
+        awaitStates(master, "press-1 current, press-2 current");
+        assertThat(master.get("/api/workers")
+                        .valueStream()
+                        .map(worker -> worker.path("revision").asString()))
+                .containsOnly(revisions(master).path(0).path("id").asString());
     }
 
     private static void aChangeByHandIsUndone(Device master, Device one) {

@@ -11,6 +11,7 @@ import java.io.Reader;
 import java.net.HttpURLConnection;
 import java.net.MalformedURLException;
 import java.net.Proxy;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One AION over HTTP. On {@link HttpURLConnection}: {@code java.net.http} takes half a second longer to load, and a command
@@ -42,6 +44,7 @@ public final class AionApi {
     private final ApiAddresses addresses;
     private final Supplier<String> token;
     private final int timeoutMillis;
+    private final @Nullable SlowChanges slow;
 
     /**
      * Talks to nobody yet.
@@ -51,6 +54,11 @@ public final class AionApi {
      * @param timeoutMillis for connecting and for each part of an answer
      */
     public AionApi(ApiAddresses addresses, Supplier<String> token, int timeoutMillis) {
+        this(addresses, token, timeoutMillis, null);
+    }
+
+    private AionApi(ApiAddresses addresses, Supplier<String> token, int timeoutMillis, @Nullable SlowChanges slow) {
+        this.slow = slow;
         this.addresses = addresses;
         this.token = token;
         this.timeoutMillis = timeoutMillis;
@@ -59,7 +67,21 @@ public final class AionApi {
     /** One of the devices of this master, reached through it. Nothing can be streamed from there. */
     public AionApi on(String device) {
         String there = addresses.broker() + "/api/workers/" + escaped(device).replace("*", "%2A");
-        return new AionApi(new ApiAddresses(there, there, there), token, timeoutMillis);
+        return new AionApi(new ApiAddresses(there, there, there), token, timeoutMillis, slow);
+    }
+
+    /**
+     * The same AION, but a call that changes something may outlast the time limit while AION is alive.
+     *
+     * @param say is told when that happens
+     */
+    public AionApi patient(Consumer<String> say) {
+        return new AionApi(addresses, token, timeoutMillis, new SlowChanges(say, "AION is still working on it."));
+    }
+
+    /** If this one is {@link #patient}: with other words for what a slow call waits for. */
+    public AionApi waitingFor(String note) {
+        return slow == null ? this : new AionApi(addresses, token, timeoutMillis, new SlowChanges(slow.say(), note));
     }
 
     /** Reads. */
@@ -70,9 +92,8 @@ public final class AionApi {
     /** Reads a text, with what only the holder of the token may see if asked for. */
     public String text(ApiService part, String path, boolean withToken) {
         try {
-            HttpURLConnection connection = reading(part, path, withToken, timeoutMillis);
-            int status = connection.getResponseCode();
-            return accepted(new HttpAnswer(status, body(connection, status))).body();
+            return accepted(answer(reading(part, path, withToken, timeoutMillis)))
+                    .body();
         } catch (IOException e) {
             throw unreachable(part, e);
         }
@@ -151,33 +172,65 @@ public final class AionApi {
         }
     }
 
-    private HttpAnswer call(
-            ApiService part,
-            String method,
-            String path,
-            @org.jspecify.annotations.Nullable String body,
-            String contentType) {
-        try {
-            boolean reads = method.equals("GET");
-            HttpURLConnection connection = reads ? reading(part, path, false, timeoutMillis) : open(part, method, path);
-            if (!reads) {
-                authorize(connection);
-                // AION records who changed services.yml. Below sudo, that is the person and not root.
-                String user = System.getenv().getOrDefault("SUDO_USER", System.getProperty("user.name", ""));
-                connection.setRequestProperty("Aion-User", escaped(user));
-                connection.setRequestProperty("Aion-Client", "aionctl");
-                byte[] bytes = (body == null ? "" : body).getBytes(StandardCharsets.UTF_8);
-                connection.setDoOutput(true);
-                if (!contentType.isEmpty()) {
-                    connection.setRequestProperty("Content-Type", contentType);
-                }
-                connection.getOutputStream().write(bytes);
+    private HttpAnswer call(ApiService part, String method, String path, @Nullable String body, String contentType) {
+        if (method.equals("GET")) {
+            try {
+                return answer(reading(part, path, false, timeoutMillis));
+            } catch (IOException e) {
+                throw unreachable(part, e);
             }
-            int status = connection.getResponseCode();
-            return new HttpAnswer(status, body(connection, status));
+        }
+        HttpURLConnection connection = open(part, method, path);
+        authorize(connection);
+        // AION records who changed services.yml. Below sudo, that is the person and not root.
+        String user = System.getenv().getOrDefault("SUDO_USER", System.getProperty("user.name", ""));
+        connection.setRequestProperty("Aion-User", escaped(user));
+        connection.setRequestProperty("Aion-Client", "aionctl");
+        connection.setDoOutput(true);
+        if (!contentType.isEmpty()) {
+            connection.setRequestProperty("Content-Type", contentType);
+        }
+        if (slow != null) {
+            connection.setReadTimeout((int) SlowChanges.LONGEST.toMillis());
+        }
+        try {
+            connection.getOutputStream().write((body == null ? "" : body).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw unreachable(part, e);
         }
+        return slow == null
+                ? answerToChange(part, connection)
+                : slow.await(() -> answerToChange(part, connection), timeoutMillis, () -> isAlive(part));
+    }
+
+    private HttpAnswer answerToChange(ApiService part, HttpURLConnection connection) {
+        try {
+            return answer(connection);
+        } catch (SocketTimeoutException e) {
+            throw new Failure(
+                    ExitCode.UNREACHABLE,
+                    "no answer from " + addresses.of(part) + " in time (--timeout). " + SlowChanges.MAY_STILL_HAPPEN);
+        } catch (IOException e) {
+            throw unreachable(part, e);
+        }
+    }
+
+    /** Any answer counts. The machine is busy, so it gets three times the usual time. */
+    private boolean isAlive(ApiService part) {
+        HttpURLConnection probe = open(part, "GET", "/actuator/health/liveness");
+        probe.setReadTimeout(Math.clamp(3L * timeoutMillis, 1, Integer.MAX_VALUE));
+        try {
+            return probe.getResponseCode() > 0;
+        } catch (IOException e) {
+            return false;
+        } finally {
+            probe.disconnect();
+        }
+    }
+
+    private static HttpAnswer answer(HttpURLConnection connection) throws IOException {
+        int status = connection.getResponseCode();
+        return new HttpAnswer(status, body(connection, status));
     }
 
     /** An answered call. The token is shown where it is wanted, or AION asks for it. */

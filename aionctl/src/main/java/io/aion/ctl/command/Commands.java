@@ -23,12 +23,15 @@ import io.aion.ctl.command.file.NewServiceCommand;
 import io.aion.ctl.command.file.RollbackCommand;
 import io.aion.ctl.command.fleet.DeviceAllowCommand;
 import io.aion.ctl.command.fleet.DeviceCommand;
+import io.aion.ctl.command.fleet.DeviceHoldCommand;
 import io.aion.ctl.command.fleet.DeviceInviteCommand;
 import io.aion.ctl.command.fleet.DeviceJoinCommand;
+import io.aion.ctl.command.fleet.DeviceReleaseCommand;
 import io.aion.ctl.command.fleet.DeviceRemoveCommand;
 import io.aion.ctl.command.fleet.GetDevicesCommand;
 import io.aion.ctl.command.fleet.GetTransfersCommand;
 import io.aion.ctl.command.fleet.RolloutCommand;
+import io.aion.ctl.command.fleet.RolloutFirstCommand;
 import io.aion.ctl.command.fleet.RolloutPauseCommand;
 import io.aion.ctl.command.fleet.RolloutPromoteCommand;
 import io.aion.ctl.command.fleet.RolloutResumeCommand;
@@ -120,13 +123,13 @@ public final class Commands {
                     "picks",
                     "erasures"),
             "rollout",
-            List.of("status", "pause", "resume", "promote"),
+            List.of("status", "pause", "resume", "promote", "first"),
             "dead",
             List.of("list", "show", "resend", "drop"),
             "sweep",
             List.of("plan", "now"),
             "device",
-            List.of("invite", "join", "allow", "remove"),
+            List.of("invite", "join", "allow", "hold", "release", "remove"),
             "transfer",
             List.of("pause", "resume", "cancel"),
             "erase",
@@ -195,6 +198,7 @@ public final class Commands {
             case "rollout pause" -> new RolloutPauseCommand(env);
             case "rollout resume" -> new RolloutResumeCommand(env);
             case "rollout promote" -> new RolloutPromoteCommand(env);
+            case "rollout first" -> new RolloutFirstCommand(env);
             case "get" -> new GetCommand();
             case "get services" -> new GetServicesCommand(env);
             case "get queues" -> new GetQueuesCommand(env);
@@ -226,6 +230,8 @@ public final class Commands {
             case "device invite" -> new DeviceInviteCommand(env);
             case "device join" -> new DeviceJoinCommand(env);
             case "device allow" -> new DeviceAllowCommand(env);
+            case "device hold" -> new DeviceHoldCommand(env);
+            case "device release" -> new DeviceReleaseCommand(env);
             case "device remove" -> new DeviceRemoveCommand(env);
             case "transfer" -> new TransferCommand();
             case "transfer pause" -> new TransferPauseCommand(env);

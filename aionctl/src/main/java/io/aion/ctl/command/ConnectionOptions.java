@@ -18,6 +18,7 @@ public final class ConnectionOptions {
 
     private static final String DEFAULT_URL = "http://127.0.0.1:11080";
     private static final String DEFAULT_HOME = "/var/lib/aion";
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
     @Option(
             names = "--url",
@@ -53,9 +54,9 @@ public final class ConnectionOptions {
             names = "--timeout",
             paramLabel = "TIME",
             order = 94,
-            defaultValue = "10s",
-            description = "Longest wait for an answer. Default: ${DEFAULT-VALUE}.")
-    private Duration timeout = Duration.ofSeconds(10);
+            description =
+                    "Longest wait for an answer. Default: 10s, but a change may take up to 30m while AION is alive.")
+    private @Nullable Duration timeout;
 
     AionApi api(Env env) {
         String broker = first(url, env.variable("AION_URL"), DEFAULT_URL);
@@ -63,7 +64,9 @@ public final class ConnectionOptions {
                 broker,
                 first(statusUrl, env.variable("AION_STATUS_URL"), broker),
                 first(logUrl, env.variable("AION_LOG_URL"), broker));
-        return new AionApi(addresses, () -> token(env), (int) Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE));
+        long millis = Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT).toMillis();
+        AionApi api = new AionApi(addresses, () -> token(env), Math.clamp(millis, 1, Integer.MAX_VALUE));
+        return timeout == null ? api.patient(env::say) : api;
     }
 
     private String token(Env env) {

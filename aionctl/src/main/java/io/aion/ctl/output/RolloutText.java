@@ -48,6 +48,10 @@ public final class RolloutText {
         if (!rollout.at("away").items().isEmpty()) {
             lines.addAll(List.of("", Table.printable("Away, and not compared: " + names(rollout.at("away")))));
         }
+        if (!rollout.at("held").items().isEmpty()) {
+            lines.addAll(
+                    List.of("", Table.printable("Held, so each keeps what it runs: " + names(rollout.at("held")))));
+        }
         return lines;
     }
 

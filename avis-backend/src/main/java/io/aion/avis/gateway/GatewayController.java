@@ -1,5 +1,6 @@
 package io.aion.avis.gateway;
 
+import io.aion.spring.ApiGuard;
 import io.aion.spring.CallerHeaders;
 import io.aion.spring.Problem;
 import io.aion.spring.ServiceAnswer;
@@ -70,7 +71,7 @@ public final class GatewayController {
         ServiceRequest call =
                 call(request, Objects.requireNonNull(settings.addresses().get(service)), path);
         calls.enter();
-        try (ServiceAnswer answer = answer(call, service)) {
+        try (ServiceAnswer answer = answer(call, service, ApiGuard.isReading(request))) {
             response.setStatus(answer.status());
             ANSWERED.forEach(name -> answer.header(name).ifPresent(value -> response.setHeader(name, value)));
             copy(answer.body(), response, service);
@@ -95,13 +96,16 @@ public final class GatewayController {
         return call;
     }
 
-    private ServiceAnswer answer(ServiceRequest call, String service) {
+    private ServiceAnswer answer(ServiceRequest call, String service, boolean reads) {
         try {
             return call.send();
         } catch (IllegalArgumentException e) {
             throw Problem.badRequest("this call can't be handed on: " + e.getMessage());
         } catch (SocketTimeoutException e) {
-            throw away(service, "does not answer in time", e);
+            throw away(
+                    service,
+                    reads ? "does not answer in time" : "may still carry this out, but does not answer in time",
+                    e);
         } catch (IOException e) {
             throw away(service, "does not answer", e);
         }

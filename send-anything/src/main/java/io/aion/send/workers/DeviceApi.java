@@ -59,7 +59,10 @@ public final class DeviceApi {
         } catch (IllegalArgumentException e) {
             return LinkAnswer.failed(400, "this call can't be handed on: " + e.getMessage());
         } catch (SocketTimeoutException e) {
-            return LinkAnswer.failed(503, "AION has not answered " + path + " within " + within.toSeconds() + " s");
+            return LinkAnswer.failed(
+                    503,
+                    "AION has not answered " + path + " within " + within.toSeconds() + " s"
+                            + (call.method().equals("GET") ? "" : ", and may still carry it out"));
         } catch (IOException e) {
             return LinkAnswer.failed(503, "no answer from " + url + " (aion.send-anything.api-url): " + e.getMessage());
         }

@@ -35,6 +35,15 @@ public final class FileAnswer {
         return answer.at("endsEverything").isTrue();
     }
 
+    /** The workers that run microservices, and are left without any. */
+    Optional<String> emptiedWorkers() {
+        List<String> names = answer.at("workers").items().stream()
+                .filter(worker -> worker.at("endsEverything").isTrue())
+                .map(worker -> worker.at("name").text())
+                .toList();
+        return names.isEmpty() ? Optional.empty() : Optional.of(listed(names));
+    }
+
     /** The microservices of the earlier file. */
     String namesBefore() {
         return listed(answer.at("pipelineBefore").items().stream()

@@ -17,6 +17,8 @@ import java.util.Optional;
 public final class FileChange {
 
     private static final int UNPROCESSABLE = 422;
+    private static final String SLOW =
+            "AION is still working on it. A master first takes a snapshot of its workers' programs, which takes minutes for a large model.";
 
     private final Env env;
     private final OutputOption output;
@@ -48,7 +50,7 @@ public final class FileChange {
 
     /** Sends the file and shows nothing. */
     public FileAnswer answer(AionApi api, String method, String path) {
-        HttpAnswer raw = api.exchange(ApiService.BROKER, method, path, "application/yaml", text);
+        HttpAnswer raw = api.waitingFor(SLOW).exchange(ApiService.BROKER, method, path, "application/yaml", text);
         return new FileAnswer(
                 raw.status() == UNPROCESSABLE && hasFaults(raw) ? JsonReader.read(raw.body()) : api.json(raw), name);
     }
@@ -78,6 +80,9 @@ public final class FileChange {
         UnprovenCycles.warnings(api, name, text).forEach(env::say);
         if (answer.endsEverything()) {
             env.say("\nWARNING: " + name + " ENDS EVERY MICROSERVICE THAT RUNS: " + answer.namesBefore() + "\n");
+        } else {
+            answer.emptiedWorkers()
+                    .ifPresent(names -> env.say("warning: " + name + " ends every microservice on " + names));
         }
         return answer;
     }

@@ -17,7 +17,7 @@ final class FileReplacement {
     @Option(
             names = {"-y", "--yes"},
             description =
-                    "Does not ask, even if the file ends every microservice, or AION will not find its programs. Only a terminal is asked.")
+                    "Does not ask, even if the file ends every microservice of a device, or AION will not find its programs. Only a terminal is asked.")
     private boolean yes;
 
     /**
@@ -49,6 +49,10 @@ final class FileReplacement {
                 .ifPresent(why -> confirm(env, "A program would not be found: " + why, "Apply it anyway?"));
         if (plan.endsEverything()) {
             confirm(env, change.name() + " ends every microservice that runs: " + plan.namesBefore(), "End them all?");
+        } else {
+            plan.emptiedWorkers()
+                    .ifPresent(
+                            names -> confirm(env, change.name() + " ends every microservice on " + names, "End them?"));
         }
     }
 

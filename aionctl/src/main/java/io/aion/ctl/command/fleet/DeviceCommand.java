@@ -5,10 +5,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Trust between devices. */
+/** Trust between devices, and holds on workers. */
 @Command(
         name = "device",
-        description = "Joins this device with others, so that kanban can cross, and says what the others may send.",
+        description =
+                "Joins this device with others, so that kanban can cross, says what the others may send, and holds workers.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "WHAT")
 public final class DeviceCommand implements Runnable {
@@ -19,6 +20,7 @@ public final class DeviceCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "a command is missing: invite, join, allow or remove");
+        throw new ParameterException(
+                spec.commandLine(), "a command is missing: invite, join, allow, hold, release or remove");
     }
 }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Mixin;
         name = "devices",
         description =
                 "Lists the other devices in services.yml and those that have joined, with what they may send to"
-                        + " here, and when they were last connected. For a worker it shows its health and whether it has its part of services.yml, the worst first.")
+                        + " here, and when they were last connected. For a worker it shows its health, whether it has its part of services.yml, its revision and its version of AION, the worst first.")
 public final class GetDevicesCommand extends ShowCommand {
 
     private static final int OK = 200;
@@ -140,7 +140,7 @@ public final class GetDevicesCommand extends ShowCommand {
         if (workers) {
             // The columns for SSH make room.
             heads.subList(5, 8).clear();
-            heads.addAll(1, List.of("HEALTH!", "AGE>", "WAITING>", "PARKED>", "PART"));
+            heads.addAll(1, List.of("HEALTH!", "AGE>", "WAITING>", "PARKED>", "PART", "REVISION!", "AION"));
         }
         Table table = new Table(heads.toArray(String[]::new));
         for (Json device : answer.items()) {
@@ -167,7 +167,10 @@ public final class GetDevicesCommand extends ShowCommand {
                                 HealthText.age(worker),
                                 worker.at("health", "waiting").text(),
                                 worker.at("health", "dead").text(),
-                                worker.at("state").text()));
+                                worker.at("state").text(),
+                                // Its date and time, which are enough for 'aionctl rollback'.
+                                worker.at("revision").text().replaceFirst("\\d{3}Z-.*", ""),
+                                worker.at("aionVersion").text()));
             }
             table.row(cells.toArray(String[]::new));
         }

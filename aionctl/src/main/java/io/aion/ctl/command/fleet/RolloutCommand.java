@@ -21,6 +21,7 @@ public final class RolloutCommand implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "a command is missing: status, pause, resume, promote, undo, history or restart");
+                spec.commandLine(),
+                "a command is missing: status, pause, resume, promote, first, undo, history or restart");
     }
 }

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "status",
         description = "Follows the roll-out until it ends, then shows its steps and figures. Ends with code 7 if it was"
-                + " taken back.")
+                + " taken back, and with code 8 if it has waited five minutes for kanban.")
 public final class RolloutStatusCommand extends AionCommand {
 
     private static final Duration EVERY = Duration.ofMillis(500);
@@ -65,6 +65,11 @@ public final class RolloutStatusCommand extends AionCommand {
     protected ExitCode run(AionApi api) {
         Json rollout = watch ? follow(api) : ask(api);
         output.show(env(), rollout, width -> RolloutText.lines(rollout, width));
+        if (isUntried(rollout)) {
+            env().say(
+                            "The roll-out goes on by itself when kanban come. To give all workers the change now: aionctl rollout promote");
+            return ExitCode.UNTRIED;
+        }
         if (!isTakenBack(rollout)) {
             return ExitCode.OK;
         }
@@ -72,12 +77,16 @@ public final class RolloutStatusCommand extends AionCommand {
         return ExitCode.TAKEN_BACK;
     }
 
+    private static boolean isUntried(Json rollout) {
+        return rollout.at("untried").isTrue();
+    }
+
     /** A roll-out outlasts a restart of the master, so this waits for one. */
     private Json follow(AionApi api) {
         Json rollout = ask(api);
         String said = "";
         String news = rollout.at("summary").text();
-        while (isActive(rollout)) {
+        while (isActive(rollout) && !isUntried(rollout)) {
             if (!news.equals(said)) {
                 said = news;
                 env().say(Table.printable(news));

@@ -1,0 +1,34 @@
+package io.aion.ctl.command.fleet;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.output.Table;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Holds a worker at its revision. */
+@Command(
+        name = "hold",
+        description = "Holds a worker at its revision: it gets no change and no take-back until it is released.")
+public final class DeviceHoldCommand extends AionCommand {
+
+    @Parameters(paramLabel = "NAME", description = "Name of the worker.")
+    @SuppressWarnings("NullAway.Init") // required
+    private String name;
+
+    public DeviceHoldCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        String path = "/api/workers/" + AionApi.escaped(name) + "/hold";
+        env().out()
+                .println(Table.printable(name + ": "
+                        + PartDelivery.outcome(api.send(ApiService.BROKER, "POST", path, "application/json", ""))));
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,41 @@
+package io.aion.ctl.command.fleet;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.output.Table;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Chooses the worker at which roll-outs begin. */
+@Command(name = "first", description = "Chooses the worker that gets each change first, from the next roll-out on.")
+public final class RolloutFirstCommand extends AionCommand {
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "NAME",
+            description = "Name of the worker. Without it, AION chooses again.")
+    private String name = "";
+
+    public RolloutFirstCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        api.send(
+                ApiService.BROKER,
+                "POST",
+                "/api/rollout/first?worker=" + AionApi.escaped(name),
+                "application/json",
+                "");
+        env().out()
+                .println(
+                        name.isEmpty()
+                                ? "AION chooses the first worker of each roll-out"
+                                : Table.printable(name) + " gets each change first");
+        return ExitCode.OK;
+    }
+}

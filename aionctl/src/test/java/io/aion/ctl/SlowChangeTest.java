@@ -1,0 +1,76 @@
+package io.aion.ctl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiAddresses;
+import io.aion.ctl.api.ApiService;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A change that takes AION longer than the time limit, as an apply with a large model does. */
+class SlowChangeTest {
+
+    private final CompletableFuture<HttpExchange> change = new CompletableFuture<>();
+    private final List<String> said = new ArrayList<>();
+    private HttpServer server;
+
+    @BeforeEach
+    void start() throws IOException {
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/api/file", change::complete);
+        server.start();
+    }
+
+    @AfterEach
+    void stop() {
+        server.stop(0);
+    }
+
+    @Test
+    void itIsAwaitedWhileAionIsAlive() {
+        server.createContext("/actuator", probe -> {
+            answer(probe);
+            answer(change.join());
+        });
+
+        assertThat(apply(api(1_000).patient(said::add).waitingFor("a snapshot")))
+                .isEqualTo(204);
+        assertThat(said).containsExactly("a snapshot");
+    }
+
+    @Test
+    void whoGivesUpIsToldThatItMayStillHappen() {
+        server.createContext("/actuator", _ -> {});
+
+        for (AionApi api : List.of(api(200), api(200).patient(said::add))) {
+            assertThatThrownBy(() -> apply(api)).hasMessageContaining("may still carry this out");
+        }
+    }
+
+    private AionApi api(int timeoutMillis) {
+        String url = "http://127.0.0.1:" + server.getAddress().getPort();
+        return new AionApi(new ApiAddresses(url, url, url), () -> "token", timeoutMillis);
+    }
+
+    private static int apply(AionApi api) {
+        return api.exchange(ApiService.BROKER, "PUT", "/api/file", "application/yaml", "")
+                .status();
+    }
+
+    private static void answer(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            exchange.sendResponseHeaders(204, -1);
+        }
+    }
+}
