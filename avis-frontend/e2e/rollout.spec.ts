@@ -63,6 +63,22 @@ test("pauses, goes on, and takes back after a question", async ({ page }) => {
   await expect(answer(page)).toContainText("A person took the change back. 53 devices never had it.");
 });
 
+test("promotes a change that waits for kanban, after a question", async ({ page }) => {
+  await signIn(page);
+  const answers = await master(page, rollout("running", ["running"], { untried: true, held: ["press-04"] }));
+  await page.route("**/api/rollout/promote", (route) => {
+    answers.rollout = rollout("done", ["skipped", "skipped", "skipped"]);
+    return route.fulfill({ json: answers.rollout });
+  });
+  await page.goto("./#rollout");
+  await expect(answer(page)).toContainText("No kanban has tried the change.");
+  await expect(page.getByText("press-04: each keeps what it runs")).toBeVisible();
+  await page.getByRole("button", { name: "Give it to all" }).click();
+  await expect(page.getByText("Give all devices a change that no kanban has tried?")).toBeVisible();
+  await page.getByRole("button", { name: "Give it to all" }).click();
+  await expect(page.locator(".steps > li")).toHaveText([/not judged/, /not judged/, /not judged/]);
+});
+
 test("says why it stopped, marks only that figure, and leads to the kanban that were given up", async ({ page }) => {
   await master(page, STOPPED);
   await page.goto("./#rollout");

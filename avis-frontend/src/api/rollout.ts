@@ -31,6 +31,7 @@ export interface Rollout {
   summary: string;
   revision: string;
   startedAt: string | null;
+  /** Null while AION judges it, which may outlast `done`. */
   endedAt: string | null;
   /** Until the step ends at the earliest; 0 while it waits for more kanban. */
   secondsLeft: number;
@@ -39,9 +40,13 @@ export interface Rollout {
   /** Kanban given up since the change, by device. */
   givenUp: Record<string, number>;
   away: string[];
+  /** Workers that keep what they run, whatever the roll-out does. */
+  held: string[];
+  /** Whether the step has waited for kanban for minutes. */
+  untried: boolean;
 }
 
 export const rollout = async () => (await (await call("api/rollout")).json()) as Rollout;
 
 /** `resume` also begins one anew that was taken back. */
-export const steer = (action: "pause" | "resume" | "undo"): Promise<unknown> => change(`api/rollout/${action}`, "POST");
+export const steer = (action: "pause" | "resume" | "undo" | "promote"): Promise<unknown> => change(`api/rollout/${action}`, "POST");

@@ -15,4 +15,4 @@ export type WorkerTrouble = "gives-up" | "lost" | "blocked" | "down" | "crashing
 /** What a roll-out is judged by. */
 export type Figure = "givenUp" | "rate" | "time" | "restarts" | "errors";
 export type RolloutStepName = "one" | "tenth" | "all";
-export type RolloutStepState = "waiting" | "running" | "passed" | "stopped";
+export type RolloutStepState = "waiting" | "running" | "passed" | "skipped" | "stopped";

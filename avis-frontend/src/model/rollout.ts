@@ -19,6 +19,7 @@ export function answerOfRollout(rollout: Rollout, { rollout: words, format }: Wo
     case "none":
       return tell("rest", words.none);
     case "running":
+      if (rollout.untried) return tell("note", words.untried, words.waitsAt(changed, all));
       return tell(
         rollout.evidence.length > 0 ? "ok" : "rest",
         words.reached(changed, all),
@@ -26,8 +27,12 @@ export function answerOfRollout(rollout: Rollout, { rollout: words, format }: Wo
       );
     case "paused":
       return tell("note", words.pausedAt(changed, all), words.stillJudged);
-    case "done":
-      return tell("ok", words.done, rollout.away.length > 0 ? words.awayCount(rollout.away.length) : "");
+    case "done": {
+      const promoted = rollout.steps.some(({ state }) => state === "skipped");
+      const judged = rollout.endedAt === null;
+      const away = rollout.away.length > 0 ? words.awayCount(rollout.away.length) : "";
+      return tell(promoted || judged ? "rest" : "ok", promoted ? words.promoted : words.done, away || (judged ? words.stillJudged : ""));
+    }
     case "stopped": {
       const cause = rollout.evidence.find(({ worse }) => worse);
       return tell("bad", cause ? words.harm[cause.figure] : words.stopped, spared);

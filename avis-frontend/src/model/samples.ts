@@ -105,6 +105,8 @@ export const rollout = (state: Rollout["state"], steps: Rollout["steps"][number]
   revision: "43",
   startedAt: "2026-01-31T13:43:00Z",
   endedAt: null,
+  untried: false,
+  held: [],
   secondsLeft: 0,
   steps: (["one", "tenth", "all"] as const).map((name, index) => {
     const [from, to] = [[0, 1, 7][index] ?? 0, [1, 7, 60][index] ?? 0];

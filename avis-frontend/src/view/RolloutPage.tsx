@@ -54,7 +54,7 @@ export function RolloutPage({ changes }: { changes: boolean }) {
   );
 }
 
-const MARKS: Record<RolloutStep["state"] | "takenBack", Mark> = { waiting: "waiting", running: "starting", passed: "running", stopped: "failed", takenBack: "ended" };
+const MARKS: Record<RolloutStep["state"] | "takenBack", Mark> = { waiting: "waiting", running: "starting", passed: "running", skipped: "ended", stopped: "failed", takenBack: "ended" };
 /** More names than these would push the figures off the screen. */
 const NAMED = 8;
 

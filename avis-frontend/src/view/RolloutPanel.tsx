@@ -21,7 +21,7 @@ interface RolloutPanelProps {
 /** What a roll-out changes or why it stopped, and what a person can do. */
 export function RolloutPanel({ rollout, changes, changed }: RolloutPanelProps) {
   const words = useWords();
-  const { state, summary, evidence, away } = rollout;
+  const { state, summary, evidence, away, held } = rollout;
   const stopped = state === "stopped";
   const cause = evidence.find(({ worse }) => worse);
   const [device] = cause?.devices ?? [];
@@ -67,6 +67,11 @@ export function RolloutPanel({ rollout, changes, changed }: RolloutPanelProps) {
           <p>{words.rollout.getItLater(away.join(", "))}</p>
         </Part>
       )}
+      {held.length > 0 && (
+        <Part title={words.rollout.held} beside={words.fleet.devices(held.length)}>
+          <p>{words.rollout.keepIt(held.join(", "))}</p>
+        </Part>
+      )}
       <Part title={words.cycle.inTerminal}>
         <code>aionctl rollout status</code>
       </Part>
@@ -82,6 +87,11 @@ function Actions({ rollout, changed }: Omit<RolloutPanelProps, "changes">) {
       <CallButton main call={() => steer(paused ? "resume" : "pause")} done={changed}>
         {paused ? words.goOn : words.pause}
       </CallButton>
+      {rollout.untried && (
+        <SureButton call={() => steer("promote")} done={changed} asks={words.promoteAsks} no={file.no} danger={false}>
+          {words.promote}
+        </SureButton>
+      )}
       <SureButton call={() => steer("undo")} done={changed} asks={words.takeBackAsks} no={file.no} danger={false}>
         {words.takeBack}
       </SureButton>

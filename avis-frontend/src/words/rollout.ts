@@ -8,6 +8,9 @@ export interface RolloutWords {
   reached: (changed: number, all: number) => string;
   stepEndsIn: (span: string) => string;
   needsMore: string;
+  untried: string;
+  waitsAt: (changed: number, all: number) => string;
+  promoted: string;
   pausedAt: (changed: number, all: number) => string;
   stillJudged: string;
   done: string;
@@ -40,6 +43,10 @@ export interface RolloutWords {
   takeBackAsks: string;
   beginAgain: string;
   beginAgainAsks: string;
+  promote: string;
+  promoteAsks: string;
+  held: string;
+  keepIt: (names: string) => string;
   edit: string;
   keptOn: (count: string) => string;
   notCompared: string;
@@ -52,6 +59,9 @@ export const rolloutInEnglish: RolloutWords = {
   reached: (changed, all) => `The change has reached ${changed} of ${all} ${all === 1 ? "device" : "devices"}.`,
   stepEndsIn: (span) => `This step takes at least ${span} more.`,
   needsMore: "AION waits for more evidence.",
+  untried: "No kanban has tried the change.",
+  waitsAt: (changed, all) => `It waits at ${changed} of ${all} ${all === 1 ? "device" : "devices"}.`,
+  promoted: "A person gave all devices the change.",
   pausedAt: (changed, all) => `The roll-out is paused at ${changed} of ${all} ${all === 1 ? "device" : "devices"}.`,
   stillJudged: "It still stops if it does harm.",
   done: "The roll-out is done.",
@@ -72,7 +82,7 @@ export const rolloutInEnglish: RolloutWords = {
   fromTo: (from, to) => `from ${from} to ${to}`,
   steps: "Steps",
   step: { one: "One device", tenth: "A tenth", all: "All" },
-  stepState: { waiting: "not begun", running: "being judged", passed: "passed", stopped: "stopped here", takenBack: "taken back" },
+  stepState: { waiting: "not begun", running: "being judged", passed: "passed", skipped: "not judged", stopped: "stopped here", takenBack: "taken back" },
   compares: "How it compares",
   columns: ["with the change", "the same before", "not changed"],
   figure: { givenUp: "Given up or lost", rate: "Rate of a device", time: "Time for a kanban", restarts: "Restarts", errors: "Error lines" },
@@ -90,6 +100,10 @@ export const rolloutInEnglish: RolloutWords = {
   takeBackAsks: "Return all devices to the earlier file?",
   beginAgain: "Begin again",
   beginAgainAsks: "Roll out the same change again?",
+  promote: "Give it to all",
+  promoteAsks: "Give all devices a change that no kanban has tried?",
+  held: "Held",
+  keepIt: (names) => `${names}: each keeps what it runs until it is released.`,
   edit: "Edit services.yml",
   keptOn: (count) => `${count} kanban`,
   notCompared: "Not compared",
@@ -102,6 +116,9 @@ export const rolloutInJapanese: RolloutWords = {
   reached: (changed, all) => `${all} 台中 ${changed} 台に変更を適用中`,
   stepEndsIn: (span) => `この段階はあと ${span}以上かかります`,
   needsMore: "判定の材料を待っています",
+  untried: "変更はまだかんばんで試されていません",
+  waitsAt: (changed, all) => `${all} 台中 ${changed} 台で待機中`,
+  promoted: "変更は手動ですべてのデバイスに適用されました",
   pausedAt: (changed, all) => `${all} 台中 ${changed} 台で一時停止中`,
   stillJudged: "悪化すれば自動で止まります",
   done: "ロールアウトが完了しました",
@@ -122,7 +139,7 @@ export const rolloutInJapanese: RolloutWords = {
   fromTo: (from, to) => `${from} から ${to} まで`,
   steps: "段階",
   step: { one: "最初の 1 台", tenth: "全体の 1 割", all: "すべて" },
-  stepState: { waiting: "未開始", running: "判定中", passed: "合格", stopped: "ここで停止", takenBack: "元に戻しました" },
+  stepState: { waiting: "未開始", running: "判定中", passed: "合格", skipped: "判定なし", stopped: "ここで停止", takenBack: "元に戻しました" },
   compares: "比較",
   columns: ["変更後", "変更前", "未変更のデバイス"],
   figure: { givenUp: "失敗・消失", rate: "1 台の処理件数", time: "1 件の処理時間", restarts: "再起動", errors: "エラー行" },
@@ -140,6 +157,10 @@ export const rolloutInJapanese: RolloutWords = {
   takeBackAsks: "すべてのデバイスを以前のファイルに戻しますか?",
   beginAgain: "やり直す",
   beginAgainAsks: "同じ変更をもう一度ロールアウトしますか?",
+  promote: "すべてに適用",
+  promoteAsks: "かんばんで試されていない変更を、すべてのデバイスに適用しますか?",
+  held: "保留中",
+  keepIt: (names) => `${names}: 保留を解除するまで、今の設定で動きます。`,
   edit: "services.yml を編集",
   keptOn: (count) => `${count} 件`,
   notCompared: "比較の対象外",
