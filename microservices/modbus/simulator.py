@@ -19,7 +19,7 @@ async def serve(port: int) -> None:
 
     bits = [[SimData(0, values=[False] * BITS, datatype=DataType.BITS)] for _ in range(2)]
     registers = [[SimData(0, count=REGISTERS, datatype=DataType.REGISTERS)] for _ in range(2)]
-    server = ModbusTcpServer(SimDevice(1, (*bits, *registers), action=on_request), address=("127.0.0.1", port))
+    server = ModbusTcpServer(SimDevice(1, (bits[0], bits[1], registers[0], registers[1]), action=on_request), address=("127.0.0.1", port))
     await server.serve_forever()
 
 

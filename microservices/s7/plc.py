@@ -102,7 +102,7 @@ class Plc:
         self._client.protocol = _TolerantProtocol()
         place = (_tsap(settings["localTsap"]), _tsap(settings["remoteTsap"])) if by_tsap else (settings["rack"], settings["slot"])
         try:
-            self._client.connect(settings["host"], *place, settings["port"])
+            self._client.connect(settings["host"], place[0], place[1], settings["port"])
         except Exception as error:
             if "TCP connection failed" in str(error):
                 raise

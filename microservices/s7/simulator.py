@@ -17,7 +17,8 @@ class BitwiseServer(Server):
         return super()._parse_address_specification(address) | {"bit": address[-1] & 7}
 
     def _parse_write_address(self, request: dict[str, Any]) -> Any:
-        area, block, start, count, data = super()._parse_write_address(request)
+        parsed: Any = super()._parse_write_address(request)
+        area, block, start, count, data = parsed
         address = request["parameters"]["address_spec"]
         if address["word_len"] == WordLen.Bit:
             data[0] = self.memory_areas[area, block][start] & ~(1 << address["bit"]) | data[0] << address["bit"]

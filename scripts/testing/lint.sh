@@ -21,7 +21,8 @@ test_lint_finds_faults_in_new_files_only() {
   lacks "$output" app/older
   lacks "$output" app/checked-older
   lacks "$output" app/moved.sh
-  found_by "Python" "app/newer.py:1:8: F401" "app/newer.py:4: error: Incompatible return value" "app/test_newer.py:1:8: F401"
+  found_by "Python" "app/newer.py:1:8: F401" "app/newer.py:4: error: Incompatible return value" "app/test_newer.py:1:8: F401" \
+    'app/library_newer.py:3: error: Argument 1 to "URLParameters"'
   lacks "$output" "app/test_newer.py:4" # a test needs no types
   found_by "JavaScript" "app/newer.js:1:1: 'missing' is not defined" "app/newer.ts(1,14): error TS2322" "app/checked-newer.js(3,14): error TS2322"
   found_by "Go" "app/newer.go:4:2: self-assignment of n" "app/newer.go:3:6: func newerOne is unused"
@@ -47,6 +48,7 @@ a_project_to_lint() {
   cp -R "$here" "$own/project/"
   cp -R "$project/config/lint" "$own/project/config/"
   cp "$project/ruff.toml" "$own/project/"
+  (cd "$project" && cp --parents microservices/requirements.txt microservices/*/requirements.txt "$own/project/")
   ln -s "$project/.run/lint" "$own/project/.run/lint"
   git -C "$own/project" init -q
   echo .run >"$own/project/.gitignore"
@@ -57,6 +59,7 @@ a_project_to_lint() {
 faulty() { # NAME
   printf 'import os\n\ndef %s(n: int) -> str:\n    return n\n' "$1" >"$app/$1.py"
   printf 'import os\n\n\ndef test_%s():\n    pass\n' "$1" >"$app/test_$1.py"
+  printf 'import pika\n\n%s = pika.URLParameters(5672)\n' "$1" >"$app/library_$1.py"
   printf 'missing("%s");\n' "$1" >"$app/$1.js"
   printf '// @ts-check\n/** @type {number} */\nexport const %s = "text";\n' "$1" >"$app/checked-$1.js"
   printf 'export const %s: number = "text";\n' "$1" >"$app/$1.ts"

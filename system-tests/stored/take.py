@@ -111,7 +111,7 @@ def export(state: Path, folder: Path) -> None:
             channel.basic_qos(prefetch_count=1000)
             arguments = {"x-stream-offset": "first"} if stream else {}
             for method, properties, body in channel.consume(queue["name"], arguments=arguments, inactivity_timeout=3):
-                if method is None:
+                if method is None or body is None:
                     break
                 told = {name: value for name, value in vars(properties).items() if value is not None}
                 told.get("headers", {}).pop("x-stream-offset", None)
