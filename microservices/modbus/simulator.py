@@ -1,6 +1,7 @@
 """A simulated press that speaks Modbus TCP on 127.0.0.1. docs/ready-made/machines.md lists its values."""
 
 import asyncio
+import math
 import struct
 from typing import Any
 
@@ -12,10 +13,18 @@ REGISTERS = 1_000
 BITS = 16
 
 
+def raw_pressure(seconds: int) -> int:
+    """What a sensor of 0 to 250 bar sends as 5,000 to 25,000: about 100 bar, and about 200 bar for ten seconds of each minute."""
+    bar = (200 if 40 <= seconds % 60 < 50 else 100) + 8 * math.sin(seconds)
+    return round(5_000 + bar * 80)
+
+
 async def serve(port: int) -> None:
     async def on_request(function: int, _start: int, _address: int, _count: int, registers: list[int], _values: Any) -> None:
         if function in (3, 4):  # reads holding or input registers
             registers[:4] = struct.unpack(">4H", struct.pack(">If", *press()))
+        if function == 4:
+            registers[4] = raw_pressure(press()[0])
 
     bits = [[SimData(0, values=[False] * BITS, datatype=DataType.BITS)] for _ in range(2)]
     registers = [[SimData(0, count=REGISTERS, datatype=DataType.REGISTERS)] for _ in range(2)]
