@@ -2,6 +2,7 @@ package io.aion.broker.kubernetes;
 
 import io.aion.broker.instances.InstanceId;
 import io.aion.broker.instances.InstanceId.Numbered;
+import io.aion.broker.instances.Launchable;
 import io.aion.broker.instances.Run;
 import io.aion.broker.kubernetes.objects.Addresses;
 import io.aion.broker.kubernetes.objects.EndedRun;
@@ -121,6 +122,9 @@ public final class KubernetesRuntime implements InstanceRuntime {
         }
         Map<Numbered, PodLaunch> launches = new HashMap<>();
         all.forEach((key, resolved) -> {
+            if (resolved.launchable() instanceof Launchable.Hosted) {
+                return;
+            }
             // What can't be told now, such as where a secret is missing, is as it was.
             Optional<PodLaunch> launch = resolved.launch().map(KubernetesRuntime::ours);
             launch.or(() -> Optional.ofNullable(wanted.get(key))).ifPresent(what -> launches.put(key, what));

@@ -47,6 +47,8 @@ final class StatefulRule implements AutoCloseable {
     /** In milliseconds: between two questions to a Redis that does not answer, or about a queue that is not empty. */
     private static final long RETRY = 200;
 
+    private static final long REPORT_EVERY = TimeUnit.SECONDS.toNanos(4);
+
     private final RuleDefinition definition;
     private final Instance instance;
     private final Rule rule;
@@ -68,6 +70,7 @@ final class StatefulRule implements AutoCloseable {
     private long counted;
 
     private String outage = "";
+    private long reported;
     private volatile boolean closed;
 
     StatefulRule(
@@ -275,9 +278,10 @@ final class StatefulRule implements AutoCloseable {
 
     /** The board forgets an outage that is not repeated. */
     private void report(String reason) throws InterruptedException {
-        if (reason.isEmpty() && outage.isEmpty()) {
+        if (reason.equals(outage) && (reason.isEmpty() || System.nanoTime() - reported < REPORT_EVERY)) {
             return;
         }
+        reported = System.nanoTime();
         if (reason.isEmpty()) {
             LOG.info("{} has its state again", name());
         } else if (outage.isEmpty()) {
