@@ -34,6 +34,8 @@ class Kind(Enum):
     TIME = auto()
     """A day and a time without a zone."""
     DAY = auto()
+    CLOCK = auto()
+    """A time of day without a zone."""
     UNTYPED = auto()
     """It has had only nulls when AION made it."""
     OTHER = auto()
@@ -82,11 +84,10 @@ def fitted(value: object, column: Column) -> object:
         if number is None:
             raise Misfit(f"{one_line(text)} does not fit the column '{column.name}' ({column.type}), which would change it")
         return number
-    if kind in (Kind.TIME, Kind.DAY):
-        if moment := zoned(text):
-            return moment.date() if kind is Kind.DAY else moment.astimezone(UTC).replace(tzinfo=None)
-        if kind is Kind.TIME and _ZONE.search(text):
-            raise Misfit(f"the column '{column.name}' ({column.type}) would drop the zone of {one_line(text)}; send the time in ISO 8601")
+    if kind in (Kind.TIME, Kind.DAY) and (moment := zoned(text)):
+        return moment.date() if kind is Kind.DAY else moment.astimezone(UTC).replace(tzinfo=None)
+    if kind in (Kind.TIME, Kind.CLOCK) and _ZONE.search(text):
+        raise Misfit(f"{one_line(text)} does not fit the column '{column.name}' ({column.type}), which would drop its zone")
     return text
 
 

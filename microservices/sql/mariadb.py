@@ -36,6 +36,7 @@ class Mariadb(Server):
         **dict.fromkeys(("datetime", "timestamp"), Kind.TIME),
         "float": Kind.SINGLE,
         "double": Kind.DOUBLE,
+        "time": Kind.CLOCK,
         "date": Kind.DAY,
     }
 
@@ -89,6 +90,6 @@ class Mariadb(Server):
         code, text = error.args if len(error.args) == 2 else (0, "")
         if code == SEVERAL_ROWS:
             return DatabaseError(Fault.VALUES, "a row with another key has the same value in a unique column, or a subquery gives several rows")
-        # Beside the states of all SQL: 1265 data truncated, 1644 signalled by a trigger, 3819 a CHECK of MySQL.
-        values = (getattr(error, "sqlstate", None) or "").startswith(("22", "23")) or code in (1265, 1644, 3819)
+        # Beside the states of all SQL: 1265 data truncated, 1644 signalled by a trigger. Of MySQL: 1366 incorrect value, 3819 CHECK.
+        values = (getattr(error, "sqlstate", None) or "").startswith(("22", "23")) or code in (1265, 1366, 1644, 3819)
         return DatabaseError(Fault.NULL if code == 1048 else Fault.VALUES if values else Fault.OTHER, text or error)

@@ -34,6 +34,7 @@ class Postgresql(Server):
         "double precision": Kind.DOUBLE,
         "boolean": Kind.BOOLEAN,
         "timestamp without time zone": Kind.TIME,
+        "time without time zone": Kind.CLOCK,
         "date": Kind.DAY,
     }
 

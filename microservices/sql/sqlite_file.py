@@ -43,12 +43,12 @@ class Sqlite(Database):
         return super().connect()
 
     def close(self) -> None:
-        # A log that has stayed behind must not get into the next file. The lock keeps two microservices from removing the new one.
         if self._connection is not None and self._log_id and _id(self._file) != self._file_id:
+            self._checkpoint("FULL")  # into the file that has been moved
+            # Its log must not get into the next file. The lock keeps a second microservice from removing the log of that one.
             with contextlib.suppress(OSError), _locked(self._log.parent):
                 if _id(self._log) == self._log_id:
-                    self._log.with_name(self._log.name.removesuffix("wal") + "shm").unlink(missing_ok=True)
-                    self._log.unlink()
+                    _remove_log(self._log)
         super().close()
 
     @contextlib.contextmanager
@@ -56,8 +56,7 @@ class Sqlite(Database):
         with super().transaction():
             yield
         # So the file alone has all rows, also if somebody moves it without its log. A reader's open transaction puts that off.
-        with contextlib.suppress(sqlite3.Error):
-            self._connection.execute("PRAGMA wal_checkpoint(PASSIVE)").fetchall()
+        self._checkpoint("PASSIVE")
         if _id(self._file) != self._file_id:
             raise DatabaseError(Fault.OTHER, "the file was moved or removed just now")
 
@@ -68,16 +67,22 @@ class Sqlite(Database):
         found = self.run("SELECT name, upper(type) FROM pragma_table_info(?, ?)", (path[-1], path[0] if len(path) > 1 else "main")).rows
         return Layout(tuple(path), [Column(name, _kind(declared), declared) for name, declared in found]) if found else None
 
+    def _checkpoint(self, mode: str) -> None:
+        """Copies the rows of the write-ahead log into the file."""
+        with contextlib.suppress(sqlite3.Error):
+            self._connection.execute(f"PRAGMA wal_checkpoint({mode})").fetchall()
+
     def _open(self) -> sqlite3.Connection:
         file = self._file.resolve()
+        self._log = file.with_name(f"{file.name}-wal")
         if self._create and not file.exists():
-            _create_readable(file)
+            _create_readable(file, self._log)
+        self._file_id = _id(file)
         connection = sqlite3.connect(f"{file.as_uri()}?mode=rw", uri=True, isolation_level=None, check_same_thread=False)
         if self._create and not file.stat().st_size:
             connection.execute("PRAGMA journal_mode = WAL")  # readers then never hold up a row
         connection.execute("SELECT count(*) FROM sqlite_master").fetchall()  # opens the log
-        self._log = file.with_name(f"{file.name}-wal")
-        self._file_id, self._log_id = _id(file), _id(self._log)
+        self._log_id = _id(self._log)
         return connection
 
     def _begin(self) -> None:
@@ -115,13 +120,22 @@ def _id(file: Path) -> tuple[int, int] | None:
     return facts.st_dev, facts.st_ino
 
 
-def _create_readable(file: Path) -> None:
+def _create_readable(file: Path, log: Path) -> None:
     """Whatever the umask is: the file is there for other programs, such as Grafana. The folders that exist decide who reaches it."""
     for folder in reversed([one for one in file.parents if not one.exists()]):
         folder.mkdir(exist_ok=True)
         folder.chmod(0o755)
-    file.touch()
-    file.chmod(0o644)
+    with _locked(file.parent):
+        if not file.exists():
+            _remove_log(log)
+            file.touch()
+            file.chmod(0o644)
+
+
+def _remove_log(log: Path) -> None:
+    """With its index. Connections that have them open go on with them."""
+    log.with_name(log.name.removesuffix("wal") + "shm").unlink(missing_ok=True)
+    log.unlink(missing_ok=True)
 
 
 @contextlib.contextmanager

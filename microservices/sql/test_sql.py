@@ -252,8 +252,8 @@ def test_long_numbers_keep_their_digits_and_nan_decides_no_type(database, opened
     assert set(database.run("SELECT code, longer, a, note FROM $TABLE WHERE note != 'x'")) == {
         (340123450000000017, "100000000000000000001", a, "0.30000000000000004") for a in (9.5, 11, None)
     }
-    if database.kind != "sqlite":
-        assert "does not fit the column 'a'" in write(table, first | {"a": 2**53 + 1})[0]
+    # In SQLite, that column has no type and keeps any number.
+    assert ("does not fit the column 'a'" in write(table, first | {"a": 2**53 + 1})[0]) == (database.kind != "sqlite")
 
 
 REFUSED = object()
@@ -273,6 +273,7 @@ IN_SERVERS = {
         ("2026-03-04 00:30", MOMENT),
         ("2026-03-04 09:30 JST", REFUSED),
     ],
+    "TIME": [("09:30:00+09:00", REFUSED)],
     "DATE": [("2026-03-04T08:00:00+09:00", MOMENT.date())],
 }
 
@@ -364,7 +365,10 @@ def test_no_row_goes_into_a_file_that_is_gone(opened, tmp_path, gone):
         os.umask(umask)
     assert {path.stat().st_mode & 0o777 for path in (file.parent, *file.parent.iterdir())} == {0o755, 0o644}
     shutil.copy(file, old)
-    write(table, {"n": 2})
+    # While Grafana reads, the next row stays in the write-ahead log.
+    with contextlib.closing(sqlite3.connect(file, isolation_level=None)) as grafana:
+        grafana.executescript("BEGIN; SELECT * FROM kept")
+        write(table, {"n": 2})
     if gone == "file moved":
         file.rename(old)
     elif gone == "file replaced":
