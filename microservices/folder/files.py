@@ -51,7 +51,12 @@ def version(root: Path, file: Path) -> Version | None:
     except FileNotFoundError:
         return None
     name = os.fsencode(file.relative_to(root))
-    return Version(facts.st_mtime_ns, name, facts.st_size, facts.st_ctime_ns) if stat.S_ISREG(facts.st_mode) else None
+    return Version(_storable(facts.st_mtime_ns), name, facts.st_size, _storable(facts.st_ctime_ns)) if stat.S_ISREG(facts.st_mode) else None
+
+
+def _storable(nanoseconds: int) -> int:
+    """Within SQLite's 64 bits, the years 1677 to 2262. A share of Windows gives 1601 for a file without a time."""
+    return max(-(2**63), min(nanoseconds, 2**63 - 1))
 
 
 def opened(file: Path) -> IO[bytes]:

@@ -3,11 +3,9 @@
 It looks again and again instead of asking the system for events, because a network share sends none.
 """
 
-import functools
 import logging
 import os
 import time
-from collections.abc import Callable
 from pathlib import Path
 
 import files
@@ -39,6 +37,8 @@ class Folder:
         self._waiting_since: dict[bytes, float] = {}
         self._failed: dict[Version, str] = {}
         self._refused: dict[Version, str] = {}
+        self._written: set[Path] = set()
+        self._written_at = 0.0
         self._sent = Sent(service.here.data_path / ".sent.db")
         self._flows = Flows(service, settings, self._sent)
         if not Path(settings["path"]).is_absolute():
@@ -76,12 +76,11 @@ class Folder:
         self._unchanged_since = {version: self._unchanged_since.get(version, now) for version in waiting}
         self._waiting_since = {version.name: self._waiting_since.get(version.name, now) for version in waiting}
         faults = [f"the folder can't be read: {one_line(error)}" for error in errors]
-        written = functools.cache(files.open_for_writing)
         for version in sorted(waiting - self._failed.keys()):
             if self._service.stopping.is_set():
                 break
             try:
-                unready = self._unready(version, now, written)
+                unready = self._unready(version, now)
                 if not unready:
                     self._take(version)
                 elif now - self._waiting_since[version.name] >= PATIENCE * self._settle:
@@ -101,14 +100,20 @@ class Folder:
         # A scanner creates its file before it has the page.
         return self._settings["remove"] and version.size > 0
 
-    def _unready(self, version: Version, now: float, written: Callable[[], set[Path]]) -> str:
+    def _unready(self, version: Version, now: float) -> str:
         """Why the file may not be complete, or an empty text."""
         if now - self._unchanged_since[version] < self._settle:
             return "it keeps changing; it must stay as it is for the time of 'settle'"
         # Without `remove`, the rest of a file comes as a change. But half a row would be a wrong value.
         file = self._root / os.fsdecode(version.name)
         harmful = self._settings["remove"] or (self._settings["format"] != "file" and not files.breaks_line(file, version.size))
-        return "a program has it open for writing" if harmful and file.resolve() in written() else ""
+        return "a program has it open for writing" if harmful and self._is_written(file) else ""
+
+    def _is_written(self, file: Path) -> bool:
+        """A look at all processes takes too long to do it for each of many small files."""
+        if time.monotonic() - self._written_at > min(self._settle / 2, LONGEST_LOOK_PAUSE):
+            self._written, self._written_at = files.open_for_writing(), time.monotonic()
+        return file.resolve() in self._written
 
     def _take(self, version: Version) -> None:
         file, note = self._root / os.fsdecode(version.name), self._sent.of(version.name)
@@ -125,7 +130,7 @@ class Folder:
             self._flows.begin(file, version, unchanged)
         if self._is_sent(version):
             del self._waiting_since[version.name]
-            if self._to_remove(version) and unchanged():
+            if self._to_remove(version) and not self._is_written(file) and unchanged():
                 file.unlink()
                 self._sent.forget(version.name)
 

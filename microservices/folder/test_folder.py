@@ -34,7 +34,7 @@ def test_each_file_begins_one_flow_oldest_first_also_across_a_restart(device, tm
     assert copy.read_bytes() == b"old" and copy.is_relative_to(device.data)
     assert device.take()["metadata"]["name"] == "\\x89\\xb7.csv"
     device.stop()
-    write(inbox / "z" / "OLD.CSV", b"changed")
+    write(inbox / "z" / "OLD.CSV", b"changed", 13_000_000_000)  # its nanoseconds have more than 64 bits
     device.start("folder", settings)
     assert device.take()["metadata"]["size"] == 7
     device.stop()
