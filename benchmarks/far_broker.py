@@ -1,54 +1,20 @@
 """The measurements of `benchmarks/ready-made far-broker`, on an AION that runs. Arguments: the number of kanban, the base of AION's ports."""
 
-import contextlib
-import http.client
 import json
-import queue
 import socket
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
 
 from conftest import Proxy
+from far_link import ROUND_TRIP, far_port, post, reading
 from paho.mqtt import client as paho
-from ready_made import HOST, PATIENCE, PORTS, SECONDS, apply, listens, mqtt_client, server, until
+from ready_made import HOST, PORTS, SECONDS, apply, listens, mqtt_client, server, until
 
 KANBAN = int(SECONDS)
-ROUND_TRIP = 0.05  # seconds
 WARM_UP = 200  # messages that are not timed, while the window grows
 # In MQTT 5 Mosquitto announces that it takes 20 unconfirmed messages. In 3.1.1 it can't, and `mqtt` keeps 100.
 WINDOWS = {"5": 20, "3.1.1": 100}
-
-
-def far_port() -> int:
-    """A port that leads to the broker, with half of the round trip in each direction."""
-    listener = socket.create_server((HOST, 0))
-
-    def read(source: socket.socket, link: queue.SimpleQueue[tuple[float, bytes]]) -> None:
-        with contextlib.suppress(OSError):
-            while data := source.recv(65_536):
-                link.put((time.monotonic() + ROUND_TRIP / 2, data))
-        link.put((0, b""))
-
-    def write(sink: socket.socket, link: queue.SimpleQueue[tuple[float, bytes]]) -> None:
-        with contextlib.suppress(OSError):
-            sink.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-            for due, data in iter(link.get, (0, b"")):
-                time.sleep(max(due - time.monotonic(), 0))
-                sink.sendall(data)
-            sink.shutdown(socket.SHUT_RDWR)
-
-    def accept() -> None:
-        while True:
-            client, broker = listener.accept()[0], socket.create_connection((HOST, PORTS["mqtt"]))
-            for source, sink in ((client, broker), (broker, client)):
-                link: queue.SimpleQueue[tuple[float, bytes]] = queue.SimpleQueue()
-                threading.Thread(target=read, args=(source, link), daemon=True).start()
-                threading.Thread(target=write, args=(sink, link), daemon=True).start()
-
-    threading.Thread(target=accept, daemon=True).start()
-    port: int = listener.getsockname()[1]
-    return port
 
 
 class Arrivals:
@@ -71,10 +37,6 @@ class Arrivals:
         return (KANBAN - 1 - WARM_UP) / (self._got[-1][1] - self._got[WARM_UP][1])
 
 
-def reading(n: int) -> str:
-    return json.dumps({"n": n, "press": "p7", "values": [n / 7] * 16})
-
-
 def bare(version: str, port: int) -> float:
     arrivals = Arrivals(topic := f"bare/{version}")
     client = paho.Client(paho.CallbackAPIVersion.VERSION2, protocol=paho.MQTTv5 if version == "5" else paho.MQTTv311)
@@ -88,12 +50,6 @@ def bare(version: str, port: int) -> float:
     rate = arrivals.rate()
     client.disconnect()
     return rate
-
-
-def post(n: int) -> None:
-    with contextlib.closing(http.client.HTTPConnection(HOST, PORTS["webhook"], timeout=PATIENCE)) as webhook:
-        webhook.request("POST", "/", reading(n))
-        webhook.getresponse().read()
 
 
 def aion(version: str, port: int) -> float:
@@ -111,7 +67,7 @@ def aion(version: str, port: int) -> float:
 
 
 with server("mqtt"):
-    far = far_port()
+    far = far_port(PORTS["mqtt"])
     print(f"| a backlog of {KANBAN} to Mosquitto, round trip {ROUND_TRIP * 1000:.0f} ms | window | `mqtt`, kanban/s | bare paho | ratio |")
     print("|---|---|---|---|---|")
     for protocol, window in WINDOWS.items():
