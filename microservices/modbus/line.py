@@ -6,11 +6,12 @@ import os
 import select
 import socket
 import time
+from collections.abc import Set
 
 import serial
 from framing import EXCEPTION, READS, RtuFraming, TcpFraming
 from options import ModbusSettings
-from readymade.machine_connection import ANSWER_LIMIT, NoAnswer
+from readymade.machine_connection import ANSWER_LIMIT, AskAgain, NoAnswer
 from readymade.retry import TryLater, log, one_line
 
 SHARED_TIMEOUT = 1.0  # seconds; the default where a silent unit blocks a wire
@@ -36,7 +37,10 @@ def speaks_rtu(settings: ModbusSettings) -> bool:
 class Line:
     """Opens at once. If the device closes it between two requests, as many do when it is idle, it opens again without a word."""
 
-    def __init__(self, settings: ModbusSettings) -> None:
+    def __init__(self, settings: ModbusSettings, units: Set[int] = frozenset()) -> None:
+        """`units` are the ids that are read in turn."""
+        self._units = units
+        self._closed_for: set[int] = set()
         self._settings = settings
         self._rtu = RtuFraming() if speaks_rtu(settings) else None  # it knows of an echo, also after a reconnect
         self._timeout = settings.get("timeout", 0) / 1000 or (SHARED_TIMEOUT if self._rtu or "units" in settings else ANSWER_LIMIT)
@@ -79,10 +83,15 @@ class Line:
         try:
             answer = self._exchange(unit, pdu, answer_size, wait)
         except ConnectionError:
-            if not self._answered and not stale:
+            if self._answered or stale:
+                self._reopen()
+                return self._read(unit, pdu, answer_size, wait)
+            # Some gateways close when a unit is dead. The line has failed only if that happens for each unit.
+            self._closed_for.add(unit)
+            if self._closed_for >= self._units:
                 raise
             self._reopen()
-            return self._read(unit, pdu, answer_size, wait)
+            raise (NoAnswer if self._answer_times else AskAgain)("does not answer, and its gateway closes the connection", SHORTEST_WAIT) from None
         if answer is None and stale:
             self._reopen()
         elif answer is None and self._asked == 1 and not self._rtu:
@@ -99,6 +108,7 @@ class Line:
         while data := self._receive(began + on_wire + wait):
             if answer := self._framing.answer(data):
                 self._answered = True
+                self._closed_for.clear()
                 if not answer[0] & EXCEPTION:
                     self._answer_times[unit] = time.monotonic() - began - on_wire
                 if self._framing.echoes and not echoed:
@@ -154,8 +164,10 @@ def _open_port(settings: ModbusSettings) -> socket.socket | serial.Serial:
         connection = socket.create_connection((settings["host"], settings["port"]), ANSWER_LIMIT)
         connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         return connection
+    # A pseudo-terminal, as socat makes for a remote port, has no parity, and refuses it from the second opening on.
+    parity = "none" if os.path.realpath(settings["serial"]).startswith("/dev/pts/") else settings["parity"]
     try:
-        return serial.Serial(settings["serial"], settings["baud"], parity=PARITIES[settings["parity"]], stopbits=settings["stopBits"], exclusive=True)
+        return serial.Serial(settings["serial"], settings["baud"], parity=PARITIES[parity], stopbits=settings["stopBits"], exclusive=True)
     except Exception as error:  # noqa: BLE001  pyserial also lets errors of termios through.
         code = getattr(error, "errno", None)
         raise TryLater(f"can't be opened: {os.strerror(code) + CURES.get(code, '') if code else one_line(error)}") from None

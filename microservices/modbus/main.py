@@ -35,7 +35,7 @@ class ModbusConnection:
     """A MachineConnection. Connects at once."""
 
     def __init__(self, settings: ModbusSettings, devices: Mapping[Unit, Device]) -> None:
-        self._line = Line(settings)
+        self._line = Line(settings, {device.id for unit, device in devices.items() if unit.read})
         self._devices = devices
 
     def read(self, unit: Unit, spare: float) -> list[Reading]:

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Sequence
 
+from addresses import TABLES
 from options import Tags
 from readymade.encoding import Unreadable
 from readymade.layouts import NUMBERS, Number
@@ -40,6 +41,8 @@ def dialect(tags: Tags, rows: Sequence[Row]) -> AddressOf:
             return row["address"] + suffix(row)
         if "countsFrom" in tags and (number := _number(place)) is not None:
             place = f"{_table(row.get('table') or tags.get('table', ''))} {number - tags['countsFrom']}"
+        elif row.get("table") and _NUMBERED.fullmatch(place) and _table(row["table"]) != TABLES[place[0]]:
+            raise ValueRefused(f"{place} is not in the table {_table(row['table'])}; set 'countsFrom' if it is a plain address")
         return " ".join(filter(None, (place + dot + bit, _type(row, bool(dot)), row.get("order", "").upper()))) + suffix(row)
 
     return address_of

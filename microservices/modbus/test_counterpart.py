@@ -47,6 +47,7 @@ class Wire:
         self.echo = False
         self.baud = termios.B9600
         self.closes_after_answer = False
+        self.closes_for_silence = False
         self.connections = 0
 
     def __enter__(self):
@@ -109,6 +110,8 @@ class Wire:
             if self.echo:
                 os.write(descriptor, frame)
             if unit not in self.memory or self.ignores(*request):
+                if self.closes_for_silence:
+                    return
                 continue
             answer = self._answer(unit, frame)
             time.sleep(self.delay(*request))

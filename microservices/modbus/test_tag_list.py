@@ -66,6 +66,11 @@ def test_a_row_that_cannot_be_used_gets_a_sentence_and_the_others_go_on(tags, ca
     ]
 
 
+def test_a_number_that_contradicts_its_table_is_left_out(tags, caplog):
+    assert tags("Name,Address,Function code\na,30775,3\nb,30001,4") == {"own": "40100", "b": "30001"}
+    assert "30775 is not in the table holding" in caplog.text
+
+
 @pytest.mark.parametrize(
     ("text", "cure"),
     [

@@ -116,6 +116,35 @@ def test_a_device_that_ignores_the_first_request_and_closes_after_each_answer():
         assert wire.connections >= 4
 
 
+def test_a_gateway_that_closes_for_dead_units_has_failed_only_if_all_are_dead():
+    with Wire([3], rtu=False) as wire:
+        wire.closes_for_silence = True
+        settings = DEFAULTS | tcp(wire) | {"units": [{"unit": id} for id in (1, 2, 3)], "read": {"id": "40001"}, "timeout": 60_000}
+        *dead, alive = devices = devices_of(settings)
+        connection = ModbusConnection(settings, devices)
+        for expected in (AskAgain, NoAnswer):
+            for unit in dead:
+                with pytest.raises(NoAnswer) as raised:
+                    connection.read(unit, math.inf)
+                assert raised.type is expected
+            assert connection.read(alive, math.inf)[0].values == {"id": 3}
+        wire.ignores = lambda *_: True
+        for unit in dead:
+            with pytest.raises(NoAnswer):
+                connection.read(unit, math.inf)
+        with pytest.raises(ConnectionError):
+            connection.read(alive, math.inf)
+
+
+def test_a_silent_unit_gets_only_the_spare_time():
+    with Wire([1]) as wire:
+        settings = DEFAULTS | tcp(wire) | {"framing": "rtu", "unit": 2, "read": {"id": "40001"}, "timeout": 60_000}
+        began = time.monotonic()
+        with pytest.raises(NoAnswer):
+            ModbusConnection(settings, devices := devices_of(settings)).read(*devices, 0.1)
+        assert 0.1 <= time.monotonic() - began < 30
+
+
 @pytest.mark.parametrize("framing", ["rtu", "tcp"])
 def test_a_late_answer_is_not_taken_for_the_next_request(framing):
     with Wire([1], rtu=framing == "rtu") as wire:
@@ -127,7 +156,7 @@ def test_a_late_answer_is_not_taken_for_the_next_request(framing):
 def test_the_wrong_baud_rate_and_a_port_in_use(tmp_path):
     with Wire([1]) as wire:
         wire.baud = termios.B19200
-        settings = {"serial": wire.plug(tmp_path / "tty"), "timeout": 100, "read": {"a": "holding 0"}}
+        settings = {"serial": wire.plug(tmp_path / "tty"), "parity": "even", "timeout": 100, "read": {"a": "holding 0"}}
         master = Master(**settings)
         until(lambda: master.read() or any("garbled bytes (check 'baud'" in one for one in master.outages))
         assert master.read() is None
@@ -135,6 +164,8 @@ def test_the_wrong_baud_rate_and_a_port_in_use(tmp_path):
         assert master.reading()[0] == {"a": 1}
         with pytest.raises(TryLater, match="another program uses it"):
             Master(**settings)
+        master.connection.close()
+        assert Master(**settings).reading()[0] == {"a": 1}
 
 
 def test_units_take_turns_while_one_is_dead_and_the_adapter_is_unplugged(device, tmp_path, monkeypatch):

@@ -84,7 +84,7 @@ class Decoder:
             value = self._structure(self._encoded_type(encoding), body)
             if not len(body):
                 return value
-        except (NotEnoughData, struct.error, IndexError, RecursionError):
+        except (NotEnoughData, struct.error, IndexError, ValueError, RecursionError):
             pass
         raise ValueRefused("the structure does not fit the server's description of it; name the nodes of its members")
 

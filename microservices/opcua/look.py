@@ -12,7 +12,7 @@ from typing import cast
 from asyncua import Client, ua
 from decoder import Decoder
 from limits import READ, OperationLimit
-from namespaces import node_id
+from namespaces import namespace_uris, node_id
 from readymade.looking import command_line, print_read, sentences
 from readymade.schema import accepts, schema_of
 from readymade.values import Unreadable, ValueRefused, field_name
@@ -67,7 +67,7 @@ def address_of(node: ua.NodeId, uris: Sequence[str]) -> str:
 
 def look(client: Client, address: str) -> None:
     """Prints the variables at and below this address."""
-    uris = call(client.get_namespace_array())
+    uris = namespace_uris(client)
     if isinstance(start := node_id(address, uris), Unreadable):
         raise ValueRefused(start.reason)
     try:

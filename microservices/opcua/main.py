@@ -13,7 +13,7 @@ from asyncua.common.ua_utils import data_type_to_variant_type
 from changes import Changes
 from decoder import Decoder
 from limits import MONITOR, READ, OperationLimit
-from namespaces import Namespaces
+from namespaces import Namespaces, namespace_uris
 from readymade.machine import run_machine
 from readymade.machine_connection import RetryTimer, SharedConnection, Unit
 from readymade.retry import TIMEOUT, log
@@ -97,7 +97,7 @@ class OpcUaConnection:
         call(close_session(self._client))
 
     def _node_ids(self) -> dict[tuple[str, str], ua.NodeId | Unreadable]:
-        return self._namespaces.resolve(call(self._client.get_namespace_array()))
+        return self._namespaces.resolve(namespace_uris(self._client))
 
     def _resolve(self) -> None:
         """A server that has just started may add its namespaces later."""

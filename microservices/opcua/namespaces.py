@@ -7,13 +7,19 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 from urllib.parse import unquote
 
-from asyncua import ua
+from asyncua import Client, ua
 from readymade.retry import log
 from readymade.values import Unreadable
 from samples import replace_file
+from session import call
 
 FIXED = 2  # namespace 0 is that of OPC UA itself, and 1 is always the server's own
 _ADDRESS = re.compile(r"(?:ns=(?P<index>\d+);|nsu=(?P<uri>[^;]+);)?(?P<identifier>.*)")
+
+
+def namespace_uris(client: Client) -> list[str]:
+    """By their indexes. Empty if the server hides them from this user."""
+    return call(client.read_attributes([client.nodes.namespace_array]))[0].Value.Value or []
 
 
 def node_id(address: str, uris: Sequence[str], known_uri: str = "") -> ua.NodeId | Unreadable:
@@ -21,7 +27,7 @@ def node_id(address: str, uris: Sequence[str], known_uri: str = "") -> ua.NodeId
     found = _ADDRESS.fullmatch(address)
     assert found, address
     index = int(found["index"] or 0)
-    if uri := found["uri"] or known_uri:
+    if (uri := found["uri"] or known_uri) and uri not in uris[index : index + 1]:
         uri = uri if uri in uris else unquote(uri)
         if uri not in uris:
             cure = f"; if {uris[index]} is right now, write that after nsu=" if known_uri and index < len(uris) else ""

@@ -98,9 +98,11 @@ def test_types_faults_and_a_node_that_comes_later(device, plc):
     plc.add("level", 0.0).write_value(ua.DataValue(ua.Variant(101.5), uncertain))
     plc.server.nodes.objects.add_variable(ua.ByteStringNodeId(b"\xff\x00", 1), "opaque", 3)
     read = {name: f"ns=1;s={name}" for name in [*values, "level"]} | {"opaque": "ns=1;b=/wA=", "later": "ns=1;s=later", "late": "nsu=urn:late;i=1"}
+    read["status"] = f"i={ua.ObjectIds.Server_ServerStatus}"
     device.start("opcua", {"url": plc.url, "read": read, "every": 20, "onlyChanges": True})
     metadata = device.take_where(lambda got: got["real"])
     faults = metadata.pop("machine")["faults"]
+    assert metadata.pop("status")["State"] == 0
     assert metadata == {name: expected for name, (_, _, expected) in values.items()} | {"level": 101.5, "opaque": 3, "later": None, "late": None}
     assert faults == {
         "nan": "it is NaN, which is no number",

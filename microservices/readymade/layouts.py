@@ -3,6 +3,7 @@
 import struct
 from dataclasses import dataclass
 from decimal import Decimal
+from functools import cached_property
 from typing import NamedTuple, Protocol
 
 from readymade.values import ValueRefused, attempted, composed, finite, fitted, number
@@ -43,7 +44,7 @@ class Point:
     length: int = 0
     """Elements of an array, or 0 for a single value."""
 
-    @property
+    @cached_property
     def end(self) -> int:
         """The first byte after it."""
         return self.start + self.layout.size * (self.length or 1)
@@ -77,7 +78,7 @@ class Number:
     order: str = "ABCD"
     scale: Scale | None = None
 
-    @property
+    @cached_property
     def size(self) -> int:
         return struct.calcsize(f">{self.code}")
 

@@ -37,6 +37,12 @@ class Unit:
     """Why it can't be read now. Empty while it answers."""
     due: float = 0.0
     """When it is read next, by `time.monotonic`."""
+    earliest: float = 0.0
+    """Before this time, a request would block the line until an overdue answer can't come any more."""
+
+    def hurry(self) -> None:
+        """Ends the pause after a failure as soon as that harms no other unit."""
+        self.due = min(self.due, max(self.earliest, time.monotonic()))
 
 
 class MachineConnection(Protocol):

@@ -16,6 +16,7 @@ from readymade.service import Service
 from readymade.values import Reading, Unreadable
 
 SPARE_SHARE = 0.1  # of a cycle: what a silent unit gets even if the others leave no time
+LONGEST_SLEEP = 1.0  # seconds; a write that waits may hurry a unit meanwhile
 FULL_WAIT_EVERY = 600.0  # seconds; a silent unit then gets all the time it needs, for it may only be slower than the others
 
 
@@ -45,7 +46,7 @@ class MachineReader:
     def run(self) -> None:
         """Returns when the process is asked to stop."""
         self._all_due_in(0)
-        while not self._service.stopping.wait(min(turn.unit.due for turn in self._turns) - time.monotonic()):
+        while not self._service.stopping.wait(min(min(turn.unit.due for turn in self._turns) - time.monotonic(), LONGEST_SLEEP)):
             now = time.monotonic()
             # A silent unit lets the others go first, but for one cycle at most.
             due = (turn for turn in self._turns if turn.unit.due <= now)
@@ -57,10 +58,9 @@ class MachineReader:
         try:
             readings = self._read(turn)
             self._send(turn, readings)
-        except AskAgain as silence:
-            unit.due = time.monotonic() + silence.seconds
         except NoAnswer as silence:
-            unit.due = time.monotonic() + turn.backoff.failed(silence)
+            unit.earliest = time.monotonic() + silence.seconds
+            unit.due = unit.earliest if isinstance(silence, AskAgain) else time.monotonic() + turn.backoff.failed(silence)
         except TryLater as failure:
             self._all_due_in(self._backoff.failed(failure))
         else:

@@ -32,7 +32,7 @@ class MachineWriter:
         self._check_age(work, unit)
         if unit.name and (outage := unit.outage):
             # Waiting for its answer here would delay the other units. The cycle asks it in spare time.
-            unit.due = min(unit.due, time.monotonic())
+            unit.hurry()
             raise TryLater(outage)
         with self._connection.lent(unit) as connection:
             writes = _prepare(connection, unit, {name: metadata[name] for name in unit.write if name in metadata})

@@ -66,6 +66,8 @@ class BlockReader:
             except NoAnswer as silence:
                 self._unanswered = block
                 raise AskAgain(str(silence), silence.seconds) from None
+            if not at:  # the first answer may have taken a time-out and a second attempt
+                now = datetime.now(UTC)
             self._witness, at = block[0][0], at + 1
             if block is self._suspect:
                 self._suspect = None

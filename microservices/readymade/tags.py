@@ -13,7 +13,7 @@ from readymade.retry import log, one_line
 from readymade.schema import accepts
 from readymade.values import ValueRefused, field_name
 
-MAX_TAGS = 5_000  # with a fault each, they still fit into a kanban
+MAX_TAGS = 5_000  # all values of a reading have to fit into one kanban
 MAX_COLUMNS = 200
 MAX_NAME = 63  # characters, as in `read`
 MAX_TOLD = 20  # rows that get a sentence of their own
