@@ -6,7 +6,7 @@ import os
 import select
 import socket
 import time
-from collections.abc import Set
+from collections.abc import Collection
 
 import serial
 from framing import EXCEPTION, READS, RtuFraming, TcpFraming
@@ -37,7 +37,7 @@ def speaks_rtu(settings: ModbusSettings) -> bool:
 class Line:
     """Opens at once. If the device closes it between two requests, as many do when it is idle, it opens again without a word."""
 
-    def __init__(self, settings: ModbusSettings, units: Set[int] = frozenset()) -> None:
+    def __init__(self, settings: ModbusSettings, units: Collection[int] = ()) -> None:
         """`units` are the ids that are read in turn."""
         self._units = units
         self._closed_for: set[int] = set()
@@ -86,12 +86,12 @@ class Line:
             if self._answered or stale:
                 self._reopen()
                 return self._read(unit, pdu, answer_size, wait)
-            # Some gateways close when a unit is dead. The line has failed only if that happens for each unit.
-            self._closed_for.add(unit)
-            if self._closed_for >= self._units:
+            # Some close for a dead unit or a missing address. The line has failed only if that has happened for each unit, and happens again.
+            if self._closed_for.issuperset(self._units):
                 raise
+            self._closed_for.add(unit)
             self._reopen()
-            raise (NoAnswer if self._answer_times else AskAgain)("does not answer, and its gateway closes the connection", SHORTEST_WAIT) from None
+            raise (NoAnswer if self._answer_times else AskAgain)("closes the connection instead of answering", SHORTEST_WAIT) from None
         if answer is None and stale:
             self._reopen()
         elif answer is None and self._asked == 1 and not self._rtu:

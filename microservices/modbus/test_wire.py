@@ -96,8 +96,10 @@ def test_block_size_and_pause():
         pytest.param(lambda address, count: address + count > 103, ["d"], id="the last address"),
     ],
 )
-def test_a_device_that_refuses_by_silence(ignores, missing):
+@pytest.mark.parametrize("closes", [False, True])
+def test_a_device_that_refuses_by_silence_or_by_closing(ignores, missing, closes):
     with Wire([1], rtu=False) as wire:
+        wire.closes_for_silence = closes
         wire.ignores = lambda _unit, _function, address, count: ignores(address, count)
         master = Master(**tcp(wire), timeout=100, read={"a": "holding 0", "b": "holding 100", "c": "holding 102", "d": "holding 103"})
         expected = {"a": 1, "b": 100, "c": 102, "d": 103} | dict.fromkeys(missing)
@@ -129,7 +131,7 @@ def test_a_gateway_that_closes_for_dead_units_has_failed_only_if_all_are_dead():
                 assert raised.type is expected
             assert connection.read(alive, math.inf)[0].values == {"id": 3}
         wire.ignores = lambda *_: True
-        for unit in dead:
+        for unit in devices:
             with pytest.raises(NoAnswer):
                 connection.read(unit, math.inf)
         with pytest.raises(ConnectionError):

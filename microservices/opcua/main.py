@@ -31,6 +31,7 @@ LONGEST_PUBLISHING = 1_000  # milliseconds
 # Format characters of `struct` for the types that can be written.
 CODES = {"Boolean": "?", "SByte": "b", "Byte": "B", "Int16": "h", "UInt16": "H", "Int32": "i", "UInt32": "I", "Int64": "q", "UInt64": "Q"}
 CODES |= {"Float": "f", "Double": "d", "String": "s"}
+NO_SUBSCRIPTION = ("BadTooManySubscriptions", "BadServiceUnsupported", "BadNotImplemented")
 BY_TIME = attrgetter("time")
 
 
@@ -132,7 +133,13 @@ class OpcUaConnection:
         return dict(zip(asked, answers, strict=True)) | {name: self._unresolved[name] for name in names if name in self._unresolved}
 
     def _first_notifications(self) -> list[Sample]:
-        self._subscription = call(self._client.create_subscription(min(self._settings["every"], LONGEST_PUBLISHING), self._changes))
+        try:
+            self._subscription = call(self._client.create_subscription(min(self._settings["every"], LONGEST_PUBLISHING), self._changes))
+        except ua.UaStatusCodeError as error:
+            if (status := ua.StatusCode(error.code).name) not in NO_SUBSCRIPTION:
+                raise
+            log.warning("%s gives no subscription (%s), so AION reads in each cycle and compares", subject(self._settings), status)
+            return self._read(self._addresses)
         self._subscribe(self._addresses)
         self._changes.complete.wait(TIMEOUT)
         return self._take_changes()

@@ -172,6 +172,18 @@ def test_structures_within_the_limits_of_a_server(device, plc, monkeypatch):
     device.take_where(lambda values: values["many3"] == 7)
 
 
+def test_a_server_without_a_free_subscription_is_read_in_a_cycle(device, plc, monkeypatch):
+    async def refuse(*_arguments, **_options):
+        raise ServiceError(ua.StatusCodes.BadTooManySubscriptions)
+
+    monkeypatch.setattr(plc.server.aio_obj.iserver.subscription_service, "create_subscription", refuse)
+    node = plc.add("unwatched", 1)
+    device.start("opcua", {"url": plc.url, "read": {"n": "ns=1;s=unwatched"}, "every": 20, "onlyChanges": True})
+    assert device.take()["metadata"]["n"] == 1
+    node.write_value(2)
+    assert device.take()["metadata"]["n"] == 2 and "BadTooManySubscriptions" in device.log
+
+
 def test_look_browses_below_a_node(plc):
     space = plc.server.register_namespace("urn:line")
     line = plc.server.nodes.objects.add_object(ua.NodeId("Line", space), "Line")
