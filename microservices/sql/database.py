@@ -62,6 +62,7 @@ class Database(ABC):
     types: ClassVar[dict[Kind, str]]
     """Column types of a table that AION creates. `{}` is the column's name."""
     text_in_key = "TEXT"
+    alter = "ALTER TABLE"
     retype = ""
     """The clause of ALTER TABLE that gives a column of nulls another type. Empty if a column needs no type."""
     quoted = r"""'[^']*'|"[^"]*"|`[^`]*`"""

@@ -61,7 +61,7 @@ class Definition:
             if kind is not Kind.UNTYPED and self._untyped(name) in layout.constraints:
                 # For a text, it has its type already.
                 change = "" if kind is Kind.TEXT else ", " + database.retype.format(database.identifier(name), database.types[kind])
-                statements.append(f"ALTER TABLE {database.identifier(*layout.path)} DROP CONSTRAINT {self._untyped(name)}{change}")
+                statements.append(f"{database.alter} {database.identifier(*layout.path)} DROP CONSTRAINT {self._untyped(name)}{change}")
         return statements
 
     def _untyped(self, column: str) -> str:

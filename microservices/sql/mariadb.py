@@ -29,6 +29,7 @@ class Mariadb(Server):
     }
     text_in_key = "VARCHAR(191) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin"  # four fit into an index; a1 and A1 are two keys
     quoted = r"""'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`[^`]*`"""
+    alter = "/*M!100300 SET STATEMENT max_statement_time = 0 FOR */ ALTER TABLE"  # it rewrites the table, which may take long
     retype = "MODIFY {} {}"
     kinds: ClassVar = {
         **dict.fromkeys(("tinyint", "smallint", "mediumint", "int", "bigint", "decimal"), Kind.DECIMAL),
