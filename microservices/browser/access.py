@@ -4,7 +4,7 @@ import hmac
 from enum import IntEnum
 from urllib.parse import urlsplit
 
-from readymade.settings import Settings
+from settings import BrowserSettings
 
 
 class Refusal(IntEnum):
@@ -16,7 +16,7 @@ class Refusal(IntEnum):
     FULL = 4429
 
 
-def refusal(settings: Settings, host: str, origin: str, token: str) -> Refusal | None:
+def refusal(settings: BrowserSettings, host: str, origin: str, token: str) -> Refusal | None:
     """Why a caller with these headers and this token may not connect. `origin` is empty for a program."""
     if "token" in settings:
         if not hmac.compare_digest(token.encode(), settings["token"].encode()):

@@ -11,7 +11,7 @@ import aion
 from aion.store import Seldom
 from readymade.incoming import first_kanban
 from readymade.service import Service
-from readymade.settings import Settings
+from settings import BrowserSettings
 from web import first_of, tell
 from websockets.asyncio.server import ServerConnection
 from window import PayloadWindow
@@ -29,7 +29,7 @@ log = logging.getLogger("readymade")
 class Capture:
     """Asks for each frame when the pipeline has room for it. So no frame waits in the browser, in the network or here."""
 
-    def __init__(self, service: Service, settings: Settings) -> None:
+    def __init__(self, service: Service, settings: BrowserSettings) -> None:
         self._service = service
         self._settings = settings
         self._turn = asyncio.Lock()
@@ -41,8 +41,8 @@ class Capture:
 
     async def serve(self, browser: ServerConnection) -> None:
         """Waits until this browser has its camera and no other one sends, then takes what it sends."""
-        wanted = {name: self._settings[name] for name in ("camera", "pixels", "microphone")}
-        await tell(browser, "settings", sampleRate=SAMPLE_RATE, **wanted)
+        wanted = self._settings
+        await tell(browser, "settings", sampleRate=SAMPLE_RATE, camera=wanted["camera"], pixels=wanted["pixels"], microphone=wanted["microphone"])
         await browser.recv()
         if self._turn.locked():
             await tell(browser, "wait")

@@ -7,6 +7,7 @@ from capture import Capture
 from live import LiveVideo
 from readymade.service import Service
 from readymade.settings import load
+from settings import BrowserSettings
 from web import WebServer
 
 PAYLOAD_KEEP = "300"  # seconds; with the usual 24 h, frames that nobody handles would push everything else out of the cache
@@ -14,7 +15,7 @@ PAYLOAD_KEEP = "300"  # seconds; with the usual 24 h, frames that nobody handles
 
 def main() -> None:
     os.environ.setdefault("AION_PAYLOAD_KEEP", PAYLOAD_KEEP)
-    settings, service = load(__file__), Service()
+    settings, service = load(__file__, BrowserSettings), Service()
     loop = asyncio.new_event_loop()
     live = LiveVideo(service.here, loop, settings["handOn"])
     handlers = {"/watch": live.serve}

@@ -15,7 +15,7 @@ from access import Refusal, refusal
 from aion.store import Seldom
 from readymade import tls
 from readymade.retry import Backoff, TryLater, one_line
-from readymade.settings import Settings
+from settings import BrowserSettings
 from websockets.asyncio.server import Server, ServerConnection, serve
 from websockets.exceptions import ConnectionClosed
 from websockets.http11 import Request, Response
@@ -44,7 +44,7 @@ async def tell(browser: ServerConnection, type: str, **fields: Any) -> None:
 class WebServer:
     """Hands each WebSocket to the handler of its path, and cancels the handler when the browser has gone."""
 
-    def __init__(self, settings: Settings, handlers: Mapping[str, Handler]) -> None:
+    def __init__(self, settings: BrowserSettings, handlers: Mapping[str, Handler]) -> None:
         self._settings = settings
         self._handlers = handlers
         self._tls = tls.server_context(settings) if "certificate" in settings else None

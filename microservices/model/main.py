@@ -18,7 +18,8 @@ from files import Unusable
 from readymade import template
 from readymade.retry import TryLater, one_line
 from readymade.service import Service
-from readymade.settings import Settings, load
+from readymade.settings import load
+from settings import ModelSettings
 
 MAX_FILE = 256 * 2**20  # bytes, as for a payload
 LIBRARIES = 200  # MiB that the libraries take without a model
@@ -29,7 +30,7 @@ log = logging.getLogger("model")
 class Inference:
     """One model, loaded and tried. Raises Unusable."""
 
-    def __init__(self, service: Service, settings: Settings, folder: Path) -> None:
+    def __init__(self, service: Service, settings: ModelSettings, folder: Path) -> None:
         self._service = service
         self._settings = settings
         self._skipping = False
@@ -133,7 +134,7 @@ def read(file: Path) -> bytes:
 
 
 def main() -> None:
-    settings, service = load(__file__), Service()
+    settings, service = load(__file__, ModelSettings), Service()
     models = Path(os.environ.setdefault("HF_HOME", str(service.here.home / "ready-made" / "models")))
     os.environ |= {"HF_HUB_DISABLE_TELEMETRY": "1", "HF_HUB_DISABLE_PROGRESS_BARS": "1", "TRANSFORMERS_VERBOSITY": "error"}
     # It logs each request, with the signatures in its address.

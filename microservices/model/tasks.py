@@ -12,7 +12,7 @@ import transformers
 from files import Unusable
 from network import Decoding, Network, sigmoid, softmax
 from PIL import Image
-from readymade.settings import Settings
+from settings import ModelSettings
 
 BEST_LABELS = 5
 NO_SPEECH = 0.8  # Whisper's probability above which a piece counts as silence. It invents words for silence.
@@ -27,7 +27,7 @@ class Model:
     folder: Path
     config: dict[str, Any]
     networks: list[Network]
-    settings: Settings
+    settings: ModelSettings
 
     def load(self, kind: str) -> Any:
         """Its tokenizer or its preprocessor. Code that comes with a model never runs."""

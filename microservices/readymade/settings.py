@@ -4,28 +4,23 @@ import json
 import os
 import re
 from pathlib import Path
-from typing import Any, TypeVar, overload
+from typing import Any, TypeVar, cast
 
 VARIABLE = "AION_READY_MADE"
-Settings = dict[str, Any]
 Typed = TypeVar("Typed")
 
 
-@overload
-def load(program: str) -> Settings: ...
-@overload
-def load(program: str, kind: type[Typed]) -> Typed: ...
-def load(program: str, kind: type | None = None) -> object:
+def load(program: str, kind: type[Typed]) -> Typed:
     """Reads them for the program in this file, beside which its settings.json lies. Ends the process if they are wrong.
 
     `kind` is a TypedDict with the keys of settings.json. A key that is neither required nor has a default is `NotRequired` there.
     """
     schema = json.loads(Path(program).with_name("settings.json").read_text("utf-8"))
-    if kind and (differing := kind.__annotations__.keys() ^ schema["properties"].keys()):
+    if differing := kind.__annotations__.keys() ^ schema["properties"].keys():
         raise SystemExit(f"only one of settings.json and the class {kind.__name__} has {', '.join(sorted(differing))}; add it to the other")
     if VARIABLE not in os.environ:
         raise SystemExit(f"the variable {VARIABLE} is not set; AION sets it from 'readyMade' in services.yml")
-    return _complete(json.loads(os.environ[VARIABLE]), schema, "")
+    return cast(Typed, _complete(json.loads(os.environ[VARIABLE]), schema, ""))
 
 
 def _complete(value: object, schema: dict[str, Any], name: str) -> object:

@@ -1,0 +1,18 @@
+"""The types of settings.json."""
+
+from typing import Literal, NotRequired, TypedDict
+
+
+class BrowserSettings(TypedDict):
+    listen: int
+    camera: Literal["none", "front", "back"]
+    framesPerSecond: int
+    pixels: int
+    microphone: bool
+    soundLength: int
+    handOn: bool
+    address: str
+    token: NotRequired[str]
+    origins: NotRequired[list[str]]
+    certificate: NotRequired[str]
+    privateKey: NotRequired[str]
