@@ -150,8 +150,8 @@ def test_a_silent_unit_gets_only_the_spare_time():
 @pytest.mark.parametrize("framing", ["rtu", "tcp"])
 def test_a_late_answer_is_not_taken_for_the_next_request(framing):
     with Wire([1], rtu=framing == "rtu") as wire:
-        wire.delay = lambda *_: 0.3 if len(wire.requests) == 1 else 0
-        master = Master(**tcp(wire), framing=framing, timeout=200, read={"a": "holding 10", "b": "holding 100"})
+        wire.delay = lambda *_: 0.6 if len(wire.requests) == 1 else 0
+        master = Master(**tcp(wire), framing=framing, timeout=500, read={"a": "holding 10", "b": "holding 100"})
         assert master.reading()[0] == master.reading()[0] == {"a": 10, "b": 100}
 
 
