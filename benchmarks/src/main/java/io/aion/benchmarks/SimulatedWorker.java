@@ -4,10 +4,10 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.aion.broker.desired.TextVersion;
 import io.aion.send.trust.TrustedSockets;
-import io.aion.send.workers.BrokerClient;
 import io.aion.send.workers.DeviceApi;
 import io.aion.send.workers.LinkSettings;
 import io.aion.send.workers.MasterLink;
+import io.aion.send.workers.ServiceBrokerClient;
 import io.aion.services.ServicesFile;
 import io.aion.services.ServicesParser;
 import io.aion.spring.ApiToken;
@@ -42,7 +42,7 @@ final class SimulatedWorker {
 
     private final String name;
     private final TrustedSockets sockets;
-    private final BrokerClient broker;
+    private final ServiceBrokerClient broker;
     private final DeviceApi api;
     private final ProgramStore programs;
     private final Random random = new Random();
@@ -64,7 +64,7 @@ final class SimulatedWorker {
                 Clock.systemUTC());
         server.createContext("/" + name + "/", this::answer);
         String url = "http://127.0.0.1:" + server.getAddress().getPort() + "/" + name;
-        broker = new BrokerClient(url, token);
+        broker = new ServiceBrokerClient(url, token);
         programs = new ProgramStore(folder.resolve(name));
         api = new DeviceApi(url, token);
     }

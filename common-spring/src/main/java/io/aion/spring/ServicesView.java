@@ -32,7 +32,7 @@ public final class ServicesView {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServicesView.class);
     private static final FileTime NEVER = FileTime.fromMillis(0);
-    /** The broker takes no larger one. */
+    /** The service broker takes no larger one. */
     private static final long MAX_BYTES = 1024 * 1024;
 
     private final Path written;

@@ -165,7 +165,7 @@ public class SendAnythingConfiguration {
                 device -> AionMeter.SENT_TO_DEVICE.counter(meters, device)::increment);
     }
 
-    /** The part of Redis that microservices use: no user, database 0. */
+    /** The database of Redis that microservices use: no user, database 0. */
     private static CacheSettings cache(AionProperties aion) {
         URI redis = URI.create(aion.redis().url());
         return new CacheSettings(

@@ -3,11 +3,11 @@ package io.aion.send;
 import io.aion.send.api.WorkerCallController;
 import io.aion.send.incoming.RefusalDelay;
 import io.aion.send.trust.TrustedSockets;
-import io.aion.send.workers.BrokerClient;
 import io.aion.send.workers.DeviceApi;
 import io.aion.send.workers.DeviceCalls;
 import io.aion.send.workers.LinkSettings;
 import io.aion.send.workers.MasterLink;
+import io.aion.send.workers.ServiceBrokerClient;
 import io.aion.send.workers.WorkerLinks;
 import io.aion.spring.AionHome;
 import io.aion.spring.ApiGuard;
@@ -23,8 +23,8 @@ import org.springframework.context.annotation.Configuration;
 class WorkerLinkConfiguration {
 
     @Bean
-    BrokerClient brokerClient(SendAnythingProperties properties, ApiToken token) {
-        return new BrokerClient(properties.brokerUrl(), token);
+    ServiceBrokerClient brokerClient(SendAnythingProperties properties, ApiToken token) {
+        return new ServiceBrokerClient(properties.brokerUrl(), token);
     }
 
     @Bean
@@ -34,7 +34,7 @@ class WorkerLinkConfiguration {
 
     @Bean
     WorkerCallController workerCallController(
-            WorkerLinks links, BrokerClient broker, DeviceApi api, LocalDeviceView device, ApiGuard guard) {
+            WorkerLinks links, ServiceBrokerClient broker, DeviceApi api, LocalDeviceView device, ApiGuard guard) {
         return new WorkerCallController(new DeviceCalls(links, broker, api, device::name), guard);
     }
 
@@ -46,7 +46,7 @@ class WorkerLinkConfiguration {
     @Bean
     MasterLink masterLink(
             TrustedSockets sockets,
-            BrokerClient broker,
+            ServiceBrokerClient broker,
             DeviceApi api,
             AionHome home,
             LocalDeviceView device,
@@ -55,13 +55,13 @@ class WorkerLinkConfiguration {
     }
 
     @Bean
-    WorkerLinks workerLinks(TrustedSockets sockets, BrokerClient broker, DeviceApi api, LinkSettings settings) {
+    WorkerLinks workerLinks(TrustedSockets sockets, ServiceBrokerClient broker, DeviceApi api, LinkSettings settings) {
         WorkerLinks links = new WorkerLinks(sockets.devices(), broker, api, settings);
         sockets.onWorker(links::serve);
         return links;
     }
 
-    /** In all-in-one, the broker answers only from then on. */
+    /** In all-in-one, the service broker answers only from then on. */
     @Bean
     ApplicationListener<ApplicationReadyEvent> workerLinkStart(MasterLink master, WorkerLinks workers) {
         return _ -> {

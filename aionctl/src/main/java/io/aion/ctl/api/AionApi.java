@@ -51,7 +51,7 @@ public final class AionApi {
      *
      * @param addresses where the services are
      * @param token read only when a call changes something, or AION asks for it: from other machines, reading may need it too
-     * @param timeoutMillis for connecting and for each part of an answer
+     * @param timeoutMillis for connecting and for each piece of an answer
      */
     public AionApi(ApiAddresses addresses, Supplier<String> token, int timeoutMillis) {
         this(addresses, token, timeoutMillis, null);
@@ -85,28 +85,28 @@ public final class AionApi {
     }
 
     /** Reads. */
-    public Json get(ApiService part, String path) {
-        return json(call(part, "GET", path, null, ""));
+    public Json get(ApiService service, String path) {
+        return json(call(service, "GET", path, null, ""));
     }
 
     /** Reads a text, with what only the holder of the token may see if asked for. */
-    public String text(ApiService part, String path, boolean withToken) {
+    public String text(ApiService service, String path, boolean withToken) {
         try {
-            return accepted(answer(reading(part, path, withToken, timeoutMillis)))
+            return accepted(answer(reading(service, path, withToken, timeoutMillis)))
                     .body();
         } catch (IOException e) {
-            throw unreachable(part, e);
+            throw unreachable(service, e);
         }
     }
 
     /** Sends something and reads the answer. */
-    public Json send(ApiService part, String method, String path, String contentType, String body) {
-        return json(call(part, method, path, body, contentType));
+    public Json send(ApiService service, String method, String path, String contentType, String body) {
+        return json(call(service, method, path, body, contentType));
     }
 
     /** Sends something; an answer that a person has to read, such as faults of a file, is not a failure here. */
-    public HttpAnswer exchange(ApiService part, String method, String path, String contentType, String body) {
-        return call(part, method, path, body, contentType);
+    public HttpAnswer exchange(ApiService service, String method, String path, String contentType, String body) {
+        return call(service, method, path, body, contentType);
     }
 
     /**
@@ -114,9 +114,9 @@ public final class AionApi {
      *
      * @param forEver waits for more as long as it takes; that the connection breaks is then an end like any other
      */
-    public void stream(ApiService part, String path, boolean forEver, Consumer<String> piece) {
+    public void stream(ApiService service, String path, boolean forEver, Consumer<String> piece) {
         try {
-            HttpURLConnection connection = reading(part, path, false, forEver ? 0 : timeoutMillis);
+            HttpURLConnection connection = reading(service, path, false, forEver ? 0 : timeoutMillis);
             int status = connection.getResponseCode();
             if (status >= 300) {
                 accepted(new HttpAnswer(status, body(connection, status)));
@@ -132,14 +132,14 @@ public final class AionApi {
                 }
             }
         } catch (IOException e) {
-            throw unreachable(part, e);
+            throw unreachable(service, e);
         }
     }
 
     /** Reads an answer into a new file. */
-    public void download(ApiService part, String path, Path file) {
+    public void download(ApiService service, String path, Path file) {
         try {
-            HttpURLConnection connection = reading(part, path, false, timeoutMillis);
+            HttpURLConnection connection = reading(service, path, false, timeoutMillis);
             int status = connection.getResponseCode();
             if (status >= 300) {
                 accepted(new HttpAnswer(status, body(connection, status)));
@@ -150,11 +150,11 @@ public final class AionApi {
         } catch (FileSystemException e) {
             throw new Failure(ExitCode.USAGE, "'" + file + "' can't be written: " + e);
         } catch (IOException e) {
-            throw unreachable(part, e);
+            throw unreachable(service, e);
         }
     }
 
-    /** A part of a path, with everything escaped that is not plain. */
+    /** A segment of a path, with everything escaped that is not plain. */
     public static String escaped(String segment) {
         return URLEncoder.encode(segment, StandardCharsets.UTF_8).replace("+", "%20");
     }
@@ -172,15 +172,15 @@ public final class AionApi {
         }
     }
 
-    private HttpAnswer call(ApiService part, String method, String path, @Nullable String body, String contentType) {
+    private HttpAnswer call(ApiService service, String method, String path, @Nullable String body, String contentType) {
         if (method.equals("GET")) {
             try {
-                return answer(reading(part, path, false, timeoutMillis));
+                return answer(reading(service, path, false, timeoutMillis));
             } catch (IOException e) {
-                throw unreachable(part, e);
+                throw unreachable(service, e);
             }
         }
-        HttpURLConnection connection = open(part, method, path);
+        HttpURLConnection connection = open(service, method, path);
         authorize(connection);
         // AION records who changed services.yml. Below sudo, that is the person and not root.
         String user = System.getenv().getOrDefault("SUDO_USER", System.getProperty("user.name", ""));
@@ -196,28 +196,29 @@ public final class AionApi {
         try {
             connection.getOutputStream().write((body == null ? "" : body).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw unreachable(part, e);
+            throw unreachable(service, e);
         }
         return slow == null
-                ? answerToChange(part, connection)
-                : slow.await(() -> answerToChange(part, connection), timeoutMillis, () -> isAlive(part));
+                ? answerToChange(service, connection)
+                : slow.await(() -> answerToChange(service, connection), timeoutMillis, () -> isAlive(service));
     }
 
-    private HttpAnswer answerToChange(ApiService part, HttpURLConnection connection) {
+    private HttpAnswer answerToChange(ApiService service, HttpURLConnection connection) {
         try {
             return answer(connection);
         } catch (SocketTimeoutException e) {
             throw new Failure(
                     ExitCode.UNREACHABLE,
-                    "no answer from " + addresses.of(part) + " in time (--timeout). " + SlowChanges.MAY_STILL_HAPPEN);
+                    "no answer from " + addresses.of(service) + " in time (--timeout). "
+                            + SlowChanges.MAY_STILL_HAPPEN);
         } catch (IOException e) {
-            throw unreachable(part, e);
+            throw unreachable(service, e);
         }
     }
 
     /** Any answer counts. The machine is busy, so it gets three times the usual time. */
-    private boolean isAlive(ApiService part) {
-        HttpURLConnection probe = open(part, "GET", "/actuator/health/liveness");
+    private boolean isAlive(ApiService service) {
+        HttpURLConnection probe = open(service, "GET", "/actuator/health/liveness");
         probe.setReadTimeout(Math.clamp(3L * timeoutMillis, 1, Integer.MAX_VALUE));
         try {
             return probe.getResponseCode() > 0;
@@ -234,9 +235,9 @@ public final class AionApi {
     }
 
     /** An answered call. The token is shown where it is wanted, or AION asks for it. */
-    private HttpURLConnection reading(ApiService part, String path, boolean withToken, int patience)
+    private HttpURLConnection reading(ApiService service, String path, boolean withToken, int patience)
             throws IOException {
-        HttpURLConnection connection = open(part, "GET", path);
+        HttpURLConnection connection = open(service, "GET", path);
         connection.setReadTimeout(patience);
         if (withToken) {
             authorize(connection);
@@ -245,15 +246,15 @@ public final class AionApi {
             return connection;
         }
         connection.disconnect();
-        return reading(part, path, true, patience);
+        return reading(service, path, true, patience);
     }
 
     private void authorize(HttpURLConnection connection) {
         connection.setRequestProperty("Authorization", "Bearer " + token.get());
     }
 
-    private HttpURLConnection open(ApiService part, String method, String path) {
-        String address = addresses.of(part);
+    private HttpURLConnection open(ApiService service, String method, String path) {
+        String address = addresses.of(service);
         try {
             HttpURLConnection connection =
                     (HttpURLConnection) new URI(address + path).toURL().openConnection(Proxy.NO_PROXY);
@@ -268,7 +269,7 @@ public final class AionApi {
         } catch (URISyntaxException | MalformedURLException | IllegalArgumentException | ClassCastException e) {
             throw new Failure(ExitCode.USAGE, "'" + address + "' is not an address such as http://127.0.0.1:11080");
         } catch (IOException e) {
-            throw unreachable(part, e);
+            throw unreachable(service, e);
         }
     }
 
@@ -300,10 +301,11 @@ public final class AionApi {
         };
     }
 
-    private Failure unreachable(ApiService part, IOException e) {
+    private Failure unreachable(ApiService service, IOException e) {
         String reason = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
         return new Failure(
                 ExitCode.UNREACHABLE,
-                "no answer from " + addresses.of(part) + ": " + reason + "; is AION running there? (--url, AION_URL)");
+                "no answer from " + addresses.of(service) + ": " + reason
+                        + "; is AION running there? (--url, AION_URL)");
     }
 }

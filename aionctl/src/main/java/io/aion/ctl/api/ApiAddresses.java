@@ -1,6 +1,6 @@
 package io.aion.ctl.api;
 
-/** Where each part answers, without a slash at the end. */
+/** Where each service answers, without a slash at the end. */
 public record ApiAddresses(String broker, String status, String log) {
 
     public ApiAddresses {
@@ -9,9 +9,9 @@ public record ApiAddresses(String broker, String status, String log) {
         log = plain(log);
     }
 
-    /** The address of a part. */
-    public String of(ApiService part) {
-        return switch (part) {
+    /** The address of a service. */
+    public String of(ApiService service) {
+        return switch (service) {
             case BROKER -> broker;
             case STATUS -> status;
             case LOG -> log;

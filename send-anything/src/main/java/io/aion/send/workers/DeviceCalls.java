@@ -28,7 +28,7 @@ public final class DeviceCalls {
     private static final int LEAST_BYTES = 64 << 10;
 
     private final WorkerLinks links;
-    private final BrokerClient broker;
+    private final ServiceBrokerClient broker;
     private final DeviceApi api;
     private final Supplier<String> ownName;
 
@@ -55,7 +55,7 @@ public final class DeviceCalls {
     }
 
     /** @param ownName of this device, as it is now */
-    public DeviceCalls(WorkerLinks links, BrokerClient broker, DeviceApi api, Supplier<String> ownName) {
+    public DeviceCalls(WorkerLinks links, ServiceBrokerClient broker, DeviceApi api, Supplier<String> ownName) {
         this.links = links;
         this.broker = broker;
         this.api = api;

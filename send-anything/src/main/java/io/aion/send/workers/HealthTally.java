@@ -156,7 +156,8 @@ final class HealthTally {
             tally.parkedReason = own.path("reason").asString("");
             // Those from before the first look were not given up now.
             tally.givenUp += parkedOf < 0 ? 0 : more;
-            // If none has more, the new ones lie behind those that the broker shows, and most likely have the same
+            // If none has more, the new ones lie behind those that the service broker shows, and most likely have the
+            // same
             // cause.
             if (more > most) {
                 most = more;

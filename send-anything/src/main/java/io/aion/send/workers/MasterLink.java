@@ -38,7 +38,7 @@ public final class MasterLink implements AutoCloseable {
 
     private final TrustedSockets sockets;
     private final MasterChoice choice;
-    private final BrokerClient broker;
+    private final ServiceBrokerClient broker;
     private final DeviceApi api;
     private final HealthWatch health;
     private final PartInstaller parts;
@@ -55,7 +55,7 @@ public final class MasterLink implements AutoCloseable {
     /** @param file of this device, as it is now */
     public MasterLink(
             TrustedSockets sockets,
-            BrokerClient broker,
+            ServiceBrokerClient broker,
             DeviceApi api,
             ProgramStore programs,
             Supplier<ServicesFile> file,

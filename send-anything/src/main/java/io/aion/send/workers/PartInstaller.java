@@ -42,7 +42,7 @@ final class PartInstaller implements AutoCloseable {
     /** @param fetched whether its programs have just been fetched */
     private record Offer(Assignment part, boolean fetched) {}
 
-    private final BrokerClient broker;
+    private final ServiceBrokerClient broker;
     private final ProgramStore store;
     private final ProgramFetch.Master master;
     private final Supplier<ServicesFile> file;
@@ -57,7 +57,7 @@ final class PartInstaller implements AutoCloseable {
 
     /** @param wake asks for a call of {@link #install}, and for a report */
     PartInstaller(
-            BrokerClient broker,
+            ServiceBrokerClient broker,
             ProgramStore store,
             ProgramFetch.Master master,
             Supplier<ServicesFile> file,

@@ -30,14 +30,14 @@ public final class WorkerLinks implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(WorkerLinks.class);
 
-    /** How often the broker is asked while a worker is connected: so long a new part may wait. */
+    /** How often the service broker is asked while a worker is connected: so long a new part may wait. */
     private static final Duration ASK_EVERY = Duration.ofMillis(500);
 
     /** A worker may read the master's paths that begin like this, and no others. */
     static final List<String> OPEN_TO_WORKERS = List.of("/api/programs/");
 
     private final TrustedDevices devices;
-    private final BrokerClient broker;
+    private final ServiceBrokerClient broker;
     private final DeviceApi api;
     private final LinkSettings settings;
     private final Map<String, Link> links = new HashMap<>();
@@ -92,7 +92,7 @@ public final class WorkerLinks implements AutoCloseable {
     }
 
     /** Does nothing before {@link #start}. */
-    public WorkerLinks(TrustedDevices devices, BrokerClient broker, DeviceApi api, LinkSettings settings) {
+    public WorkerLinks(TrustedDevices devices, ServiceBrokerClient broker, DeviceApi api, LinkSettings settings) {
         this.devices = devices;
         this.broker = broker;
         this.api = api;
@@ -145,7 +145,7 @@ public final class WorkerLinks implements AutoCloseable {
         }
     }
 
-    /** Takes reports until one can't wait for the broker's next turn. A new health can. */
+    /** Takes reports until one can't wait for the service broker's next turn. A new health can. */
     private static void follow(Link link) throws IOException {
         WorkerReport last = link.report.withoutHealth();
         do {
@@ -205,7 +205,7 @@ public final class WorkerLinks implements AutoCloseable {
                 wake.tryAcquire(ASK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
                 wake.drainPermits();
                 Roster roster = roster();
-                // A broker that has started again must learn who has joined, also while no worker is connected.
+                // A service broker that has started again must learn who has joined, also while no worker is connected.
                 boolean due = !roster.joined().isEmpty()
                         && System.nanoTime() - toldAt > settings.silence().toNanos();
                 // With a damaged list of trusted devices, all workers would seem removed.

@@ -64,7 +64,7 @@ final class FolderWatch implements AutoCloseable {
         try {
             watch();
         } catch (InterruptedException | ClosedWatchServiceException e) {
-            // Closed: the broker stops.
+            // Closed: the service broker stops.
         }
     }
 

@@ -31,7 +31,7 @@ public final class ProgramSweeper implements AutoCloseable {
     private final Clock clock;
     private final Thread thread = Thread.ofVirtual().name("program-sweeper").unstarted(this::run);
 
-    /** @param acts whether it is for this broker to do */
+    /** @param acts whether it is for this service broker to do */
     public ProgramSweeper(DesiredFile file, FleetStore store, BooleanSupplier acts, Clock clock) {
         this.file = file;
         this.store = store;

@@ -49,7 +49,7 @@ final class WorkerList {
         return joined;
     }
 
-    /** Reads the file, which another broker may have written. */
+    /** Reads the file, which another service broker may have written. */
     synchronized void read() {
         try {
             byte[] content = Files.readAllBytes(file);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param why the reason or what to do, for a person; may be empty
  * @param microservices how many its part has
  * @param ageMs of the health; null without one
- * @param health the last one, also while it is away; null if none has come since this broker started
+ * @param health the last one, also while it is away; null if none has come since this service broker started
  * @param revision id of the master's revision whose part it ran when it last reported; empty if unknown
  * @param aionVersion of the AION on it; empty if unknown
  * @param original whether it runs the original AION, which has no health and answers no calls
@@ -78,7 +78,7 @@ public record WorkerStatus(
      *
      * @param part null while the master has no valid file
      * @param version of the part's text
-     * @param report the worker's last one since this broker started
+     * @param report the worker's last one since this service broker started
      * @param waits whether a roll-out has a newer part for a later step
      * @param hold why it gets no part for now; empty if it is not held
      */

@@ -48,7 +48,7 @@ public final class Workers {
     private long rosterAt;
     private boolean unwritten;
 
-    /** What this broker has seen of one worker. */
+    /** What this service broker has seen of one worker. */
     private static final class History {
         private @Nullable WorkerReport report;
         private @Nullable WorkerHealth health;

@@ -58,7 +58,7 @@ public final class GetDevicesCommand extends ShowCommand {
                 .map(transfers -> withSending(all, transfers))
                 .orElse(all);
         HttpAnswer workers = api.exchange(ApiService.BROKER, "GET", "/api/workers", "", "");
-        // An older AION has none, and a broker that stands by does not know.
+        // An older AION has none, and a service broker that stands by does not know.
         return named.of(workers.status() == OK ? withWorkers(known, api.json(workers)) : known, "name", "get devices");
     }
 

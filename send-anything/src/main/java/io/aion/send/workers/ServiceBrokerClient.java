@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The calls to this device's service broker. Each throws an {@link IOException} with the reason for a person. */
-public final class BrokerClient {
+public final class ServiceBrokerClient {
 
     /** Less than the silence that ends a connection between devices. */
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(20);
@@ -26,7 +26,7 @@ public final class BrokerClient {
     private final ApiToken token;
 
     /** @param url of the service broker; empty for none */
-    public BrokerClient(String url, ApiToken token) {
+    public ServiceBrokerClient(String url, ApiToken token) {
         this.url = url.replaceFirst("/+$", "");
         this.token = token;
     }
@@ -52,7 +52,7 @@ public final class BrokerClient {
         return lacking;
     }
 
-    /** The answer to {@code GET /api/workers}; none without a broker. */
+    /** The answer to {@code GET /api/workers}; none without a service broker. */
     JsonNode workers() throws IOException, InterruptedException {
         return url.isEmpty() ? JsonMapper.shared().createArrayNode() : call(request("GET", "/api/workers"));
     }
