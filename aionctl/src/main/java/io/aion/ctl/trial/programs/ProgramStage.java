@@ -9,7 +9,6 @@ import io.aion.ctl.Failure;
 import io.aion.ctl.output.Ages;
 import io.aion.ctl.output.Table;
 import io.aion.ctl.trial.engine.Finished;
-import io.aion.ctl.trial.engine.OwnTime;
 import io.aion.ctl.trial.engine.Stage;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanLimits;
@@ -197,7 +196,7 @@ final class ProgramStage implements Stage {
                     new Names.Instance(launch.service().name(), key.number()),
                     trail.id(),
                     trail.flow(),
-                    parent == null ? until : OwnTime.of(trail.flow(), parent.time()),
+                    parent == null ? until : parent.time(),
                     parent == null ? until : parent.at(),
                     KanbanCodec.decode(properties.getContentType(), message.getBody(), KanbanLimits.GRPC)
                             .kanban(),

@@ -3,8 +3,8 @@ package io.aion.ctl.trial.recording;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.json.PlainValues;
 import io.aion.ctl.trial.engine.Finished;
-import io.aion.ctl.trial.engine.OwnTime;
 import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanId;
 import io.aion.messaging.message.ByHand;
 import io.aion.topology.Names.Instance;
 import java.time.Duration;
@@ -60,7 +60,7 @@ public final class Entries {
                 new Instance(entry.at("service").text(), number),
                 entry.at("id").text(),
                 flow,
-                OwnTime.of(flow, at),
+                Instant.ofEpochMilli(KanbanId.time(flow).orElse(at.toEpochMilli())),
                 at,
                 kanban,
                 device.isEmpty() ? entry.at("toService").text() : device + "/",
