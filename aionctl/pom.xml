@@ -94,6 +94,7 @@
                   <includes>
                     <include>io/aion/json/*.class</include>
                     <include>io/aion/kanban/*.class</include>
+                    <include>io/aion/messaging/*.class</include>
                     <include>io/aion/messaging/message/*.class</include>
                     <include>io/aion/rules/*.class</include>
                     <include>io/aion/services/**/*.class</include>

@@ -11,6 +11,7 @@ import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
 import io.aion.messaging.message.Micros;
 import io.aion.messaging.message.TrailHeaders;
+import io.aion.testing.OnRabbitMq;
 import io.aion.testing.Seeds;
 import io.aion.topology.Names;
 import java.io.IOException;
@@ -37,6 +38,7 @@ import tools.jackson.databind.JsonNode;
  * {@code try}, {@code replay} and recordings on the log of a whole device. The sources have sent a kanban every 20 minutes until now,
  * so the live rules work off a backlog. No window or alarm is due on the clock while a test runs.
  */
+@OnRabbitMq
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // set before all tests
 class TrialTest {
