@@ -121,9 +121,13 @@ export const linesAround = async (id: string, page = "") =>
 
 export const writers = async () => (await (await call("api/logs/services")).json()) as Writer[];
 
-/** @param device whose log has it, if that is not the shown one */
-export async function kanban(id: string, device?: string): Promise<KanbanDetail> {
-  const detail = (await (await call(addressOf(`api/kanban/${part(id)}`, device))).json()) as KanbanDetail;
+/**
+ * @param device whose log has it, if that is not the shown one
+ * @param flow its flow, if that is known: an old kanban is then found sooner
+ */
+export async function kanban(id: string, device?: string, flow?: string): Promise<KanbanDetail> {
+  const path = `api/kanban/${part(id)}${flow ? `?flow=${part(flow)}` : ""}`;
+  const detail = (await (await call(addressOf(path, device))).json()) as KanbanDetail;
   // Relative, so that they also hold below a path prefix.
   return { ...detail, files: detail.files.map(({ name, link }) => ({ name, link: addressOf(link.replace(/^\//, ""), device) })) };
 }

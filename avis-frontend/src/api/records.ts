@@ -124,6 +124,8 @@ export interface Found {
   next: string | null;
   /** How far back it was searched; null: to the end. */
   reached: string | null;
+  /** When the oldest kanban of the log was sent. An earlier AION on a worker does not say. */
+  oldest?: string | null;
 }
 
 /** A line that a microservice has written. */

@@ -33,7 +33,7 @@ interface KanbanPageProps {
 export function KanbanPage({ search, services, facts, changes }: KanbanPageProps) {
   const words = useWords();
   const found = useSearch(queryOf(search));
-  const { kanban, next, busy, failure, vain, heard, more } = found;
+  const { kanban, next, busy, failure, vain, heard, oldest, more } = found;
   const all = asksNothing(search);
   const newest = useAsked(`newest ${all}`, async () => (all ? (await calls.search("limit=1")).kanban[0] : undefined), all ? NEWEST_EVERY : 0);
   useTell(answerOf(search, found, newest, facts, words));
@@ -55,6 +55,7 @@ export function KanbanPage({ search, services, facts, changes }: KanbanPageProps
       <div className="log">
         <SearchForm search={search} services={services}>
           {heard !== null && <span className="quiet">{words.asOf(words.format.when(heard))}</span>}
+          {oldest && <span className="quiet">{words.logReaches(words.format.moment(Date.parse(oldest)))}</span>}
           <button type="button" className="link" onClick={found.again}>
             {words.refresh}
           </button>

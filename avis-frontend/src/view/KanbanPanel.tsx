@@ -23,7 +23,7 @@ interface KanbanPanelProps {
 /** What one kanban of a flow carries: pictures, files, metadata. */
 export function KanbanPanel({ hop, device, index, of, picked }: KanbanPanelProps) {
   const words = useWords();
-  const { value, failure } = useAsked(`kanban ${hop.id}`, () => calls.kanban(hop.id, device), 0);
+  const { value, failure } = useAsked(`kanban ${hop.id}`, () => calls.kanban(hop.id, device, hop.flow), 0);
   const title = hop.service === BY_HAND ? words.sentByHand : words.kanbanOf(visible(hop.service));
   const payloads = payloadsOf(hop.metadata);
   const files = value?.files ?? [];

@@ -8,6 +8,8 @@ interface Results {
   /** What gives the older ones; null at the end. */
   next: string | null;
   reached: string | null;
+  /** How far back the log reaches. */
+  oldest?: string | null;
   /** How many pages in a row have brought nothing. */
   vain: number;
   busy: boolean;
@@ -45,6 +47,7 @@ export function useSearch(query: string) {
           kanban: [...before.kanban, ...fresh],
           next: page.next,
           reached: page.reached,
+          oldest: page.oldest ?? null,
           vain: fresh.length === 0 ? before.vain + 1 : 0,
           heard: before.heard ?? Date.now(),
         });

@@ -154,6 +154,7 @@ export const en: Words = {
   logEmpty: "No kanban has been sent yet.",
   foundKanban: (count, more) => (more ? `${count} kanban found so far.` : `${count} kanban found.`),
   noneFound: "No such kanban found.",
+  logReaches: (moment) => `The log reaches back to ${moment}.`,
   searchedBack: (moment) => `Searched back to ${moment}.`,
   searching: "Searching the log.",
   searchFailed: "The log can't be searched.",

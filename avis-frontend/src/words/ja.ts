@@ -154,6 +154,7 @@ export const ja: Words = {
   logEmpty: "かんばんはまだ送られていません",
   foundKanban: (count, more) => (more ? `${count} 件以上のかんばん` : `${count} 件のかんばん`),
   noneFound: "該当するかんばんはありません",
+  logReaches: (moment) => `ログは ${moment} 以降を保持しています`,
   searchedBack: (moment) => `${moment} まで検索済み`,
   searching: "ログを検索中",
   searchFailed: "ログを検索できません",

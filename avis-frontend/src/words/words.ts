@@ -156,6 +156,7 @@ export interface Words {
   logEmpty: string;
   foundKanban: (count: string, more: boolean) => string;
   noneFound: string;
+  logReaches: (moment: string) => string;
   searchedBack: (moment: string) => string;
   searching: string;
   searchFailed: string;

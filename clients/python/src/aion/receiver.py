@@ -245,8 +245,9 @@ class Receiver:
 
         for ordinal, output in enumerate(work.outputs):
             trail = trail_of(delivery.trail, self._here, ordinal, entered, left)
-            # Redelivered kanban come one at a time, so no other one would join its batch.
-            for future in await self._outputs.send(output.key, output.body, trail, hurry=delivery.repeated):
+            # Redelivered kanban come one at a time, and ``at_once`` is a small prefetch: their batch would wait in vain.
+            hurry = delivery.repeated or self._at_once > 1
+            for future in await self._outputs.send(output.key, output.body, trail, hurry):
                 future.add_done_callback(confirmed)
 
     # The end of a kanban.

@@ -24,6 +24,15 @@ class KanbanCommandsTest extends CommandTest {
     }
 
     @Test
+    void theListSaysHowFarBackTheLogReaches() {
+        aion.on(
+                "GET /api/kanban?limit=50",
+                200,
+                "{\"kanban\":[],\"complete\":true,\"oldest\":\"2026-11-16T11:00:00Z\"}");
+        assertThat(run("get", "kanban").err()).matches("the log reaches back 6d.*, to 2026-11-16T11:00:00Z\n");
+    }
+
+    @Test
     void aTraceIndentsByTheParents() {
         aion.on("GET /api/trace/f1", 200, """
             {"flow":"f1","hops":[{"id":"a","parents":[],"service":"sensor","number":1,"key":"default","sent":"t1","hopMs":null,"workMs":1,"metadata":{}},

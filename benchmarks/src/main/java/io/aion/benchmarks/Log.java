@@ -9,7 +9,6 @@ import io.aion.kanban.Trail;
 import io.aion.log.LogEntry;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.replicator.query.KanbanLog;
-import io.aion.replicator.store.Fields;
 import io.aion.replicator.store.KanbanDocument;
 import io.aion.replicator.store.KanbanStore;
 import io.aion.replicator.store.StoreSettings;
@@ -122,7 +121,7 @@ final class Log {
     /** The plan of the query behind a trace, where the server tells it. */
     private String explain() {
         try (MongoClient client = MongoClients.create(url)) {
-            Document find = new Document("find", "kanban").append("filter", new Document(Fields.FLOW, id(1, 0)));
+            Document find = new Document("find", "bucketHeaders").append("filter", new Document("flows", 0L));
             String answer = client.getDatabase(url.substring(url.lastIndexOf('/') + 1))
                     .runCommand(new Document("explain", find).append("verbosity", "queryPlanner"))
                     .toJson();
@@ -181,8 +180,9 @@ final class Log {
 
     /** First ids go up with time, the others are scattered, as real ones. */
     private static String id(int flow, int hop) {
+        long millis = START / 1_000 + (long) flow * FLOW;
         return hop == 0
-                ? String.format("%08x-7000-7000-8000-%012x", flow, flow * 7919L)
+                ? String.format("%08x-%04x-7000-8000-%012x", millis >> 16, millis & 0xffff, flow * 7919L)
                 : KanbanId.derived("f" + flow, "s", 1, hop);
     }
 }

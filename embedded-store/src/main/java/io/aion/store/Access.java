@@ -76,7 +76,8 @@ record Access(StoreIndex index, List<Range> ranges, boolean ordered, boolean bac
         Object low = conditions.low(next);
         Object high = conditions.high(next);
         boolean bounded = low != null || high != null;
-        Direction direction = prefixes.size() == 1 && !index.hasSeveralPerDocument()
+        // An _id is never an array, so the entries behind one prefix are in its order.
+        Direction direction = prefixes.size() == 1 && (!index.hasSeveralPerDocument() || next.equals("_id"))
                 ? Direction.of(orderBy, fields, used)
                 : Direction.NONE;
         // A sparse index lacks documents: without a condition on it, they would be missed.

@@ -72,13 +72,13 @@ public record KanbanReplicatorProperties(
      * What is kept of the log; whichever is reached first.
      *
      * @param maxAge age at which kanban are deleted. 7 days, as in the stream
-     * @param maxKanban most kanban to keep. 2,000,000: two days at 10 a second
-     * @param maxSize most bytes of documents to keep, before the database compresses them. 1 GB, as in the stream
+     * @param maxKanban most kanban to keep. 20,000,000: 7 days of 10 readings a second through three microservices
+     * @param maxSize most bytes to keep, after compression. 1 GB, as in the stream
      * @param every pause between two clean-ups. 1 min: what arrives in that time is little compared with the limits
      */
     public record Retention(
             @DefaultValue("7d") Duration maxAge,
-            @DefaultValue("2000000") long maxKanban,
+            @DefaultValue("20000000") long maxKanban,
             @DefaultValue("1GB") DataSize maxSize,
             @DefaultValue("1m") Duration every) {}
 }

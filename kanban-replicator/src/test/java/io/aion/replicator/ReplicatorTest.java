@@ -9,6 +9,7 @@ import com.mongodb.client.MongoDatabase;
 import com.rabbitmq.client.AMQP;
 import io.aion.log.LogState;
 import io.aion.log.Position;
+import io.aion.replicator.store.Selection;
 import io.aion.replicator.store.StoredKanban;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
@@ -71,7 +72,7 @@ class ReplicatorTest {
     }
 
     private static void assertAll(Running running, int count) {
-        assertThat(running.store().find(new Document(), 5_000).kanban())
+        assertThat(running.store().find(Selection.ALL, 5_000).kanban())
                 .extracting(StoredKanban::id)
                 .containsExactlyInAnyOrderElementsOf(
                         IntStream.range(0, count).mapToObj(i -> "k" + i).toList());
@@ -152,7 +153,7 @@ class ReplicatorTest {
         try (Running running = start()) {
             awaitStored(running, 7);
             await().atMost(LIMIT).until(() -> running.progress().bad() == 3);
-            List<StoredKanban> all = running.store().find(new Document(), 10).kanban();
+            List<StoredKanban> all = running.store().find(Selection.ALL, 10).kanban();
             assertThat(all)
                     .filteredOn(kanban -> !kanban.bad().isEmpty())
                     .extracting(StoredKanban::id)

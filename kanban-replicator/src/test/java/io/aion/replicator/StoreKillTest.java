@@ -3,6 +3,7 @@ package io.aion.replicator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.aion.replicator.store.Selection;
 import io.aion.replicator.store.StoredKanban;
 import io.aion.testing.FreePorts;
 import io.aion.testing.OnMongoDb;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import org.bson.Document;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,7 +55,7 @@ class StoreKillTest {
                 await().atMost(Duration.ofSeconds(120))
                         .ignoreExceptions()
                         .until(() ->
-                                running.store().find(new Document(), 1).kanban().size() == 1);
+                                running.store().find(Selection.ALL, 1).kanban().size() == 1);
                 for (int kill = 1; kill <= KILLS; kill++) {
                     long end = System.nanoTime()
                             + Duration.ofMillis(500 + random.nextInt(1_000)).toNanos();
@@ -82,7 +82,7 @@ class StoreKillTest {
                     return ids.size() == all;
                 });
                 assertThat(running.store().extent().kanban()).isEqualTo(all);
-                assertThat(running.store().find(new Document(), 10).kanban()).hasSize(10);
+                assertThat(running.store().find(Selection.ALL, 10).kanban()).hasSize(10);
             }
         } finally {
             store.destroyForcibly().waitFor();

@@ -32,7 +32,7 @@ import org.springframework.util.unit.DataSize;
  *     that a device can carry
  * @param parkedLimit bytes that may lie in {@code dead}, and in {@code unrouted}. 64 MB: thousands of kanban, more
  *     than a person looks through
- * @param logLimit size of the log stream. 1 GB: days at 100 small kanban a second
+ * @param logLimit size of the log stream. 1 GB: about two million small kanban, which can wait there while the log store is away
  * @param logAge age at which entries of the log stream are deleted. 7 days: longer than a weekend without anybody
  *     watching
  * @param requestTimeout longest wait for an answer from RabbitMQ. 10 s: RabbitMQ's own operations give up after 5 s

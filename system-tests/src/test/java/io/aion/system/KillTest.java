@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Daion.rounds} says how often (1 in {@code make test-more}, 20 in {@code make test-long}), {@code -Daion.kill} kills only
  * the one named, {@code -Daion.apart} lets as many kanban more pass before each kill. {@code -Daion.rate} is how many flow
  * a second: 200 in {@code make test-long}; fewer in {@code make test-more}, so that a slow machine has time to start AION again.
+ * With {@code -Daion.inMemory=true} both hops go in memory, and RabbitMQ, whose kill may then lose kanban, is spared.
  */
 @OnRabbitMq
 @Tag("more")
@@ -34,6 +35,7 @@ class KillTest {
     private static final String ONLY = System.getProperty("aion.kill", "");
     private static final int APART = Integer.getInteger("aion.apart", 20);
     private static final int RATE = Integer.getInteger("aion.rate", 50);
+    private static final boolean IN_MEMORY = Boolean.getBoolean("aion.inMemory");
     private static final int FLOWING = 100;
 
     /** Kept where a round failed: what was sent, handled and logged tells why. */
@@ -50,11 +52,13 @@ class KillTest {
             // Middle has a quorum queue and sink a classic one, so each kill meets both types.
             // A long run also has the client's ways for a short cycle.
             String cycle = ROUNDS > 1 ? "    cycle: 5ms\n" : "";
-            device.apply(Chain.services(RATE, 0).replace("  sink:\n", "  sink:\n    fast: yes\n" + cycle));
+            String services = Chain.services(RATE, 0).replace("  sink:\n", "  sink:\n    fast: yes\n" + cycle);
+            device.apply(IN_MEMORY ? services.replaceAll("  (middle|sink):\n", "$0    inMemory: yes\n") : services);
             Chain chain = new Chain(device);
             chain.awaitHandled(FLOWING);
             List<Kill> kills = kills(device, chain).stream()
                     .filter(kill -> ONLY.isEmpty() || kill.name().equals(ONLY))
+                    .filter(kill -> !IN_MEMORY || !kill.name().equals("rabbitmq"))
                     .toList();
             assertThat(kills).as("kills named '%s'", ONLY).isNotEmpty();
             List<Outage> outages = new ArrayList<>();

@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
@@ -79,7 +81,7 @@ class StoredStateTest {
         try (Device device = new Device(state, TestBroker.own(), (host, redis) -> fill(taken, host, redis), KEEP_ALL)) {
             for (Map.Entry<String, JsonNode> answer : answers.properties()) {
                 String path = answer.getKey();
-                JsonNode then = answer.getValue();
+                JsonNode then = path.startsWith("/api/kanban?") ? inTodaysOrder(answer.getValue()) : answer.getValue();
                 await(path).atMost(Progress.LIMIT).untilAsserted(() -> {
                     JsonNode now = then.isString() ? StringNode.valueOf(device.text(path)) : device.get(path);
                     assertThat(holds(now, then))
@@ -114,6 +116,20 @@ class StoredStateTest {
                     && IntStream.range(0, then.size()).allMatch(i -> holds(now.get(i), then.get(i)));
         }
         return now.equals(then);
+    }
+
+    /** Earlier versions listed kanban of the same microsecond in any order. Today their ids decide. */
+    private static JsonNode inTodaysOrder(JsonNode page) {
+        List<JsonNode> sorted = page.path("kanban")
+                .valueStream()
+                .sorted(Comparator.comparing(
+                                (JsonNode kanban) -> kanban.path("sent").asString()
+                                        + kanban.path("id").asString())
+                        .reversed())
+                .toList();
+        ObjectNode copy = (ObjectNode) page.deepCopy();
+        copy.putArray("kanban").addAll(sorted);
+        return copy;
     }
 
     /** Ids of the kanban in the order in which they waited. */

@@ -1,14 +1,12 @@
 package io.aion.replicator.erase;
 
-import com.mongodb.client.model.Filters;
 import io.aion.cache.PayloadReference;
 import io.aion.cache.Payloads;
 import io.aion.kanban.Kanban;
-import io.aion.replicator.store.ErasedKanban;
-import io.aion.replicator.store.Fields;
 import io.aion.replicator.store.Found;
 import io.aion.replicator.store.KanbanStore;
 import io.aion.replicator.store.PageCursor;
+import io.aion.replicator.store.Selection;
 import io.aion.replicator.store.StoredKanban;
 import io.aion.spring.erase.LogCalls.Answer;
 import io.aion.spring.erase.LogCalls.Chosen;
@@ -32,7 +30,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bson.conversions.Bson;
 
 /**
  * Finds what an erasure is about: kanban that match, those that were made from them, and what came later of those that are erased
@@ -55,7 +52,7 @@ public final class LogErasure {
     /** Begins the place from which on erased kanban are looked through; before that come those that match. */
     private static final String LATER = "later ";
 
-    private static final String MATCHING = "matching ";
+    private static final String BEFORE = "before ";
 
     private final KanbanStore store;
     private final Clock clock;
@@ -74,7 +71,7 @@ public final class LogErasure {
                         answer.kanban(),
                         answer.next(),
                         answer.more(),
-                        store.erased().begin().orElse(null))
+                        store.begin().orElse(null))
                 : answer;
     }
 
@@ -85,52 +82,40 @@ public final class LogErasure {
                 (wanted.span() != null || (person != null && !person.fields().isEmpty()))
                         && !question.next().startsWith(LATER);
         return matching
-                ? matching(wanted, question.next().replaceFirst("^" + MATCHING, ""))
+                ? matching(wanted, place(question.next()))
                 : later(question.erasure(), question.next().replaceFirst("^" + LATER, ""));
     }
 
-    /** The kanban behind which a search goes on. */
-    private record Last(long at, String id) {
-
-        static Last read(String text) {
-            int end = text.indexOf(' ');
-            return end < 0
-                    ? new Last(Long.MAX_VALUE, "")
-                    : new Last(Long.parseLong(text.substring(0, end)), text.substring(end + 1));
-        }
-
-        static Last of(StoredKanban kanban) {
-            return new Last(kanban.at(), kanban.id());
-        }
-
-        String text() {
-            return at + " " + id;
-        }
+    /** Any other text begins with the newest. An earlier AION searched in another order, so its place means nothing here. */
+    private static PageCursor place(String next) {
+        String[] words = next.split(" ", 3);
+        return next.startsWith(BEFORE) ? new PageCursor(Long.parseLong(words[1]), words[2]) : PageCursor.NEWEST;
     }
 
-    private Answer matching(Wanted wanted, String after) {
+    private Answer matching(Wanted wanted, PageCursor from) {
         Span span = wanted.span();
         Predicate<StoredKanban> goes = span == null ? ofPerson(wanted) : kanban -> true;
         List<StoredKanban> found = new ArrayList<>();
         long bytes = 0;
         long begun = System.nanoTime();
-        Last last = Last.read(after);
+        PageCursor last = from;
         boolean more = true;
         while (more && found.size() < ENOUGH && bytes < LARGE && System.nanoTime() - begun < LONGEST_NANOS) {
             // No store has an index for the fields of people. Asked for them, it would look through all kanban before
             // it answers.
-            Found piece = span == null ? store.scan(last.id(), PIECE) : ofSpan(span, last);
+            Found piece = store.find(span == null ? Selection.ALL : selection(span), last, PIECE);
             for (StoredKanban kanban : piece.kanban()) {
                 if (goes.test(kanban)) {
                     found.add(kanban);
                     bytes += kanban.size();
                 }
-                last = Last.of(kanban);
+                last = PageCursor.of(kanban);
             }
             more = !piece.complete();
         }
         // Descendants that are left out here come with those that are noted as erased.
-        return new Answer(items(withDescendants(found).kanban()), more ? MATCHING + last.text() : LATER, false);
+        return new Answer(
+                items(withDescendants(found).kanban()), more ? BEFORE + last.at() + " " + last.id() : LATER, false);
     }
 
     /** What is dated in the future when somebody asks is from before the clock was set back, and so from before the erasure. */
@@ -143,17 +128,11 @@ public final class LogErasure {
         return kanban -> (kanban.at() < until || kanban.at() > ahead) && search.in(kanban.metadata());
     }
 
-    /** Newest first, as the index has them, and those of one time in the order of their ids: none is left out while others go. */
-    private Found ofSpan(Span span, Last last) {
-        Bson behind = Filters.or(Filters.lt(Fields.AT, last.at()), Filters.lt(Fields.ID, last.id()));
-        return store.find(Filters.and(filter(span), behind), new PageCursor(last.at(), 0), PIECE);
-    }
-
-    private static Bson filter(Span span) {
-        return Filters.and(
-                Filters.eq(Fields.SERVICE, span.service()),
-                Filters.gte(Fields.AT, micros(span.from())),
-                Filters.lt(Fields.AT, micros(span.to())));
+    private static Selection selection(Span span) {
+        return Selection.ALL
+                .ofServices(Set.of(span.service()))
+                .since(micros(span.from()))
+                .before(micros(span.to()));
     }
 
     private static long micros(Instant time) {
@@ -167,7 +146,7 @@ public final class LogErasure {
             return new Answer(List.of(), "", false);
         }
         Set<String> ids = refs.stream().map(Ref::id).collect(Collectors.toSet());
-        Found again = store.byId(ids);
+        Found again = store.byRef(refs);
         Found children = children(ids, refs.stream().map(Ref::flow).collect(Collectors.toSet()));
         Found all = withDescendants(Stream.concat(again.kanban().stream(), children.kanban().stream())
                 .toList());
@@ -232,14 +211,15 @@ public final class LogErasure {
 
     /** Notes them first: what a kill leaves in the log is then found again. @throws MongoException the store is away */
     long take(Chosen chosen) {
-        ErasedKanban erased = store.erased();
-        erased.remember(chosen.erasure(), chosen.kanban(), !chosen.remove());
-        return chosen.remove() ? erased.remove(chosen.kanban()) : 0;
+        // Another device may name many that were never here.
+        Set<String> waiting = chosen.remove() ? Set.of() : store.known(chosen.kanban());
+        store.erased().remember(chosen.erasure(), chosen.kanban(), waiting);
+        return chosen.remove() ? store.remove(chosen.kanban()) : 0;
     }
 
     /** Removes kanban of a microservice by their age alone. @throws MongoException the store is away */
     long removeOld(Span span) {
-        Bson old = filter(span);
+        Selection old = selection(span);
         long removed = 0;
         for (long now = PIECE; now == PIECE; removed += now) {
             now = store.removeOldest(old, PIECE);

@@ -1,9 +1,11 @@
 package io.aion.replicator.query;
 
 import com.mongodb.MongoException;
+import io.aion.messaging.message.Micros;
 import io.aion.replicator.store.Found;
 import io.aion.replicator.store.KanbanStore;
 import io.aion.replicator.store.PageCursor;
+import io.aion.replicator.store.Selection;
 import io.aion.replicator.store.StoredKanban;
 import io.aion.time.SteadyClock;
 import java.time.Clock;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Answers to the questions about the log. */
 public final class KanbanLog {
@@ -29,6 +32,8 @@ public final class KanbanLog {
     private static final Duration LONGEST_SEARCH = Duration.ofSeconds(2);
     /** Bytes of kanban after which a search answers; the last piece may double them. */
     private static final long LARGE = 8 << 20;
+
+    private static final long NEAR_MICROS = Duration.ofMinutes(1).toNanos() / 1_000;
 
     private final KanbanStore store;
     private final Clock clock;
@@ -50,12 +55,14 @@ public final class KanbanLog {
     }
 
     private KanbanView.Page page(KanbanQuery query) {
-        Found found = store.find(query.filter(), query.begin(), query.limit());
-        PageCursor end = query.begin();
-        for (StoredKanban kanban : found.kanban()) {
-            end = end.after(kanban);
-        }
-        return KanbanView.Page.of(found.kanban(), found.complete() ? null : end);
+        Found found = store.find(query.selection(), query.begin(), query.limit());
+        return page(
+                found.kanban(),
+                found.complete() ? null : PageCursor.of(found.kanban().getLast()));
+    }
+
+    private KanbanView.Page page(List<StoredKanban> kanban, @Nullable PageCursor end) {
+        return KanbanView.Page.of(kanban, end, store.begin().map(Micros::of).orElse(0L));
     }
 
     /** Reads back through the log until there are enough, or the time is over. */
@@ -66,22 +73,22 @@ public final class KanbanLog {
         PageCursor end = query.begin();
         long bytes = 0;
         while (true) {
-            Found piece = store.find(query.filter(), end, PIECE);
+            Found piece = store.find(query.selection(), end, PIECE);
             for (StoredKanban kanban : piece.kanban()) {
                 if (match.fits(kanban)) {
                     if (fitting.size() == query.limit()) {
-                        return KanbanView.Page.of(fitting, end);
+                        return page(fitting, end);
                     }
                     fitting.add(kanban);
                     bytes += kanban.size();
                 }
-                end = end.after(kanban);
+                end = PageCursor.of(kanban);
             }
             if (piece.complete()) {
-                return KanbanView.Page.of(fitting, null);
+                return page(fitting, null);
             }
             if (bytes > LARGE || !steady.now().isBefore(deadline)) {
-                return KanbanView.Page.of(fitting, end);
+                return page(fitting, end);
             }
         }
     }
@@ -94,18 +101,23 @@ public final class KanbanLog {
         PageCursor end = PageCursor.NEWEST;
         Found piece;
         do {
-            piece = store.find(query.filter(), end, PIECE);
+            piece = store.find(query.selection(), end, PIECE);
             for (StoredKanban kanban : piece.kanban()) {
                 search.add(kanban);
-                end = end.after(kanban);
+                end = PageCursor.of(kanban);
             }
         } while (!search.done() && !piece.complete() && steady.now().isBefore(deadline));
-        return search.result(this::get);
+        return search.result(id -> get(id, ""));
     }
 
-    /** One kanban; empty where it is not stored. */
-    Optional<StoredKanban> get(String id) {
-        return store.byId(List.of(id)).kanban().stream().findFirst();
+    /**
+     * One kanban; empty where it is not stored.
+     *
+     * @param flow its flow, which makes the search short; empty if it is not known
+     */
+    Optional<StoredKanban> get(String id, String flow) {
+        return store.byId(List.of(id), Selection.ALL.ofFlow(flow)).kanban().stream()
+                .findFirst();
     }
 
     /**
@@ -151,11 +163,24 @@ public final class KanbanLog {
         asked.addAll(ids);
         List<StoredKanban> neighbours = new ArrayList<>();
         if (!parents.isEmpty()) {
-            neighbours.addAll(store.byId(parents).kanban());
+            neighbours.addAll(
+                    store.byId(parents, likely(graph.of(flow), parents)).kanban());
         }
         if (!ids.isEmpty()) {
             neighbours.addAll(store.linkedTo(ids, MOST_HOPS).kanban());
         }
         return neighbours;
+    }
+
+    /**
+     * Where missing parents may be. A first parent is of the same flow unless a foreign sender says otherwise, so it is mostly on another
+     * device or removed. A search of the whole log for it would make each such trace slow.
+     */
+    private static Selection likely(List<StoredKanban> trace, Set<String> missing) {
+        if (trace.stream().flatMap(kanban -> kanban.parents().stream().skip(1)).anyMatch(missing::contains)) {
+            return Selection.ALL;
+        }
+        long first = trace.stream().mapToLong(StoredKanban::at).min().orElse(0);
+        return Selection.ALL.since(first - NEAR_MICROS).before(first + NEAR_MICROS);
     }
 }

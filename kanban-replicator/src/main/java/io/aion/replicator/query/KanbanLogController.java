@@ -48,10 +48,10 @@ public final class KanbanLogController {
         return answer(() -> kanban.waiting(service, parameters));
     }
 
-    /** One kanban, with links to its files. */
+    /** One kanban, with links to its files. With its {@code flow}, an old one is found sooner. */
     @GetMapping("/api/kanban/{id}")
-    KanbanView.Detail get(@PathVariable("id") String id) {
-        return answer(() -> kanban.get(id))
+    KanbanView.Detail get(@PathVariable("id") String id, @RequestParam(name = "flow", defaultValue = "") String flow) {
+        return answer(() -> kanban.get(id, flow))
                 .map(found -> new KanbanView.Detail(KanbanView.of(found), links.of(found)))
                 .orElseThrow(() ->
                         missing("kanban " + id, "kanban " + id + " is not in the log, which keeps it only so long"));

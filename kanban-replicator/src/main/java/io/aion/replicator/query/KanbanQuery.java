@@ -1,34 +1,33 @@
 package io.aion.replicator.query;
 
-import com.mongodb.client.model.Filters;
-import io.aion.replicator.store.Fields;
+import io.aion.replicator.store.MetadataCondition;
 import io.aion.replicator.store.MetadataKeys;
 import io.aion.replicator.store.PageCursor;
+import io.aion.replicator.store.Selection;
 import io.aion.spring.TimeParameter;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bson.Document;
-import org.bson.conversions.Bson;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The question of {@code GET /api/kanban}: every condition given has to hold.
  *
- * @param filter as MongoDB takes it
- * @param match what MongoDB is not asked
+ * @param selection what the store is asked
+ * @param match what the store is not asked
  * @param begin where the page begins
  * @param limit how many at most
  */
-record KanbanQuery(Bson filter, Match match, PageCursor begin, int limit) {
+record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit) {
 
     static final int DEFAULT_LIMIT = 100;
     static final int MOST = 1_000;
@@ -39,7 +38,7 @@ record KanbanQuery(Bson filter, Match match, PageCursor begin, int limit) {
 
     private static final int LONGEST_VALUE = 1_024;
     private static final int MOST_CONDITIONS = 16;
-    private static final Pattern PLACE = Pattern.compile("(\\d{1,18})-(\\d{1,9})");
+    private static final Pattern PLACE = Pattern.compile("(\\d{1,18})-((?:[0-9a-f]{2})*)");
     private static final Set<String> KNOWN = Set.of("flow", "service", "key", "text", "from", "to", "limit", "next");
 
     /**
@@ -59,38 +58,34 @@ record KanbanQuery(Bson filter, Match match, PageCursor begin, int limit) {
             String name = parameter.getKey();
             String value = single(name, parameter.getValue());
             switch (name) {
-                case "flow" -> conditions.add(Filters.eq(Fields.FLOW, notEmpty(name, value)));
-                case "service" -> conditions.add(Filters.eq(Fields.SERVICE, notEmpty(name, value)));
+                case "flow" -> conditions.selection = conditions.selection.ofFlow(notEmpty(name, value));
+                case "service" -> conditions.selection = conditions.selection.ofServices(Set.of(notEmpty(name, value)));
                 case "key" -> conditions.key = notEmpty(name, value);
                 case "text" -> conditions.text = notEmpty(name, value);
                 case "next" -> conditions.begin = place(value);
                 case "from" -> from = time(name, value, now);
                 case "to" -> to = time(name, value, now);
                 case "limit" -> limit = limit(value);
-                default -> conditions.add(metadata(name, value));
+                default -> conditions.selection = conditions.selection.with(metadata(name, value));
             }
         }
         if (to == null && !parameters.containsKey("flow")) {
             // A clock that was ahead would hide all kanban since. Those of one flow are few.
-            conditions.add(Filters.lt(Fields.AT, ChronoUnit.MICROS.between(Instant.EPOCH, now.plus(AHEAD))));
+            conditions.selection =
+                    conditions.selection.before(ChronoUnit.MICROS.between(Instant.EPOCH, now.plus(AHEAD)));
         }
         addRange(conditions, from, to);
         return conditions.query(limit);
     }
 
     private static final class Conditions {
-        private final List<Bson> filters = new ArrayList<>();
+        private Selection selection = Selection.ALL;
         private String key = "";
         private String text = "";
         private PageCursor begin = PageCursor.NEWEST;
 
-        void add(Bson filter) {
-            filters.add(filter);
-        }
-
         KanbanQuery query(int limit) {
-            Bson filter = filters.isEmpty() ? new Document() : Filters.and(filters);
-            return new KanbanQuery(filter, new Match(text, key), begin, limit);
+            return new KanbanQuery(selection, new Match(text, key), begin, limit);
         }
     }
 
@@ -128,12 +123,14 @@ record KanbanQuery(Bson filter, Match match, PageCursor begin, int limit) {
         if (!place.matches()) {
             throw new BadQuery("next must be what the page before gave as next, not \"" + value + "\"");
         }
-        return new PageCursor(Long.parseLong(place.group(1)), Integer.parseInt(place.group(2)));
+        return new PageCursor(
+                Long.parseLong(place.group(1)),
+                new String(HexFormat.of().parseHex(place.group(2)), StandardCharsets.UTF_8));
     }
 
-    /** What {@code next} of the next page is. */
+    /** What {@code next} of the next page is. Callers put it into a URL as it is. */
     static String text(PageCursor place) {
-        return place.at() + "-" + place.behind();
+        return place.at() + "-" + HexFormat.of().formatHex(place.id().getBytes(StandardCharsets.UTF_8));
     }
 
     private static Instant time(String name, String value, Instant now) {
@@ -146,22 +143,20 @@ record KanbanQuery(Bson filter, Match match, PageCursor begin, int limit) {
             throw new BadQuery("from must be before to");
         }
         if (from != null) {
-            conditions.add(Filters.gte(Fields.AT, ChronoUnit.MICROS.between(Instant.EPOCH, from)));
+            conditions.selection = conditions.selection.since(ChronoUnit.MICROS.between(Instant.EPOCH, from));
         }
         if (to != null) {
-            conditions.add(Filters.lt(Fields.AT, ChronoUnit.MICROS.between(Instant.EPOCH, to)));
+            conditions.selection = conditions.selection.before(ChronoUnit.MICROS.between(Instant.EPOCH, to));
         }
     }
 
-    private static Bson metadata(String name, String value) {
+    private static MetadataCondition metadata(String name, String value) {
         if (!name.startsWith(META) || name.length() == META.length()) {
             throw new BadQuery("there is no condition \"" + name + "\"; there are "
                     + String.join(", ", KNOWN.stream().sorted().toList())
                     + " and meta.<path>, for instance meta.load=1");
         }
-        String path = Fields.METADATA + "." + MetadataKeys.path(name.substring(META.length()));
-        List<@Nullable Object> meanings = meanings(value);
-        return meanings.size() == 1 ? Filters.eq(path, meanings.getFirst()) : Filters.in(path, meanings);
+        return new MetadataCondition(MetadataKeys.path(name.substring(META.length())), meanings(value));
     }
 
     /** A value in a URL has no type: {@code 1} is a number or a text; in double quotes it is a text only. */

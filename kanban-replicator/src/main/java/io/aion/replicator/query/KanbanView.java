@@ -43,18 +43,20 @@ record KanbanView(
      * @param complete {@code false}: there are older ones that match, or a search for text or key has not looked at them yet
      * @param next the parameter {@code next} that gives the older ones; {@code null} where it is complete
      * @param reached time of the last kanban that was looked at; {@code null} where it is complete
+     * @param oldest how far back the log reaches: the time of its oldest kanban; null while it has none
      */
     record Page(
             List<KanbanView> kanban,
             boolean complete,
             @Nullable String next,
-            @Nullable String reached) {
+            @Nullable String reached,
+            @Nullable String oldest) {
 
-        static Page of(List<StoredKanban> kanban, @Nullable PageCursor end) {
+        static Page of(List<StoredKanban> kanban, @Nullable PageCursor end, long oldest) {
             List<KanbanView> views = kanban.stream().map(KanbanView::of).toList();
             return end == null
-                    ? new Page(views, true, null, null)
-                    : new Page(views, false, KanbanQuery.text(end), Times.text(end.at()));
+                    ? new Page(views, true, null, null, Times.text(oldest))
+                    : new Page(views, false, KanbanQuery.text(end), Times.text(end.at()), Times.text(oldest));
         }
     }
 

@@ -1,9 +1,8 @@
 package io.aion.replicator.query;
 
-import com.mongodb.client.model.Filters;
 import io.aion.kanban.Kanban;
 import io.aion.messaging.message.ByHand;
-import io.aion.replicator.store.Fields;
+import io.aion.replicator.store.Selection;
 import io.aion.replicator.store.StoredKanban;
 import io.aion.spring.TimeParameter;
 import java.time.Instant;
@@ -13,8 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.bson.Document;
-import org.bson.conversions.Bson;
 
 /**
  * The question of {@code GET /api/kanban/waiting/{service}}. The caller names the counts and the routes, because the
@@ -47,14 +44,14 @@ record WaitingQuery(String service, int count, long at, Set<String> numbers, Set
     }
 
     /** The part of the log to read. Without a sender here, other devices may feed it under any name. */
-    Bson filter() {
+    Selection selection() {
         if (from.isEmpty()) {
-            return new Document();
+            return Selection.ALL;
         }
         Set<String> services =
                 from.stream().map(entry -> entry.split("/", 2)[0]).collect(Collectors.toCollection(HashSet::new));
         services.addAll(List.of(service, ByHand.SERVICE));
-        return Filters.in(Fields.SERVICE, services);
+        return Selection.ALL.ofServices(services);
     }
 
     /** Whether this kanban was sent to the microservice. */

@@ -1,10 +1,9 @@
 package io.aion.replicator.retention;
 
 import com.mongodb.MongoException;
-import com.mongodb.client.model.Filters;
 import io.aion.messaging.message.Micros;
-import io.aion.replicator.store.Fields;
 import io.aion.replicator.store.KanbanStore;
+import io.aion.replicator.store.Selection;
 import io.aion.time.Dates;
 import io.aion.time.SteadyClock;
 import java.time.Clock;
@@ -14,20 +13,24 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.bson.Document;
-import org.bson.conversions.Bson;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Removes what is over the limits, in pieces, so that writers and readers get their turn in between. */
+/** Packs single kanban into buckets and removes what is over the limits. It works in pieces, so that writers and readers get their turn in between. */
 public final class RetentionTask implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(RetentionTask.class);
 
     private static final int PIECE = 1_000;
-    /** Of one sweep: twice what comes in a minute at 1,500 kanban/s. */
-    private static final int MOST_PIECES = 200;
+    /** Of one sweep: twice what comes in a minute at 5,000 kanban/s. */
+    private static final int MOST_PIECES = 600;
+
+    /** Buckets made before one sweep. The full log of an earlier AION is then packed within an hour, beside the usual work. */
+    private static final int MOST_PACKED = 100;
+
+    /** Single kanban that are not packed: the newest, which people look at most, and a full bucket. */
+    private static final int STAY_SINGLE = 1_000;
 
     private final KanbanStore store;
     private final RetentionLimits limits;
@@ -65,6 +68,7 @@ public final class RetentionTask implements AutoCloseable {
             try {
                 while (!closed.await(every.toMillis(), TimeUnit.MILLISECONDS)) {
                     try {
+                        pack();
                         long gone = sweep();
                         if (gone > 0) {
                             log.info("removed {} kanban that are older or more than is kept", gone);
@@ -79,6 +83,13 @@ public final class RetentionTask implements AutoCloseable {
         });
     }
 
+    private void pack() {
+        int packed = 0;
+        while (packed < MOST_PACKED && closed.getCount() > 0 && store.pack(STAY_SINGLE)) {
+            packed++;
+        }
+    }
+
     /**
      * One sweep.
      *
@@ -88,16 +99,16 @@ public final class RetentionTask implements AutoCloseable {
     public long sweep() {
         Sweep sweep = Sweep.plan(store.extent(), limits, today());
         long gone = remove(old(sweep.before()), Long.MAX_VALUE);
-        gone += remove(new Document(), sweep.oldest() - gone);
+        gone += remove(Selection.ALL, sweep.oldest() - gone);
         removed.addAndGet(gone);
         return gone;
     }
 
     /** A device without a battery begins in 1970, until a time server answers: what it logs before that is not decades old. */
-    private Bson old(long before) {
-        Bson old = Filters.lt(Fields.AT, before);
+    private Selection old(long before) {
+        Selection old = Selection.ALL.before(before);
         return Duration.between(begun, steady.now()).compareTo(Dates.DOUBT) < 0
-                ? Filters.and(Filters.gte(Fields.AT, Micros.of(Dates.FIRST)), old)
+                ? old.since(Micros.of(Dates.FIRST))
                 : old;
     }
 
@@ -116,22 +127,22 @@ public final class RetentionTask implements AutoCloseable {
      * doubted proves a date.
      */
     private Optional<Instant> lastBelieved() {
-        Optional<Instant> newest = newest(new Document());
-        return newest.flatMap(date -> newest(Filters.lt(Fields.AT, Micros.of(date.minus(Dates.DOUBT)))))
+        Optional<Instant> newest = newest(Selection.ALL);
+        return newest.flatMap(date -> newest(Selection.ALL.before(Micros.of(date.minus(Dates.DOUBT)))))
                 .or(() -> newest);
     }
 
-    private Optional<Instant> newest(Bson filter) {
-        return store.find(filter, 1).kanban().stream()
+    private Optional<Instant> newest(Selection selection) {
+        return store.find(selection, 1).kanban().stream()
                 .map(found -> Micros.toInstant(found.at()))
                 .findFirst();
     }
 
-    private long remove(Bson filter, long most) {
+    private long remove(Selection selection, long most) {
         long gone = 0;
         for (int piece = 0; piece < MOST_PIECES && gone < most && closed.getCount() > 0; piece++) {
             int wanted = (int) Math.min(PIECE, most - gone);
-            long now = store.removeOldest(filter, wanted);
+            long now = store.removeOldest(selection, wanted);
             gone += now;
             if (now < wanted) {
                 break;

@@ -51,6 +51,11 @@ final class CollectionStats implements ConnectionPoolListener {
         return ask(database);
     }
 
+    /** Whether the store is a MongoDB with its usual engine. The collection must exist. */
+    boolean isWiredTiger(MongoDatabase database) {
+        return ask(database).containsKey("wiredTiger");
+    }
+
     private void correct(MongoDatabase database, long believed, long counted) {
         log.info("MongoDB counts {} documents in {} and has {}: validating it", believed, collection, counted);
         try {

@@ -1,61 +1,60 @@
 package io.aion.replicator.store;
 
 import com.mongodb.ConnectionString;
-import com.mongodb.ErrorCategory;
-import com.mongodb.MongoBulkWriteException;
 import com.mongodb.MongoClientSettings;
-import com.mongodb.MongoCommandException;
 import com.mongodb.MongoException;
-import com.mongodb.MongoSocketException;
-import com.mongodb.MongoTimeoutException;
 import com.mongodb.WriteConcern;
-import com.mongodb.bulk.BulkWriteError;
-import com.mongodb.client.FindIterable;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
-import com.mongodb.client.MongoCursor;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Filters;
-import com.mongodb.client.model.IndexOptions;
-import com.mongodb.client.model.Indexes;
-import com.mongodb.client.model.InsertManyOptions;
-import com.mongodb.client.model.Projections;
 import com.mongodb.client.model.ReplaceOptions;
-import com.mongodb.client.model.Sorts;
 import io.aion.log.Position;
-import java.util.ArrayList;
-import java.util.BitSet;
+import io.aion.messaging.message.Micros;
+import io.aion.spring.erase.LogCalls.Ref;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bson.BsonSerializationException;
 import org.bson.Document;
 import org.bson.conversions.Bson;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log in MongoDB: collections {@code kanban} (one document a kanban, see {@link Fields}) and {@code position} (how
- * far the stream is stored). Kanban are inserted and never changed; one that is there already is left as it is.
+ * The log in MongoDB. Most kanban are in {@link Bucket}s, and the rest are {@link SingleKanban}. The collection {@code position} says
+ * how far the stream is stored. A kanban is never changed, and one that is there already stays as it is.
+ *
+ * <p>Kanban move only from single documents into buckets. So each search reads the single ones first, and misses none that moves
+ * meanwhile. All methods throw {@link MongoException} while the store is away.
  */
 public final class KanbanStore implements AutoCloseable {
 
-    static final String KANBAN = "kanban";
     static final String POSITION = "position";
 
     private static final int CONNECTIONS = 8;
-    /** Documents of an answer fetched at once. However large they are, the server ends a reply at 16 MB. */
-    private static final int FETCH = 500;
+
+    /** A write of so many kanban makes a bucket at once. Fewer would compress badly. */
+    private static final int FOR_A_BUCKET = 64;
 
     private final StoreSettings settings;
+    private final CollectionStats stats = new CollectionStats(SingleKanban.COLLECTION);
     private final MongoClient client;
     private final MongoDatabase database;
-    private final MongoCollection<Document> kanban;
     private final MongoCollection<Document> position;
+    private final SingleKanban singles;
+    private final BucketHeaders headers;
+    private final BucketContents contents;
+    private final BucketSearch buckets;
     private final ErasedKanban erased;
-    private final CollectionStats stats = new CollectionStats(KANBAN);
+
+    /** Also the lock of all changes: a kanban that is erased while it is packed would come back. */
+    private final BucketWriter writer;
 
     public KanbanStore(StoreSettings settings) {
         ConnectionString url = new ConnectionString(settings.url());
@@ -74,9 +73,14 @@ public final class KanbanStore implements AutoCloseable {
         this.database = client.getDatabase(name);
         // A majority of replicas has the kanban before the position is written, so a new primary rolls back neither.
         // Each journal keeps both in order, so only the position has to wait for it.
-        this.kanban = database.getCollection(KANBAN).withWriteConcern(WriteConcern.MAJORITY.withJournal(false));
-        this.position = database.getCollection(POSITION).withWriteConcern(WriteConcern.MAJORITY.withJournal(true));
-        this.erased = new ErasedKanban(database, kanban);
+        WriteConcern majority = WriteConcern.MAJORITY.withJournal(false);
+        this.position = database.getCollection(POSITION).withWriteConcern(majority.withJournal(true));
+        this.singles = new SingleKanban(database, majority, settings);
+        this.headers = new BucketHeaders(database, majority, settings.queryTimeout());
+        this.contents = new BucketContents(database, majority);
+        this.buckets = new BucketSearch(headers, contents, settings.queryTimeout());
+        this.writer = new BucketWriter(headers, contents);
+        this.erased = new ErasedKanban(database);
     }
 
     /** Which kanban were erased. */
@@ -84,12 +88,13 @@ public final class KanbanStore implements AutoCloseable {
         return erased;
     }
 
-    /** Makes the indexes where they are missing. @throws MongoException the store is away */
+    /** Makes the collections and indexes that are missing. */
     public void prepare() {
-        kanban.createIndex(Indexes.ascending(Fields.FLOW));
-        kanban.createIndex(Indexes.compoundIndex(Indexes.ascending(Fields.SERVICE), Indexes.descending(Fields.AT)));
-        kanban.createIndex(Indexes.descending(Fields.AT));
-        kanban.createIndex(Indexes.ascending(Fields.LINKS), new IndexOptions().sparse(true));
+        singles.prepare();
+        headers.prepare();
+        if (stats.isWiredTiger(database)) {
+            contents.prepareReadable();
+        }
     }
 
     /** How far a stream is stored; {@code null} where nothing of it is. */
@@ -106,159 +111,136 @@ public final class KanbanStore implements AutoCloseable {
                 new ReplaceOptions().upsert(true));
     }
 
-    /**
-     * Inserts documents; those that are there already stay.
-     *
-     * @throws MongoException the store is away; any part of them may have been written
-     */
+    /** Adds the kanban that are not there yet. After an exception, any part of them may have been written. */
     public Written write(List<Document> documents) {
-        try {
-            kanban.insertMany(documents, new InsertManyOptions().ordered(false));
-            return new Written(documents.size(), 0, List.of());
-        } catch (MongoBulkWriteException e) {
-            if (e.getWriteErrors().isEmpty()) {
-                throw e;
+        List<RawKanban> all = documents.stream().map(RawKanban::of).toList();
+        synchronized (writer) {
+            if (all.size() >= FOR_A_BUCKET) {
+                Set<String> single = singles.mayHaveAny(all)
+                        ? singles.known(all.stream().map(RawKanban::id).toList())
+                        : Set.of();
+                int added = writer.add(all.stream()
+                        .filter(kanban -> !single.contains(kanban.id()))
+                        .toList());
+                return new Written(added, all.size() - added, List.of());
             }
-            return judge(documents.size(), e.getWriteErrors());
-        } catch (MongoSocketException | MongoTimeoutException e) {
-            throw e;
-        } catch (MongoCommandException | BsonSerializationException e) {
-            if (documents.size() > 1) {
-                return oneByOne(documents);
-            }
-            return new Written(0, 0, List.of(new Refused(0, String.valueOf(e.getMessage()))));
+            Set<String> packed = writer.known(all);
+            List<Integer> fresh = IntStream.range(0, all.size())
+                    .filter(i -> !packed.contains(all.get(i).id()))
+                    .boxed()
+                    .toList();
+            Written written = fresh.isEmpty()
+                    ? new Written(0, 0, List.of())
+                    : singles.write(fresh.stream().map(documents::get).toList());
+            return new Written(
+                    written.added(),
+                    written.known() + all.size() - fresh.size(),
+                    written.refused().stream()
+                            .map(one -> new Refused(fresh.get(one.index()), one.reason()))
+                            .toList());
         }
     }
 
-    private static Written judge(int count, List<BulkWriteError> errors) {
-        List<Refused> refused = new ArrayList<>();
-        BitSet failed = new BitSet();
-        for (BulkWriteError error : errors) {
-            failed.set(error.getIndex());
-            if (ErrorCategory.fromErrorCode(error.getCode()) != ErrorCategory.DUPLICATE_KEY) {
-                refused.add(new Refused(error.getIndex(), error.getMessage()));
+    /**
+     * Moves the oldest single kanban into buckets, as many as fit into one.
+     *
+     * @param leave so many single kanban may stay
+     * @return false if there were no more than that
+     */
+    public boolean pack(int leave) {
+        synchronized (writer) {
+            if (number(stats.read(database), "count") <= leave) {
+                return false;
             }
+            List<RawKanban> oldest = singles.oldestForBucket();
+            writer.add(oldest);
+            return singles.remove(oldest.stream().map(RawKanban::id).toList()) > 0;
         }
-        int known = failed.cardinality() - refused.size();
-        return new Written(count - failed.cardinality(), known, refused);
-    }
-
-    /** The whole command was refused: find out because of which document. */
-    private Written oneByOne(List<Document> documents) {
-        Written sum = new Written(0, 0, List.of());
-        for (int i = 0; i < documents.size(); i++) {
-            sum = sum.plus(write(List.of(documents.get(i))), i);
-        }
-        return sum;
     }
 
     /** The newest kanban that match, newest first. */
-    public Found find(Bson filter, int limit) {
-        return find(filter, PageCursor.NEWEST, limit);
+    public Found find(Selection selection, int limit) {
+        return find(selection, PageCursor.NEWEST, limit);
     }
 
-    /** The newest kanban that match, from a place on, newest first. */
-    public Found find(Bson filter, PageCursor from, int limit) {
-        return Fitting.most(limit, most -> {
-            if (from.equals(PageCursor.NEWEST)) {
-                return page(filter, filter, most);
-            }
-            Found first = ofTime(filter, from.at(), from.behind(), most);
-            if (!first.complete()) {
-                return first;
-            }
-            Bson older = Filters.and(filter, Filters.lt(Fields.AT, from.at()));
-            Found rest = page(filter, older, most - first.kanban().size());
-            return new Found(joined(first.kanban(), rest.kanban()), rest.complete());
-        });
-    }
-
-    /**
-     * A store gives kanban of one time in any order, and in another one the next time. So those at the end of a page come in the order of
-     * their ids, in which the next page goes on.
-     */
-    private Found page(Bson filter, Bson older, int limit) {
-        Found page = collect(kanban.find(older).sort(Sorts.descending(Fields.AT)), limit);
-        if (page.complete() || page.kanban().isEmpty()) {
-            return page;
-        }
-        long last = page.kanban().getLast().at();
-        List<StoredKanban> before =
-                page.kanban().stream().filter(found -> found.at() != last).toList();
-        Found cut = ofTime(filter, last, 0, limit - before.size());
-        return new Found(joined(before, cut.kanban()), false);
-    }
-
-    private Found ofTime(Bson filter, long at, int skipped, int limit) {
-        Bson same = Filters.and(filter, Filters.eq(Fields.AT, at));
-        return collect(kanban.find(same).sort(Sorts.descending(Fields.ID)).skip(skipped), limit);
-    }
-
-    /** All kanban in the order of their ids, from behind one on: also while others come and go, none is left out. */
-    public Found scan(String after, int limit) {
-        Bson behind = Filters.gt(Fields.ID, after);
-        return Fitting.most(limit, most -> collect(kanban.find(behind).sort(Sorts.ascending(Fields.ID)), most));
-    }
-
-    private static List<StoredKanban> joined(List<StoredKanban> first, List<StoredKanban> then) {
-        return Stream.concat(first.stream(), then.stream()).toList();
+    /** The newest kanban before a place that match, newest first. Page by page it leaves none out, also while others go. */
+    public Found find(Selection selection, PageCursor before, int limit) {
+        NewestFirst page = new NewestFirst(limit, settings.queryBytes());
+        page.add(singles.newest(selection, before, limit));
+        buckets.newest(selection, before, page);
+        return page.found();
     }
 
     /** Kanban of flows, in no order. */
     public Found ofFlows(Collection<String> flows, int limit) {
-        // A plain equality, which is the usual case, is what every engine answers best.
-        Bson filter =
-                flows.size() == 1 ? Filters.eq(Fields.FLOW, flows.iterator().next()) : Filters.in(Fields.FLOW, flows);
-        return unordered(filter, limit);
+        Matches matches = singles(SingleKanban.oneOf(Fields.FLOW, flows), limit);
+        buckets.ofFlows(Set.copyOf(flows), _ -> true, matches);
+        return matches.found();
     }
 
-    /** Kanban by their ids, in no order. */
+    /** Kanban by their ids, in no order. For an old or unknown one it reads the headers of all buckets. */
     public Found byId(Collection<String> ids) {
-        return unordered(Filters.in(Fields.ID, ids), ids.size());
+        return byId(ids, Selection.ALL);
+    }
+
+    /** The same, but it looks only into the buckets of this selection. */
+    public Found byId(Collection<String> ids, Selection likely) {
+        Matches matches = singles(Filters.in(Fields.ID, ids), ids.size());
+        buckets.byId(Set.copyOf(ids), likely, matches);
+        return matches.found();
+    }
+
+    /** Kanban by their ids and flows, in no order. */
+    public Found byRef(Collection<Ref> refs) {
+        Matches matches = singles(Filters.in(Fields.ID, ids(refs)), refs.size());
+        buckets.byId(ids(refs), flows(refs), matches);
+        return matches.found();
+    }
+
+    /** The ids of those that are in the log. */
+    public Set<String> known(Collection<Ref> refs) {
+        return Stream.concat(singles.known(ids(refs)).stream(), buckets.known(ids(refs), flows(refs)).stream())
+                .collect(Collectors.toSet());
     }
 
     /** Kanban of any flow that have one of these as a parent, but not as their first. */
     public Found linkedTo(Collection<String> ids, int limit) {
-        return unordered(Filters.in(Fields.LINKS, ids), limit);
+        Matches matches = singles(Filters.in(Fields.LINKS, ids), limit);
+        buckets.linkedTo(Set.copyOf(ids), matches);
+        return matches.found();
     }
 
     /** Kanban of these flows that have one of these as a parent. */
     public Found childrenOf(Collection<String> ids, Collection<String> flows, int limit) {
-        return unordered(Filters.and(Filters.in(Fields.FLOW, flows), Filters.in(Fields.PARENTS, ids)), limit);
+        Matches matches = singles(Filters.and(Filters.in(Fields.FLOW, flows), Filters.in(Fields.PARENTS, ids)), limit);
+        Set<String> parents = Set.copyOf(ids);
+        buckets.ofFlows(Set.copyOf(flows), kanban -> kanban.parents().stream().anyMatch(parents::contains), matches);
+        return matches.found();
     }
 
-    private Found unordered(Bson filter, int limit) {
-        return Fitting.most(limit, most -> collect(kanban.find(filter), most));
-    }
-
-    private Found collect(FindIterable<Document> query, int limit) {
-        List<StoredKanban> found = new ArrayList<>();
-        long bytes = 0;
-        try (MongoCursor<Document> cursor = query.limit(limit + 1)
-                .batchSize(FETCH)
-                .maxTime(settings.queryTimeout().toMillis(), TimeUnit.MILLISECONDS)
-                .cursor()) {
-            while (cursor.hasNext()) {
-                StoredKanban next = StoredKanban.of(cursor.next());
-                // Of a bad one the body is not there.
-                bytes += next.bad().isEmpty() ? next.size() : 0;
-                if (found.size() == limit || (bytes > settings.queryBytes() && !found.isEmpty())) {
-                    return new Found(found, false);
-                }
-                found.add(next);
-            }
-        }
-        return new Found(found, true);
-    }
-
-    /** How many kanban there are, and how many bytes their documents have. */
+    /** How many kanban there are, and their bytes: compressed for those in buckets. */
     public Extent extent() {
-        Document read = stats.read(database);
-        return new Extent(number(read, "count"), number(read, "size"));
+        synchronized (writer) {
+            Document single = stats.read(database);
+            Extent packed = writer.extent();
+            return new Extent(number(single, "count") + packed.kanban(), number(single, "size") + packed.bytes());
+        }
     }
 
-    private static long number(Document document, String field) {
-        return document.get(field) instanceof Number number ? number.longValue() : 0;
+    /** When the oldest kanban happened; empty if the log has none. */
+    public Optional<Instant> begin() {
+        return Stream.concat(
+                        singles.oldest(Selection.ALL, Set.of(), 1).stream().map(PageCursor::at),
+                        buckets.begin().stream())
+                .min(Long::compare)
+                .map(Micros::toInstant);
+    }
+
+    /** Removes these kanban, and returns how many were there. */
+    public long remove(Collection<Ref> refs) {
+        synchronized (writer) {
+            return singles.remove(ids(refs)) + writer.remove(ids(refs), flows(refs));
+        }
     }
 
     /**
@@ -266,30 +248,45 @@ public final class KanbanStore implements AutoCloseable {
      *
      * @return how many were removed: fewer than wanted if there are no more
      */
-    public long removeOldest(Bson filter, int most) {
-        long removed = 0;
-        List<Object> ids = oldest(filter, most);
-        while (!ids.isEmpty()) {
-            removed += kanban.deleteMany(Filters.in(Fields.ID, ids)).getDeletedCount();
-            // No more at once than the store could hold before.
-            ids = removed < most ? oldest(filter, (int) Math.min(ids.size(), most - removed)) : List.of();
+    public long removeOldest(Selection selection, int most) {
+        synchronized (writer) {
+            Set<String> waiting = erased.waiting();
+            int removed = 0;
+            while (removed < most) {
+                List<PageCursor> single = singles.oldest(selection, waiting, most - removed);
+                Selection older = single.isEmpty()
+                        ? selection
+                        : selection.before(single.getFirst().at());
+                removed += writer.removeOldest(older, waiting, most - removed);
+                long gone = singles.remove(single.stream()
+                        .limit(most - removed)
+                        .map(PageCursor::id)
+                        .toList());
+                if (gone == 0) {
+                    break;
+                }
+                removed += (int) gone;
+            }
+            return removed;
         }
-        return removed;
     }
 
-    private List<Object> oldest(Bson filter, int limit) {
-        Set<Object> waiting = erased.waiting();
-        Bson free = ErasedKanban.without(waiting, filter);
-        return Fitting.most(limit + waiting.size(), most -> {
-            List<Object> ids = new ArrayList<>();
-            kanban.find(free)
-                    .sort(Sorts.ascending(Fields.AT))
-                    .limit(most)
-                    .projection(Projections.include(Fields.ID))
-                    .forEach(document -> ids.add(document.get(Fields.ID)));
-            ids.removeIf(waiting::contains);
-            return ids.subList(0, Math.min(limit, ids.size()));
-        });
+    private Matches singles(Bson filter, int limit) {
+        Matches matches = new Matches(limit, settings.queryBytes());
+        matches.add(singles.unordered(filter, limit));
+        return matches;
+    }
+
+    private static Set<String> ids(Collection<Ref> refs) {
+        return refs.stream().map(Ref::id).collect(Collectors.toSet());
+    }
+
+    private static Set<String> flows(Collection<Ref> refs) {
+        return refs.stream().map(Ref::flow).collect(Collectors.toSet());
+    }
+
+    private static long number(Document document, String field) {
+        return document.get(field) instanceof Number number ? number.longValue() : 0;
     }
 
     @Override

@@ -39,6 +39,11 @@ public record StoredKanban(
         boolean foreign,
         String bad) {
 
+    /** Bytes of its body in the store, which has none of a bad one. */
+    long storedSize() {
+        return bad.isEmpty() ? size : 0;
+    }
+
     static StoredKanban of(Document document) {
         return new StoredKanban(
                 String.valueOf(document.get(Fields.ID)),

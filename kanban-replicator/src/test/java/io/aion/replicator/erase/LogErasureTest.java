@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aion.replicator.Entries;
 import io.aion.replicator.Stores;
 import io.aion.replicator.store.KanbanStore;
+import io.aion.replicator.store.Selection;
 import io.aion.replicator.store.StoredKanban;
 import io.aion.spring.erase.LogCalls;
 import io.aion.spring.erase.LogCalls.Ref;
@@ -79,7 +80,7 @@ class LogErasureTest {
     }
 
     private static List<String> left(KanbanStore store) {
-        return store.find(new Document(), 1_000).kanban().stream()
+        return store.find(Selection.ALL, 1_000).kanban().stream()
                 .map(StoredKanban::id)
                 .sorted()
                 .toList();
@@ -90,7 +91,10 @@ class LogErasureTest {
         store.write(List.of(
                 kanban("a", "a", 1, Map.of("frame", 1)),
                 kanban("b", "a", 2, Map.of("person", Map.of("id", ODD)), "a"),
-                kanban("c", "a", 3, Map.of("count", 1), "b"),
+                kanban("c", "a", 3, Map.of("count", 1), "b")));
+        // The first are in a bucket, and the rest are single.
+        store.pack(0);
+        store.write(List.of(
                 kanban("d", "a", 3, Map.of("other", 1), "a"),
                 kanban("e", "f2", 4, Map.of("person", Map.of("id", "somebody else"))),
                 kanban("g", "f3", 5, Map.of("names", List.of("x", 4711L))),
@@ -140,7 +144,7 @@ class LogErasureTest {
             erasure.take(new LogCalls.Chosen("e1", odd, false));
             assertThat(erasure.removeOld(new Span("camera", Instant.EPOCH, at(100))))
                     .isEqualTo(3);
-            assertThat(store.removeOldest(new Document(), 100)).isEqualTo(1);
+            assertThat(store.removeOldest(Selection.ALL, 100)).isEqualTo(1);
             assertThat(left(store)).containsExactly("b", "c", "h");
             assertThat(ids(found(erasure, new Wanted(null, null, END, List.of(), false))))
                     .containsExactly("b", "c", "h");
@@ -148,10 +152,10 @@ class LogErasureTest {
                     .mapToObj(i -> new Ref("many" + i, "f"))
                     .toList();
             erasure.take(new LogCalls.Chosen("e1", many, false));
-            assertThat(store.removeOldest(new Document(), 100)).isZero();
+            assertThat(store.removeOldest(Selection.ALL, 100)).isZero();
             erasure.take(new LogCalls.Chosen("e1", odd.subList(0, 1), true));
             erasure.forget(List.of("another"));
-            assertThat(store.removeOldest(new Document(), 100)).isEqualTo(2);
+            assertThat(store.removeOldest(Selection.ALL, 100)).isEqualTo(2);
         });
     }
 
@@ -183,7 +187,7 @@ class LogErasureTest {
             for (int i = 0; i < 19; i++) {
                 store.write(List.of(kanban("k" + i, "k" + i, i / 5, Map.of("names", List.of(i), "text", text))));
             }
-            // Without it, the index of ids would serve a search by time as well.
+            store.pack(0);
             store.write(List.of(Entries.document(Entries.trail("later", "later", "door", 200_000_000_000L), Map.of())));
             LogErasure erasure = new LogErasure(store, AT_END);
             assertThat(ids(found(erasure, person("7")))).containsExactly("k7");

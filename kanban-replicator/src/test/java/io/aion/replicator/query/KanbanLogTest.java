@@ -138,6 +138,7 @@ class KanbanLogTest {
                 trail("x2", "x", 8, "x1", "ab1"),
                 trail("x3", "x", 9, "x2"),
                 trail("other", "other", 10));
+        store.pack(0);
         // What a's kanban were made from, and what was made from them: not b3, which only shares an ancestor, nor x1,
         // which only shares a descendant.
         assertThat(ids("a")).containsExactly("a1", "b1", "b2", "ab", "ab1", "x2", "x3");
@@ -166,6 +167,15 @@ class KanbanLogTest {
         assertThat(search(Map.of("limit", List.of("1")))).containsExactly("newest");
         assertThat(search(Map.of("flow", List.of("f")))).containsExactly("ahead");
         assertThat(search(Map.of("to", List.of("2999-01-01T00:00:00Z")))).containsExactly("ahead", "newest");
+    }
+
+    @Test
+    void aPageSaysHowFarBackTheLogReaches() {
+        assertThat(log.find(Map.of()).oldest()).isNull();
+        write(trail("packed", "f", 1_000));
+        store.pack(0);
+        write(trail("single", "g", 2_000));
+        assertThat(log.find(Map.of("flow", List.of("g"))).oldest()).isEqualTo("2026-01-01T00:00:00.001000Z");
     }
 
     @Test

@@ -3,11 +3,12 @@ package io.aion.replicator.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.mongodb.MongoClientSettings;
+import io.aion.replicator.store.MetadataCondition;
+import io.aion.replicator.store.Selection;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.bson.BsonDocument;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,14 +27,13 @@ class KanbanQueryTest {
                         "meta.a%2Eb.$c", List.of("1")),
                 NOW);
         assertThat(query.limit()).isEqualTo(7);
-        BsonDocument all =
-                query.filter().toBsonDocument(BsonDocument.class, MongoClientSettings.getDefaultCodecRegistry());
-        assertThat(all.getArray("$and"))
-                .containsExactlyInAnyOrder(
-                        BsonDocument.parse("{service: 'watch'}"),
-                        BsonDocument.parse("{at: {$gte: {$numberLong: '910000000'}}}"),
-                        BsonDocument.parse("{at: {$lt: {$numberLong: '4600000000'}}}"),
-                        BsonDocument.parse("{'metadata.a%2Eb.%24c': {$in: ['1', {$numberLong: '1'}]}}"));
+        assertThat(query.selection())
+                .isEqualTo(new Selection(
+                        "",
+                        Set.of("watch"),
+                        910_000_000,
+                        4_600_000_000L,
+                        List.of(new MetadataCondition("a%2Eb.%24c", List.of("1", 1L)))));
     }
 
     @Test

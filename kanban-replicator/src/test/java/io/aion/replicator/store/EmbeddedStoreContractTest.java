@@ -73,8 +73,8 @@ class EmbeddedStoreContractTest extends StoreContract {
                         assertThat(found.complete()).isFalse();
                         assertThat(found.kanban()).isNotEmpty();
                     });
-            assertThat(store.removeOldest(new Document(), 18)).isEqualTo(18);
-            assertThat(store.find(new Document(), 100).kanban())
+            assertThat(store.removeOldest(Selection.ALL, 18)).isEqualTo(18);
+            assertThat(store.find(Selection.ALL, 100).kanban())
                     .extracting(StoredKanban::id)
                     .containsExactly("k18");
         }

@@ -2,7 +2,6 @@ package io.aion.replicator.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.mongodb.client.model.Filters;
 import io.aion.log.Position;
 import io.aion.replicator.Entries;
 import io.aion.replicator.Stores;
@@ -22,6 +21,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.bson.Document;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +61,7 @@ abstract class StoreContract {
     void preparingAgainChangesNothing() {
         store.write(some(3));
         store.prepare();
-        assertThat(store.find(new Document(), 10).kanban()).hasSize(3);
+        assertThat(store.find(Selection.ALL, 10).kanban()).hasSize(3);
     }
 
     @Test
@@ -94,13 +94,10 @@ abstract class StoreContract {
     @Test
     void findsByServiceAndTimeNewestFirst() {
         store.write(some(40));
-        Found found = store.find(Filters.eq(Fields.SERVICE, "s1"), 5);
+        Found found = store.find(Selection.ALL.ofServices(Set.of("s1")), 5);
         assertThat(found.complete()).isFalse();
         assertThat(found.kanban()).extracting(StoredKanban::id).containsExactly("k39", "k37", "k35", "k33", "k31");
-        Found range = store.find(
-                Filters.and(
-                        Filters.gte(Fields.AT, Entries.START + 10_000), Filters.lt(Fields.AT, Entries.START + 13_000)),
-                100);
+        Found range = store.find(Selection.ALL.since(Entries.START + 10_000).before(Entries.START + 13_000), 100);
         assertThat(range.complete()).isTrue();
         assertThat(range.kanban()).extracting(StoredKanban::id).containsExactly("k12", "k11", "k10");
     }
@@ -112,13 +109,15 @@ abstract class StoreContract {
                 Entries.document(Entries.trail("b", "b", "s", 2), Map.of("load", "1")),
                 Entries.document(Entries.trail("c", "c", "s", 3), Map.of("load", List.of(0, 1))),
                 Entries.document(Entries.trail("d", "d", "s", 4), Map.of("load", 2))));
-        assertThat(ids(Filters.in("metadata.load", Arrays.asList("1", 1L)))).containsExactly("c", "b", "a");
-        assertThat(ids(Filters.eq("metadata.deep.x%2Ey", "in"))).containsExactly("a");
-        assertThat(ids(Filters.eq("metadata.other", 1L))).isEmpty();
+        assertThat(ids("load", "1", 1L)).containsExactly("c", "b", "a");
+        assertThat(ids("deep.x%2Ey", "in")).containsExactly("a");
+        assertThat(ids("other", 1L)).isEmpty();
     }
 
-    private List<String> ids(org.bson.conversions.Bson filter) {
-        return store.find(filter, 10).kanban().stream().map(StoredKanban::id).toList();
+    private List<String> ids(String path, Object... values) {
+        return store.find(Selection.ALL.with(new MetadataCondition(path, Arrays.asList(values))), 10).kanban().stream()
+                .map(StoredKanban::id)
+                .toList();
     }
 
     @Test
@@ -140,7 +139,7 @@ abstract class StoreContract {
         for (int i = 0; i < 12; i++) {
             store.write(List.of(Entries.document(Entries.trail("k" + i, "f", "s", i), Map.of("text", text))));
         }
-        Found found = store.find(new Document(), 100);
+        Found found = store.find(Selection.ALL, 100);
         assertThat(found.complete()).isFalse();
         assertThat(found.kanban()).hasSize(9);
     }
@@ -169,11 +168,11 @@ abstract class StoreContract {
         PageCursor place = PageCursor.NEWEST;
         Found page;
         do {
-            page = store.find(new Document(), place, limit);
+            page = store.find(Selection.ALL, place, limit);
             assertThat(page.kanban()).isNotEmpty();
             for (StoredKanban kanban : page.kanban()) {
                 ids.add(kanban.id());
-                place = place.after(kanban);
+                place = PageCursor.of(kanban);
             }
         } while (!page.complete());
         return ids;
@@ -288,7 +287,7 @@ abstract class StoreContract {
     }
 
     private String oldest() {
-        return store.find(new Document(), 5_000).kanban().getLast().id();
+        return store.find(Selection.ALL, 5_000).kanban().getLast().id();
     }
 
     private static List<Document> some(int count) {

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -153,6 +154,16 @@ public final class GetKanbanCommand extends ShowCommand {
 
     @Override
     public String note(Json answer) {
+        String oldest = answer.at("oldest").text();
+        String reach = oldest.isEmpty()
+                ? ""
+                : "the log reaches back " + Ages.since(oldest, env().clock().instant()) + ", to " + oldest;
+        return Stream.of(olderMatches(answer), reach)
+                .filter(line -> !line.isEmpty())
+                .collect(Collectors.joining("\n"));
+    }
+
+    private String olderMatches(Json answer) {
         return answer.at("complete") instanceof Json.Bool(boolean complete) && !complete
                 ? "there are older matches; to see them use " + (limit < MOST ? "--limit, " : "")
                         + "--to, or --save FILE for all"

@@ -1,0 +1,141 @@
+package io.aion.replicator.store;
+
+import com.mongodb.MongoCommandException;
+import com.mongodb.MongoWriteException;
+import com.mongodb.WriteConcern;
+import com.mongodb.client.MongoCollection;
+import com.mongodb.client.MongoDatabase;
+import com.mongodb.client.model.CreateCollectionOptions;
+import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.ReplaceOptions;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.Deflater;
+import java.util.zip.InflaterInputStream;
+import org.bson.BsonArray;
+import org.bson.BsonBinary;
+import org.bson.BsonDocument;
+import org.bson.BsonString;
+import org.bson.Document;
+import org.bson.RawBsonDocument;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The collection {@code buckets}: the kanban of each {@link Bucket}, under its id. MongoDB compresses well by itself, so there they
+ * are an array that a person can read and search. Any other store gets their BSON documents in a row, compressed with zlib.
+ */
+final class BucketContents {
+
+    static final String COLLECTION = "buckets";
+
+    private static final Logger log = LoggerFactory.getLogger(BucketContents.class);
+
+    private static final String KANBAN = "kanban";
+    private static final String ZLIB = "zlib";
+    private static final int NAMESPACE_EXISTS = 48;
+
+    /** The first level at which zlib looks for a longer match before it takes one. */
+    private static final int LEVEL = 4;
+
+    private final MongoDatabase database;
+    private final MongoCollection<BsonDocument> contents;
+    private volatile boolean readable;
+
+    BucketContents(MongoDatabase database, WriteConcern concern) {
+        this.database = database;
+        contents = database.getCollection(COLLECTION, BsonDocument.class).withWriteConcern(concern);
+    }
+
+    /** On MongoDB: makes the collection with zstd, because the default compression takes about twice the room. */
+    void prepareReadable() {
+        Document zstd = new Document("wiredTiger", new Document("configString", "block_compressor=zstd"));
+        try {
+            database.createCollection(COLLECTION, new CreateCollectionOptions().storageEngineOptions(zstd));
+            readable = true;
+        } catch (MongoCommandException e) {
+            readable = e.getErrorCode() == NAMESPACE_EXISTS;
+        }
+    }
+
+    /** The kanban in a row, compressed. The limits of the log count this size in every store. */
+    static byte[] compress(List<RawKanban> content) {
+        ByteBuffer row = ByteBuffer.allocate(
+                content.stream().mapToInt(kanban -> kanban.bytes().remaining()).sum());
+        content.forEach(kanban -> row.put(kanban.bytes()));
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+        byte[] piece = new byte[16 << 10];
+        try (Deflater deflater = new Deflater(LEVEL)) {
+            deflater.setInput(row.array());
+            deflater.finish();
+            while (!deflater.finished()) {
+                compressed.write(piece, 0, deflater.deflate(piece));
+            }
+        }
+        return compressed.toByteArray();
+    }
+
+    /** Writes or replaces the kanban of a bucket. */
+    void put(String id, List<RawKanban> content, byte[] compressed) {
+        if (readable) {
+            try {
+                put(
+                        id,
+                        new BsonDocument(
+                                KANBAN,
+                                new BsonArray(
+                                        content.stream().map(RawKanban::bson).toList())));
+                return;
+            } catch (MongoWriteException e) {
+                log.warn("MongoDB takes bucket {} only in compressed form: {}", id, e.getMessage());
+            }
+        }
+        put(id, new BsonDocument(ZLIB, new BsonBinary(compressed)));
+    }
+
+    private void put(String id, BsonDocument content) {
+        contents.replaceOne(
+                Filters.eq(id), content.append(Fields.ID, new BsonString(id)), new ReplaceOptions().upsert(true));
+    }
+
+    /** The kanban of a bucket, oldest first. Empty if it is gone or damaged, or if a crash came between its header and them. */
+    List<RawKanban> get(String id) {
+        RawBsonDocument found =
+                contents.find(Filters.eq(id), RawBsonDocument.class).first();
+        if (found == null) {
+            return List.of();
+        }
+        if (found.get(KANBAN) instanceof BsonArray array) {
+            // The array itself would read from its beginning for each element.
+            List<RawKanban> content = new ArrayList<>();
+            array.iterator().forEachRemaining(kanban -> content.add(RawKanban.of((RawBsonDocument) kanban)));
+            return content;
+        }
+        try (InflaterInputStream in = new InflaterInputStream(
+                new ByteArrayInputStream(found.getBinary(ZLIB).getData()))) {
+            return split(in.readAllBytes());
+        } catch (IOException e) {
+            log.warn("bucket {} of the log is damaged, and its kanban are left out: {}", id, e.getMessage());
+            return List.of();
+        }
+    }
+
+    /** A BSON document begins with its length. */
+    private static List<RawKanban> split(byte[] row) {
+        ByteBuffer lengths = ByteBuffer.wrap(row).order(ByteOrder.LITTLE_ENDIAN);
+        List<RawKanban> content = new ArrayList<>();
+        for (int at = 0; at < row.length; at += lengths.getInt(at)) {
+            content.add(RawKanban.of(new RawBsonDocument(row, at, lengths.getInt(at))));
+        }
+        return content;
+    }
+
+    void remove(String id) {
+        contents.deleteOne(Filters.eq(id));
+    }
+}

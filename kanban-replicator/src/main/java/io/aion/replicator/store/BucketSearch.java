@@ -1,0 +1,116 @@
+package io.aion.replicator.store;
+
+import com.mongodb.MongoExecutionTimeoutException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Answers questions from the buckets. A bucket may be rewritten or removed meanwhile; it is then read as it is. */
+final class BucketSearch {
+
+    private static final int MAX_TIME_EXPIRED = 50;
+
+    private final BucketHeaders headers;
+    private final BucketContents contents;
+    private final Duration timeout;
+
+    BucketSearch(BucketHeaders headers, BucketContents contents, Duration timeout) {
+        this.headers = headers;
+        this.contents = contents;
+        this.timeout = timeout;
+    }
+
+    /** Adds the newest matches before a place. */
+    void newest(Selection selection, PageCursor before, NewestFirst page) {
+        Selection upTo = before.at() == Long.MAX_VALUE ? selection : selection.before(before.at() + 1);
+        headers.newestFirst(upTo, inTime(bucket -> {
+            if (!page.wants(bucket.latest())) {
+                return false;
+            }
+            for (RawKanban kanban : contents.get(bucket.id()).reversed()) {
+                if (page.wants(kanban.at()) && kanban.place().compareTo(before) < 0 && selection.matches(kanban)) {
+                    page.add(kanban.place(), () -> StoredKanban.of(kanban.document()));
+                }
+            }
+            return true;
+        }));
+    }
+
+    /** Adds the kanban of these flows that are wanted. */
+    void ofFlows(Set<String> flows, Predicate<RawKanban> wanted, Matches matches) {
+        headers.ofFlows(
+                flows, bucket -> add(bucket, kanban -> flows.contains(kanban.flow()) && wanted.test(kanban), matches));
+    }
+
+    /** Adds the kanban with these ids. It reads all headers of the selection, newest first, until it has all of them. */
+    void byId(Set<String> ids, Selection within, Matches matches) {
+        int[] hashes = Bucket.hashes(ids);
+        if (!ids.stream().allMatch(matches::has)) {
+            headers.newestFirst(
+                    within,
+                    inTime(bucket -> !bucket.mayHaveAny(hashes)
+                            || (add(bucket, kanban -> ids.contains(kanban.id()), matches)
+                                    && !ids.stream().allMatch(matches::has))));
+        }
+    }
+
+    /** Adds the kanban with these ids, which belong to these flows. */
+    void byId(Set<String> ids, Collection<String> flows, Matches matches) {
+        int[] hashes = Bucket.hashes(ids);
+        headers.ofFlows(
+                flows,
+                bucket -> !bucket.mayHaveAny(hashes) || add(bucket, kanban -> ids.contains(kanban.id()), matches));
+    }
+
+    /** Those of these ids that are in a bucket of these flows. */
+    Set<String> known(Set<String> ids, Collection<String> flows) {
+        int[] hashes = Bucket.hashes(ids);
+        Set<String> known = new HashSet<>();
+        headers.ofFlows(flows, bucket -> {
+            if (bucket.mayHaveAny(hashes)) {
+                contents.get(bucket.id()).stream()
+                        .map(RawKanban::id)
+                        .filter(ids::contains)
+                        .forEach(known::add);
+            }
+            return true;
+        });
+        return known;
+    }
+
+    /** Adds the kanban that have one of these as a parent, but not as their first. */
+    void linkedTo(Set<String> ids, Matches matches) {
+        headers.linkedTo(
+                ids, bucket -> add(bucket, kanban -> kanban.links().stream().anyMatch(ids::contains), matches));
+    }
+
+    /** The time of the oldest kanban. Buckets may overlap, so it can be up to a minute late. */
+    Optional<Long> begin() {
+        List<Long> first = new ArrayList<>();
+        headers.oldestFirst(Selection.ALL, bucket -> !first.add(bucket.from()));
+        return first.stream().findFirst();
+    }
+
+    private boolean add(Bucket bucket, Predicate<RawKanban> wanted, Matches matches) {
+        return matches.complete()
+                && contents.get(bucket.id()).stream()
+                        .filter(wanted)
+                        .allMatch(kanban -> matches.add(StoredKanban.of(kanban.document())));
+    }
+
+    /** A search through many buckets ends as a query that takes the database too long. */
+    private Predicate<Bucket> inTime(Predicate<Bucket> visitor) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        return bucket -> {
+            if (System.nanoTime() - deadline > 0) {
+                throw new MongoExecutionTimeoutException(MAX_TIME_EXPIRED, "the search took more than " + timeout);
+            }
+            return visitor.test(bucket);
+        };
+    }
+}

@@ -1,0 +1,142 @@
+package io.aion.replicator.store;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.bson.Document;
+
+/**
+ * Adds kanban to the buckets and removes them, one change at a time. A header and its kanban are two documents. The header is
+ * written first and removed last, so a crash leaves no kanban that an erasure can't find. The next change that meets a header
+ * without its kanban corrects it.
+ */
+final class BucketWriter {
+
+    private final BucketHeaders headers;
+    private final BucketContents contents;
+
+    /** The sums over all headers. Reading those takes seconds, so they are kept up to date here. */
+    private long kanban;
+
+    private long bytes;
+
+    /** How many headers the store should report while the sums are right; -1 before the first count. */
+    private long buckets = -1;
+
+    BucketWriter(BucketHeaders headers, BucketContents contents) {
+        this.headers = headers;
+        this.contents = contents;
+    }
+
+    /** Adds the kanban that no bucket has yet, and returns their number. */
+    synchronized int add(List<RawKanban> all) {
+        Map<String, RawKanban> fresh = new LinkedHashMap<>();
+        all.forEach(one -> fresh.putIfAbsent(one.id(), one));
+        fresh.keySet().removeAll(known(all));
+        for (List<RawKanban> content : Bucket.cut(fresh.values())) {
+            String id = Bucket.newId(content);
+            byte[] compressed = BucketContents.compress(content);
+            Document header = Bucket.header(id, content, compressed.length);
+            headers.put(header);
+            count(Bucket.of(header), 1);
+            contents.put(id, content, compressed);
+        }
+        return fresh.size();
+    }
+
+    /** The ids of those that a bucket has. */
+    synchronized Set<String> known(List<RawKanban> all) {
+        Set<String> known = new HashSet<>();
+        if (all.isEmpty()) {
+            return known;
+        }
+        int[] hashes = Bucket.hashes(all.stream().map(RawKanban::id).toList());
+        for (Bucket bucket :
+                headers.someOfFlows(all.stream().map(RawKanban::flow).toList())) {
+            if (bucket.mayHaveAny(hashes)) {
+                List<RawKanban> content = contents.get(bucket.id());
+                content.forEach(one -> known.add(one.id()));
+                keep(bucket, content, content);
+            }
+        }
+        return known;
+    }
+
+    /** Removes the kanban with these ids, which belong to these flows. Returns how many were there. */
+    synchronized long remove(Set<String> ids, Collection<String> flows) {
+        int[] hashes = Bucket.hashes(ids);
+        long[] removed = {0};
+        headers.ofFlows(flows, bucket -> {
+            removed[0] +=
+                    bucket.mayHaveAny(hashes) ? remove(bucket, one -> ids.contains(one.id()), Integer.MAX_VALUE) : 0;
+            return true;
+        });
+        return removed[0];
+    }
+
+    /** Removes up to so many of the oldest matches, and returns how many. */
+    synchronized int removeOldest(Selection selection, Set<String> except, int most) {
+        int[] removed = {0};
+        if (most > 0) {
+            headers.oldestFirst(selection, bucket -> {
+                removed[0] +=
+                        remove(bucket, one -> selection.matches(one) && !except.contains(one.id()), most - removed[0]);
+                return removed[0] < most;
+            });
+        }
+        return removed[0];
+    }
+
+    /** The sums. It counts anew if the number of headers is not what its own changes explain, as after a kill of the store. */
+    synchronized Extent extent() {
+        long reported = headers.estimatedCount();
+        if (reported != buckets) {
+            buckets = -1;
+            kanban = 0;
+            bytes = 0;
+            headers.oldestFirst(Selection.ALL, bucket -> {
+                count(bucket, 1);
+                return true;
+            });
+            buckets = reported;
+        }
+        return new Extent(kanban, bytes);
+    }
+
+    private int remove(Bucket bucket, Predicate<RawKanban> goes, int most) {
+        List<RawKanban> content = contents.get(bucket.id());
+        Set<String> gone = new HashSet<>(
+                content.stream().filter(goes).limit(most).map(RawKanban::id).toList());
+        keep(
+                bucket,
+                content,
+                content.stream().filter(one -> !gone.contains(one.id())).toList());
+        return gone.size();
+    }
+
+    /** Makes a bucket have only these of its kanban. */
+    private void keep(Bucket bucket, List<RawKanban> content, List<RawKanban> kept) {
+        if (kept.isEmpty()) {
+            contents.remove(bucket.id());
+            headers.remove(bucket.id());
+            count(bucket, -1);
+        } else if (kept.size() != content.size() || kept.size() != bucket.count()) {
+            byte[] compressed = BucketContents.compress(kept);
+            contents.put(bucket.id(), kept, compressed);
+            Document header = Bucket.header(bucket.id(), kept, compressed.length);
+            headers.put(header);
+            count(bucket, -1);
+            count(Bucket.of(header), 1);
+        }
+    }
+
+    private void count(Bucket bucket, int sign) {
+        kanban += (long) sign * bucket.count();
+        bytes += sign * bucket.bytes();
+        buckets += buckets < 0 ? 0 : sign;
+    }
+}

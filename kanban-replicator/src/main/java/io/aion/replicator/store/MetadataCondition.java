@@ -1,0 +1,55 @@
+package io.aion.replicator.store;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Objects;
+import org.bson.Document;
+import org.bson.conversions.Bson;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A value of the metadata is one of these. As in MongoDB, a path leads through lists, a list matches by any of its elements, 1 equals
+ * 1.0, and {@code null} also matches what is missing.
+ *
+ * @param path names of fields with dots between them, as {@link MetadataKeys#path} writes them
+ */
+public record MetadataCondition(String path, List<@Nullable Object> values) {
+
+    Bson filter() {
+        return SingleKanban.oneOf(Fields.METADATA + "." + path, values);
+    }
+
+    boolean matches(Document kanban) {
+        return matches(kanban.get(Fields.METADATA), List.of(path.split("\\.", -1)));
+    }
+
+    private boolean matches(@Nullable Object value, List<String> names) {
+        if (names.isEmpty()) {
+            return value instanceof List<?> list ? list.stream().anyMatch(this::isWanted) : isWanted(value);
+        }
+        String name = names.getFirst();
+        List<String> rest = names.subList(1, names.size());
+        if (value instanceof List<?> list) {
+            int index = name.matches("0|[1-9]\\d{0,8}") ? Integer.parseInt(name) : list.size();
+            return (index < list.size() && matches(list.get(index), rest))
+                    || list.stream().anyMatch(element -> element instanceof Document && matches(element, names));
+        }
+        return matches(value instanceof Document document ? document.get(name) : null, rest);
+    }
+
+    private boolean isWanted(@Nullable Object value) {
+        return values.stream()
+                .anyMatch(wanted -> value instanceof Number found && wanted instanceof Number number
+                        ? isSame(found, number)
+                        : Objects.equals(value, wanted));
+    }
+
+    /** As doubles alone, large whole numbers would equal their neighbours. */
+    private static boolean isSame(Number one, Number other) {
+        return one.doubleValue() == other.doubleValue() && exact(one).compareTo(exact(other)) == 0;
+    }
+
+    private static BigDecimal exact(Number number) {
+        return number instanceof Double value ? new BigDecimal(value) : BigDecimal.valueOf(number.longValue());
+    }
+}

@@ -1,0 +1,54 @@
+package io.aion.replicator.store;
+
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Collects one page from several sources: the newest kanban, up to a number and a size. It holds little more than the page. */
+final class NewestFirst {
+
+    private final int limit;
+    private final long maxBytes;
+    private final TreeMap<PageCursor, StoredKanban> page = new TreeMap<>();
+    private long bytes;
+
+    /** The page may lack kanban before this place; null while it lacks none. */
+    private @Nullable PageCursor floor;
+
+    NewestFirst(int limit, long maxBytes) {
+        this.limit = limit;
+        this.maxBytes = maxBytes;
+    }
+
+    /** Adds the newest kanban of one source. If that has more, this page ends where they do. */
+    void add(Found newest) {
+        newest.kanban().forEach(kanban -> add(PageCursor.of(kanban), () -> kanban));
+        if (floor == null && !newest.complete() && !page.isEmpty()) {
+            floor = page.firstKey();
+        }
+    }
+
+    /** @param kanban called only if it may belong to the page */
+    void add(PageCursor place, Supplier<StoredKanban> kanban) {
+        if ((floor != null && place.compareTo(floor) < 0) || page.containsKey(place)) {
+            return;
+        }
+        StoredKanban added = kanban.get();
+        page.put(place, added);
+        bytes += added.storedSize();
+        while (page.size() > limit || (bytes > maxBytes && page.size() > 1)) {
+            bytes -= page.pollFirstEntry().getValue().storedSize();
+            floor = page.firstKey();
+        }
+    }
+
+    /** Whether a kanban of this time may still belong to the page. */
+    boolean wants(long at) {
+        return floor == null || at >= floor.at();
+    }
+
+    Found found() {
+        return new Found(List.copyOf(page.descendingMap().values()), floor == null);
+    }
+}

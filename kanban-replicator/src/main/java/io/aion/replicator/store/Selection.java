@@ -1,0 +1,85 @@
+package io.aion.replicator.store;
+
+import com.mongodb.client.model.Filters;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bson.Document;
+import org.bson.conversions.Bson;
+
+/**
+ * The kanban that a question is about; all conditions must hold. The database tests them on single kanban, and the replicator on
+ * those in buckets.
+ *
+ * @param flow empty for any
+ * @param services empty for any
+ * @param from the earliest {@link Fields#AT}
+ * @param to the first {@link Fields#AT} that is too late
+ */
+public record Selection(String flow, Set<String> services, long from, long to, List<MetadataCondition> metadata) {
+
+    /** The whole log. */
+    public static final Selection ALL = new Selection("", Set.of(), Long.MIN_VALUE, Long.MAX_VALUE, List.of());
+
+    /** Only those of this flow. */
+    public Selection ofFlow(String id) {
+        return new Selection(id, services, from, to, metadata);
+    }
+
+    /** Only those that one of these microservices finished. */
+    public Selection ofServices(Set<String> names) {
+        return new Selection(flow, Set.copyOf(names), from, to, metadata);
+    }
+
+    /** Only those from this time on, in microseconds since the epoch. */
+    public Selection since(long micros) {
+        return new Selection(flow, services, Math.max(from, micros), to, metadata);
+    }
+
+    /** Only those before this time, in microseconds since the epoch. */
+    public Selection before(long micros) {
+        return new Selection(flow, services, from, Math.min(to, micros), metadata);
+    }
+
+    /** Only those whose metadata meet this condition too. */
+    public Selection with(MetadataCondition condition) {
+        return new Selection(
+                flow,
+                services,
+                from,
+                to,
+                Stream.concat(metadata.stream(), Stream.of(condition)).toList());
+    }
+
+    /** As a filter on the collection of single kanban. */
+    Bson filter() {
+        List<Bson> all = new ArrayList<>();
+        if (!flow.isEmpty()) {
+            all.add(Filters.eq(Fields.FLOW, flow));
+        }
+        if (!services.isEmpty()) {
+            all.add(SingleKanban.oneOf(Fields.SERVICE, services));
+        }
+        if (from != Long.MIN_VALUE) {
+            all.add(Filters.gte(Fields.AT, from));
+        }
+        if (to != Long.MAX_VALUE) {
+            all.add(Filters.lt(Fields.AT, to));
+        }
+        metadata.forEach(condition -> all.add(condition.filter()));
+        return all.isEmpty() ? new Document() : Filters.and(all);
+    }
+
+    boolean matches(RawKanban kanban) {
+        return kanban.at() >= from
+                && kanban.at() < to
+                && (flow.isEmpty() || flow.equals(kanban.flow()))
+                && (services.isEmpty() || services.contains(kanban.service()))
+                && (metadata.isEmpty() || matchesMetadata(kanban.document()));
+    }
+
+    private boolean matchesMetadata(Document kanban) {
+        return metadata.stream().allMatch(condition -> condition.matches(kanban));
+    }
+}

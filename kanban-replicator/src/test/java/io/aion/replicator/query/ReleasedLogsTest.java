@@ -1,0 +1,69 @@
+package io.aion.replicator.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.replicator.Stores;
+import io.aion.replicator.store.KanbanStore;
+import io.aion.store.EmbeddedStore;
+import io.aion.store.StoreOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The log of each release in {@code system-tests/stored} answers as it did then, also when it is packed into buckets. */
+class ReleasedLogsTest {
+
+    private static final JsonMapper JSON = JsonMapper.shared();
+
+    static List<Path> releases() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("../system-tests/stored"))) {
+            return files.filter(file -> file.toString().endsWith(".tar.gz")).toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void itIsWholeBeforeAndAfterPacking(Path release, @TempDir Path taken) throws Exception {
+        Process tar = new ProcessBuilder("tar", "-xzf", release.toString(), "-C", taken.toString()).start();
+        assertThat(tar.waitFor()).isZero();
+        JsonNode answers = JSON.readTree(Files.readString(taken.resolve("answers.json")));
+        JsonNode then = answers.path("/api/kanban?limit=500").path("kanban");
+        try (EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.in(taken.resolve("state/store")));
+                KanbanStore store = Stores.open(embedded.url() + "/aion")) {
+            store.prepare();
+            KanbanLog log = new KanbanLog(store, Clock.systemUTC());
+            List<KanbanView> single = all(log);
+            assertThat(single).hasSize(then.size()).isNotEmpty();
+            for (JsonNode kanban : then) {
+                KanbanView view =
+                        KanbanView.of(log.get(kanban.path("id").asString(), "").orElseThrow());
+                assertThat(JSON.readTree(JSON.writeValueAsString(view)).properties())
+                        .containsAll(kanban.properties());
+            }
+            List<Trace> traces = traces(log, single);
+
+            assertThat(store.pack(0)).isTrue();
+            assertThat(store.pack(0)).as("single kanban are left").isFalse();
+            assertThat(all(log)).isEqualTo(single);
+            assertThat(traces(log, single)).isEqualTo(traces);
+        }
+    }
+
+    private static List<KanbanView> all(KanbanLog log) {
+        return log.find(Map.of("limit", List.of("500"), "to", List.of("2999-01-01T00:00:00Z")))
+                .kanban();
+    }
+
+    private static List<Trace> traces(KanbanLog log, List<KanbanView> kanban) {
+        return kanban.stream().map(one -> log.trace(one.flow()).orElseThrow()).toList();
+    }
+}
