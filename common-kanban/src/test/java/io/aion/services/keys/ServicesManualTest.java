@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.aion.services.Fault;
-import io.aion.services.Parsed;
-import io.aion.services.ServicesParser;
 import io.aion.services.shape.Key;
 import io.aion.services.shape.Shape;
 import io.aion.services.shape.Shape.Bool;
@@ -15,6 +13,8 @@ import io.aion.services.shape.Shape.ListOf;
 import io.aion.services.shape.Shape.MapOf;
 import io.aion.services.shape.Shape.Text;
 import io.aion.services.shape.Shape.Whole;
+import io.aion.services.split.OfflineFile;
+import io.aion.services.split.SplitFile;
 import io.aion.testing.Generated;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -85,7 +86,8 @@ class ServicesManualTest {
             String yaml = blocks.group(1);
             String said = blocks.group(2) == null ? "" : blocks.group(2);
             tests.add(dynamicTest(page + " " + yaml.lines().limit(3).toList(), () -> {
-                Parsed parsed = ServicesParser.parse(yaml.getBytes(StandardCharsets.UTF_8), "services.yml");
+                SplitFile parsed = OfflineFile.read(yaml.getBytes(StandardCharsets.UTF_8), "services.yml", Set.of())
+                        .split();
                 assertThat(String.join(
                                 "\n",
                                 parsed.faults().stream().map(Fault::toString).toList()))
