@@ -38,6 +38,8 @@ public final class GatewayController {
             "Authorization",
             "Content-Type",
             "If-Match",
+            "If-Range",
+            "Range",
             "Last-Event-ID",
             CallerHeaders.USER,
             CallerHeaders.CLIENT);
@@ -46,6 +48,8 @@ public final class GatewayController {
     private static final List<String> ANSWERED = List.of(
             "Content-Type",
             "Content-Length",
+            "Content-Range",
+            "Accept-Ranges",
             "Content-Disposition",
             "Content-Security-Policy",
             "X-Content-Type-Options",

@@ -14,12 +14,15 @@ import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
 import org.springframework.http.ContentDisposition;
+import org.springframework.http.HttpRange;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The files that kanban name. A browser shows pictures, and runs nothing of them. */
+/** The files that kanban name. A browser shows pictures, plays video and sound, and runs nothing of them. */
 @RestController
 public final class DataController {
 
@@ -52,10 +55,27 @@ public final class DataController {
             long size = file.size();
             ByteBuffer piece = ByteBuffer.allocate(PIECE);
             fill(file, piece);
-            String type = Pictures.typeOf(piece);
             String name = String.valueOf(Path.of(path).getFileName());
+            String picture = Pictures.typeOf(piece);
+            String type = picture.isEmpty() ? Recordings.typeOf(name) : picture;
+            long length = size;
+            Optional<HttpRange> range = range(request);
+            if (range.isPresent()) {
+                long first = range.get().getRangeStart(size);
+                if (first >= size) {
+                    response.setStatus(HttpServletResponse.SC_REQUESTED_RANGE_NOT_SATISFIABLE);
+                    response.setHeader("Content-Range", "bytes */" + size);
+                    return;
+                }
+                long last = range.get().getRangeEnd(size);
+                length = last - first + 1;
+                response.setStatus(HttpServletResponse.SC_PARTIAL_CONTENT);
+                response.setHeader("Content-Range", "bytes " + first + "-" + last + "/" + size);
+                fill(file.position(first), piece.clear());
+            }
+            response.setHeader("Accept-Ranges", "bytes");
             response.setContentType(type.isEmpty() ? "application/octet-stream" : type);
-            response.setContentLengthLong(size);
+            response.setContentLengthLong(length);
             response.setHeader(
                     "Content-Disposition",
                     (type.isEmpty() ? ContentDisposition.attachment() : ContentDisposition.inline())
@@ -66,8 +86,20 @@ public final class DataController {
             response.setHeader("Content-Security-Policy", "default-src 'none'; sandbox");
             response.setHeader("Cache-Control", "no-store");
             if (!request.getMethod().equals("HEAD")) {
-                copy(file, piece, size, response.getOutputStream());
+                copy(file, piece, length, response.getOutputStream());
             }
+        }
+    }
+
+    /** RFC 9110, 14.2, lets a server send the whole file instead. It must for {@code If-Range}, as no file here has a validator. */
+    private static Optional<HttpRange> range(HttpServletRequest request) {
+        try {
+            List<HttpRange> ranges = HttpRange.parseRanges(request.getHeader("Range"));
+            return ranges.size() == 1 && request.getHeader("If-Range") == null
+                    ? Optional.of(ranges.getFirst())
+                    : Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
         }
     }
 

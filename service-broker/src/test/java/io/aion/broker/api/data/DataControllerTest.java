@@ -22,6 +22,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HexFormat;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -95,6 +96,36 @@ class DataControllerTest {
             assertThat(header(answer, "Content-Type")).isEqualTo("application/octet-stream");
             assertThat(header(answer, "Content-Disposition")).startsWith("attachment");
         }
+    }
+
+    @Test
+    void videoAndSoundHaveTheirTypeAndCanBeSought() throws Exception {
+        for (String file : List.of(
+                "a.MP4 video/mp4",
+                "a.webm video/webm",
+                "a.mov video/quicktime",
+                "a.wav audio/wav",
+                "a.mp3 audio/mpeg",
+                "a.m4a audio/mp4",
+                "a.opus audio/ogg")) {
+            Files.writeString(data.resolve("camera_1").resolve(file.split(" ")[0]), "0123456789");
+            assertThat(header(get("camera_1/" + file.split(" ")[0]), "Content-Type"))
+                    .isEqualTo(file.split(" ")[1]);
+        }
+        assertThat(part("bytes=0-1")).isEqualTo("206 bytes 0-1/10 01");
+        assertThat(part("bytes=7-")).isEqualTo("206 bytes 7-9/10 789");
+        assertThat(part("bytes=8-99")).isEqualTo("206 bytes 8-9/10 89");
+        assertThat(part("bytes=-3")).isEqualTo("206 bytes 7-9/10 789");
+        assertThat(part("bytes=10-")).isEqualTo("416 bytes */10 ");
+        assertThat(part("bytes=0-1,4-5")).isEqualTo("200  0123456789");
+        assertThat(part("lines=1")).isEqualTo("200  0123456789");
+    }
+
+    private static String part(String range) throws Exception {
+        HttpResponse<byte[]> answer = send(request(links.to("camera_1/a.MP4")).header("Range", range));
+        return answer.statusCode() + " "
+                + answer.headers().firstValue("Content-Range").orElse("") + " "
+                + new String(answer.body(), StandardCharsets.UTF_8);
     }
 
     @Test
