@@ -107,7 +107,7 @@ public final class KanbanLog {
                 end = PageCursor.of(kanban);
             }
         } while (!search.done() && !piece.complete() && steady.now().isBefore(deadline));
-        return search.result(id -> get(id, ""));
+        return search.result(piece.complete(), id -> get(id, ""));
     }
 
     /**

@@ -22,8 +22,16 @@ import java.util.stream.Collectors;
  * @param numbers the instances whose queues were not empty
  * @param from the entries of {@code nextService} that lead to it, each as {@code service/key}
  * @param elsewhere the other entries of these services: their kanban do not take {@code default}
+ * @param givenUp the id of the last kanban that each instance gave up. The log does not show that they have left the queue
  */
-record WaitingQuery(String service, int count, long at, Set<String> numbers, Set<String> from, Set<String> elsewhere) {
+record WaitingQuery(
+        String service,
+        int count,
+        long at,
+        Set<String> numbers,
+        Set<String> from,
+        Set<String> elsewhere,
+        Set<String> givenUp) {
 
     /** @throws BadQuery if the count or the time makes no sense */
     static WaitingQuery of(String service, Map<String, List<String>> parameters, Instant now) {
@@ -40,7 +48,8 @@ record WaitingQuery(String service, int count, long at, Set<String> numbers, Set
                 ChronoUnit.MICROS.between(Instant.EPOCH, time),
                 Set.copyOf(parameters.getOrDefault("number", List.of("1"))),
                 Set.copyOf(parameters.getOrDefault("from", List.of())),
-                Set.copyOf(parameters.getOrDefault("elsewhere", List.of())));
+                Set.copyOf(parameters.getOrDefault("elsewhere", List.of())),
+                Set.copyOf(parameters.getOrDefault("givenUp", List.of())));
     }
 
     /** The part of the log to read. Without a sender here, other devices may feed it under any name. */

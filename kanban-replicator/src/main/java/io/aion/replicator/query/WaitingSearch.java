@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * Finds in the log the kanban that wait for a microservice, because RabbitMQ shows none without delivering it. A queue is first
  * in, first out, so they are the newest that were sent to the microservice and that it has not handled. Takes the log's entries
  * from the newest to the oldest.
+ *
+ * <p>The count is older than its time says, so a growing queue holds more. The search therefore goes beyond the count, by as many as have
+ * just arrived. It keeps these if they lead to the true head: to a kanban that has left the queue, or to the start of the log.
  */
 final class WaitingSearch {
 
@@ -29,6 +32,8 @@ final class WaitingSearch {
     private static final int TIMED = 21;
 
     private static final long SECOND = 1_000_000;
+    /** RabbitMQ's management counts every 5 s. */
+    private static final long COUNT_AGE = 5 * SECOND;
 
     /**
      * What waits.
@@ -36,6 +41,7 @@ final class WaitingSearch {
      * @param kanban the first of those that the log has, the oldest first
      * @param behind how many more the log has
      * @param missing how many of the counted ones were not found
+     * @param headFound whether the first of them is known to be the first of the queue
      * @param workMs the microservice's median time for a kanban; null if the log does not say
      * @param arrivalsPerMinute how many have come lately; null if none has waited long enough to tell
      */
@@ -43,11 +49,14 @@ final class WaitingSearch {
             List<Queued> kanban,
             int behind,
             int missing,
+            boolean headFound,
             @Nullable Double workMs,
             @Nullable Double arrivalsPerMinute) {}
 
     /** @param since when it entered the queue: for one that was sent again, not when it was made */
     record Queued(KanbanView kanban, @Nullable String since) {}
+
+    private record Listing(List<StoredKanban> oldest, int behind, int arrivals) {}
 
     private record Handling(int number, long at) {}
 
@@ -62,6 +71,10 @@ final class WaitingSearch {
     private final Deque<StoredKanban> oldest = new ArrayDeque<>();
     private long bytes;
     private int behind;
+    private int justArrived;
+    private boolean justHandled;
+    /** The result at the moment when the count was reached. */
+    private @Nullable Listing atCount;
 
     WaitingSearch(WaitingQuery query) {
         this.query = query;
@@ -69,12 +82,13 @@ final class WaitingSearch {
 
     /** Whether older entries can't change the answer. */
     boolean done() {
-        return arrivals.size() >= query.count() || passed.containsAll(query.numbers());
+        return arrivals.size() > query.count() + justArrived || passed.containsAll(query.numbers());
     }
 
     void add(StoredKanban entry) {
         if (entry.service().equals(query.service())) {
             entry.parents().forEach(parent -> handled.put(parent, new Handling(entry.number(), entry.at())));
+            justHandled |= !entry.parents().isEmpty() && entry.at() > query.at() - COUNT_AGE;
             if (work.size() < TIMED && entry.entered() > 0 && entry.left() >= entry.entered()) {
                 work.add(entry.left() - entry.entered());
             }
@@ -97,11 +111,26 @@ final class WaitingSearch {
             passed.add(Integer.toString(handling.number()));
             return;
         }
+        if (query.givenUp().contains(idOf(entry))) {
+            // With several instances it says nothing about the others.
+            if (query.numbers().size() == 1) {
+                passed.addAll(query.numbers());
+            }
+            return;
+        }
+        if (atCount == null && arrivals.size() == query.count()) {
+            atCount = listing();
+        }
+        justArrived += entry.at() > query.at() - COUNT_AGE ? 1 : 0;
         arrivals.add(entry.at());
         // One that was handled after the count is among the counted, but no longer waits.
         if (handling == null) {
             list(entry);
         }
+    }
+
+    private Listing listing() {
+        return new Listing(List.copyOf(oldest), behind, arrivals.size());
     }
 
     private void list(StoredKanban entry) {
@@ -130,17 +159,27 @@ final class WaitingSearch {
         return isRecord(entry) ? entry.parents().getFirst() : entry.id();
     }
 
-    /** @param byId finds the content of a kanban that was sent again */
-    WaitingKanban result(Function<String, Optional<StoredKanban>> byId) {
-        List<Queued> listed = oldest.stream()
+    /**
+     * @param complete whether it has taken the whole log
+     * @param byId finds the content of a kanban that was sent again
+     */
+    WaitingKanban result(boolean complete, Function<String, Optional<StoredKanban>> byId) {
+        boolean atHead = passed.containsAll(query.numbers()) || (complete && !done());
+        Listing found = atHead || atCount == null ? listing() : atCount;
+        List<Queued> listed = found.oldest().stream()
                 .flatMap(entry -> (isRecord(entry) ? byId.apply(idOf(entry)) : Optional.of(entry))
                         .map(kanban -> new Queued(KanbanView.of(kanban), Times.text(entry.at()))).stream())
                 .toList();
         long median = work.stream().sorted().skip(work.size() / 2).findFirst().orElse(0L);
+        int missing =
+                Math.max(0, query.count() - found.arrivals()) + found.oldest().size() - listed.size();
+        // While the microservice works, the count includes kanban that have left since.
+        boolean headFound = atHead ? missing == 0 || justHandled : missing == 0 && justArrived == 0;
         return new WaitingKanban(
                 listed,
-                behind,
-                query.count() - arrivals.size() + oldest.size() - listed.size(),
+                found.behind(),
+                missing,
+                headFound,
                 work.isEmpty() ? null : median / 1_000.0,
                 arrivalsPerMinute(median));
     }

@@ -97,6 +97,35 @@ class WaitingKanbanTest {
     }
 
     @Test
+    void aCountThatIsTooLowLeavesOutNoKanbanAtTheHead() {
+        for (int i = 1; i <= 20; i++) {
+            sent("k" + i, "default", i);
+        }
+        WaitingKanban waiting = waiting(18, 20, "1");
+        assertThat(ids(waiting)).hasSize(20).startsWith("k1");
+        assertThat(waiting.headFound()).isTrue();
+        assertThat(ids(waiting(16, 20, "1", "k2")))
+                .as("behind one that was given up")
+                .startsWith("k3");
+    }
+
+    @Test
+    void theHeadIsUnknownWhereTheLogAndTheCountDisagree() {
+        for (int i = 1; i <= 20; i++) {
+            sent("k" + i, "default", i);
+        }
+        WaitingKanban fewer = waiting(8, 20, "1");
+        assertThat(ids(fewer)).hasSize(8).startsWith("k13");
+        assertThat(fewer.headFound()).isFalse();
+        assertThat(waiting(21, 20, "1").headFound())
+                .as("one came from another device")
+                .isFalse();
+        assertThat(waiting(8, 60, "1").headFound())
+                .as("none came while RabbitMQ counted")
+                .isTrue();
+    }
+
+    @Test
     void oneThatWasSentAgainWaitsSinceThenAndOneThatWasDroppedDoesNot() {
         sent("again", "default", 1);
         sent("dropped", "default", 2);
@@ -139,8 +168,9 @@ class WaitingKanbanTest {
         entries.add(KanbanDocument.of(entry, micros(at)).getFirst().document());
     }
 
-    private WaitingKanban waiting(int count, long at, String number) {
+    private WaitingKanban waiting(int count, long at, String number, String... givenUp) {
         Map<String, List<String>> parameters = new HashMap<>();
+        parameters.put("givenUp", List.of(givenUp));
         parameters.put("count", List.of(Integer.toString(count)));
         parameters.put("at", List.of(Micros.toInstant(micros(at)).toString()));
         parameters.put("number", List.of(number));
