@@ -110,6 +110,10 @@ function inEnglish({ code, values }: Reason, { count, error, at, number }: Reaso
       return missedCycles(values, cycleInEnglish);
     case "rollout":
       return values.text ?? "";
+    case "outage":
+      return `It waited for its counterpart: ${values.text ?? ""}`;
+    case "stuck":
+      return "It ran, but handled none of the kanban that waited.";
     case "rule":
       // Without a reason of its own, a rule gives its name.
       return `${values.text === values.rule ? "" : ended(values.text ?? "")}Rule “${values.rule}”.`;
@@ -140,6 +144,10 @@ function inJapanese({ code, values }: Reason, { count, error, at, number }: Reas
       return says(`行数がこれまでの最大の ${factor} 倍です。`);
     case "cycle":
       return missedCycles(values, cycleInJapanese);
+    case "outage":
+      return `接続先を待機しました: ${values.text ?? ""}`;
+    case "stuck":
+      return "稼働していましたが、待機中のかんばんを処理しませんでした。";
     case "rollout":
       return `ロールアウトを停止しました。${values.text ?? ""}`;
     case "rule":

@@ -60,7 +60,7 @@ public class PicksConfiguration {
         return new Rounds(
                 picker,
                 rules,
-                new ExitWatch(broker, picker, json),
+                new ExitWatch(broker, picker, json, clock),
                 cycles,
                 new RolloutWatch(broker, picker, json, clock),
                 handOn);

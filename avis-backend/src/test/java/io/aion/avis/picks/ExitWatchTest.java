@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -43,7 +44,7 @@ class ExitWatchTest {
         store = EmbeddedStore.open(StoreOptions.inMemory());
         scene = new Scene(store, "endings").started();
         URI address = URI.create("http://127.0.0.1:" + broker.getAddress().getPort());
-        endings = new ExitWatch(() -> Optional.of(address), scene.picker, JsonMapper.shared());
+        endings = new ExitWatch(() -> Optional.of(address), scene.picker, JsonMapper.shared(), Clock.systemUTC());
     }
 
     @AfterEach

@@ -18,6 +18,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -92,7 +93,7 @@ class RoundsTest {
         return new Rounds(
                 scene.picker,
                 new PickRules(new AionHome(home), scene.picker),
-                new ExitWatch(() -> Optional.of(address()), scene.picker, JsonMapper.shared()),
+                new ExitWatch(() -> Optional.of(address()), scene.picker, JsonMapper.shared(), Clock.systemUTC()),
                 new CycleGoalWatch(() -> Optional.of(address()), scene.picker, JsonMapper.shared(), Clock.systemUTC()),
                 new RolloutWatch(() -> Optional.of(address()), scene.picker, JsonMapper.shared(), Clock.systemUTC()),
                 handOn);
@@ -171,6 +172,26 @@ class RoundsTest {
                 assertThat(view.count()).isEqualTo(2);
                 assertThat(view.reason().code()).isEqualTo("cycle");
                 assertThat(view.reason().values()).containsEntry("onTime", 97.5).containsEntry("cause", "core");
+            });
+        }
+    }
+
+    @Test
+    void anOutageIsPickedOnceHoweverLongItLasts() throws Exception {
+        String away = "{\"since\":\"2026-01-01T10:00:00Z\",\"outage\":\"the PLC can't be reached\"}";
+        AtomicReference<String> stuck = new AtomicReference<>();
+        serve("/api/services", () -> "[{\"name\":\"press\",\"instances\":[{\"number\":1,\"stuck\":" + stuck + "}]}]");
+        try (Scene scene = new Scene(store, "outage").started();
+                PickNotifier handOn = handOn(scene)) {
+            await().until(scene.picker::isLoaded);
+            Rounds rounds = rounds(scene, handOn);
+            for (String now : List.of(away, away, "null", away)) {
+                stuck.set(now);
+                rounds.round(0);
+            }
+            assertThat(scene.views()).singleElement().satisfies(pick -> {
+                assertThat(pick.count()).isEqualTo(2);
+                assertThat(pick.reason().values()).containsEntry("text", "the PLC can't be reached");
             });
         }
     }

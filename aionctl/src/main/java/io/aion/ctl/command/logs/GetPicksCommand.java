@@ -44,14 +44,15 @@ public final class GetPicksCommand extends ShowCommand {
 
     private static String text(Json pick) {
         Json values = pick.at("reason", "values");
-        if (pick.at("reason", "code").text().equals("rollout")) {
-            return values.at("text").text();
-        }
-        return pick.at("reason", "code").text().equals("cycle")
-                ? CycleText.share(values) + " on time, goal "
+        return switch (pick.at("reason", "code").text()) {
+            case "rollout", "outage" -> values.at("text").text();
+            case "stuck" -> "it runs, but handles none of the kanban that wait";
+            case "cycle" ->
+                CycleText.share(values) + " on time, goal "
                         + CycleText.plain(values.at("goal").number(0)) + "% ("
-                        + CycleText.cause(values.at("cause").text()) + ")"
-                : pick.at("text").text();
+                        + CycleText.cause(values.at("cause").text()) + ")";
+            default -> pick.at("text").text();
+        };
     }
 
     private static String reason(Json reason) {

@@ -32,7 +32,11 @@ public record Reason(Code code, Map<String, Object> values) {
         /** Fewer cycles of the microservice are on time than its goal. Values: onTime, goal, cause. */
         CYCLE,
         /** AION has stopped a roll-out. Values: text. */
-        ROLLOUT;
+        ROLLOUT,
+        /** The counterpart of a ready-made is away or refuses. Values: text, since. */
+        OUTAGE,
+        /** The microservice runs, but handles none of the kanban that wait. Values: since. */
+        STUCK;
 
         /** As the interface has it. */
         public String word() {

@@ -66,6 +66,15 @@ final class PickReasons {
         return new Why(new Reason(Code.CYCLE, values), Severity.WARNING);
     }
 
+    /** @param outage its reason; empty if the microservice names none */
+    static Why stuck(String outage, String since) {
+        return new Why(
+                outage.isEmpty()
+                        ? new Reason(Code.STUCK, Map.of(SINCE, since))
+                        : new Reason(Code.OUTAGE, Map.of("text", outage, SINCE, since)),
+                Severity.WARNING);
+    }
+
     static Why rollout(String summary) {
         return new Why(new Reason(Code.ROLLOUT, Map.of("text", summary)), Severity.ERROR);
     }

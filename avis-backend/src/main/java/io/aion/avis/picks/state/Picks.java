@@ -176,6 +176,16 @@ public final class Picks {
         service(service, now).missedCycles(values, now);
     }
 
+    /**
+     * A microservice runs, but gets nothing done.
+     *
+     * @param outage why its counterpart fails; empty if it names none
+     * @param since in ISO 8601
+     */
+    public void stuck(String service, String outage, String since, PickTime now) {
+        service(service, now).stuck(outage, since, now);
+    }
+
     /** AION has stopped a roll-out. */
     public void stoppedRollout(String summary, PickTime now) {
         service("service-broker", now).stoppedRollout(summary, now);

@@ -263,6 +263,11 @@ final class ServicePicks {
         tell("cycle", PickReasons.cycle(values), null);
     }
 
+    void stuck(String outage, String since, PickTime at) {
+        now = at;
+        tell(outage.isEmpty() ? "stuck" : "outage", PickReasons.stuck(outage, since), null);
+    }
+
     void stoppedRollout(String summary, PickTime at) {
         now = at;
         tell("roll-out", PickReasons.rollout(summary), null);
