@@ -10,7 +10,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.springframework.http.HttpStatus;
 
 /**
@@ -22,10 +22,11 @@ public final class PageSignIn {
     private final SignInSettings settings;
     private final Callers callers;
     private final PasswordCheck passwords;
-    private final Supplier<Sessions> newSessions;
+    private final Function<String, Sessions> newSessions;
     private final Map<String, Sessions> sessions = new ConcurrentHashMap<>();
 
-    PageSignIn(SignInSettings settings, Callers callers, PasswordCheck passwords, Supplier<Sessions> newSessions) {
+    PageSignIn(
+            SignInSettings settings, Callers callers, PasswordCheck passwords, Function<String, Sessions> newSessions) {
         this.settings = settings;
         this.callers = callers;
         this.passwords = passwords;
@@ -74,7 +75,7 @@ public final class PageSignIn {
     }
 
     private Sessions of(UserPage page) {
-        return sessions.computeIfAbsent(page.name(), _ -> newSessions.get());
+        return sessions.computeIfAbsent(page.name(), newSessions);
     }
 
     private static boolean admits(UserPage page, SignedInPerson person) {

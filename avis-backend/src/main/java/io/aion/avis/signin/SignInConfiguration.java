@@ -2,6 +2,8 @@ package io.aion.avis.signin;
 
 import io.aion.avis.page.PageFiles;
 import io.aion.avis.signin.access.Attempts;
+import io.aion.avis.signin.access.Role;
+import io.aion.avis.signin.access.SessionStore;
 import io.aion.avis.signin.access.Sessions;
 import io.aion.spring.AionHome;
 import io.aion.spring.ApiGuard;
@@ -75,22 +77,34 @@ public class SignInConfiguration {
     }
 
     @Bean
-    PageSignIn pageSignIn(SignInSettings settings, Callers callers, PasswordCheck passwords, Clock clock) {
-        return new PageSignIn(settings, callers, passwords, () -> newSessions(settings, clock));
+    SessionFile sessionFile(AionHome home, Users users, Clock clock) {
+        return new SessionFile(home.web(), users, clock);
     }
 
     @Bean
-    Sessions webSessions(SignInSettings settings, Clock clock) {
-        return newSessions(settings, clock);
+    PageSignIn pageSignIn(
+            SignInSettings settings, Callers callers, PasswordCheck passwords, SessionFile file, Clock clock) {
+        return new PageSignIn(
+                settings, callers, passwords, page -> newSessions(settings, file.of(page, _ -> true), clock));
     }
 
-    private static Sessions newSessions(SignInSettings settings, Clock clock) {
+    /** A wall screen needs only the role viewer. An operator can change the whole device, and signs in again. */
+    @Bean
+    Sessions webSessions(SignInSettings settings, SessionFile file, Clock clock) {
+        return newSessions(settings, file.of("", person -> person.role() == Role.VIEWER), clock);
+    }
+
+    private static Sessions newSessions(SignInSettings settings, SessionStore store, Clock clock) {
         SecureRandom random = new SecureRandom();
-        return new Sessions(settings.sessions(), new SteadyClock(clock)::now, () -> {
-            byte[] secret = new byte[SECRET];
-            random.nextBytes(secret);
-            return Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
-        });
+        return new Sessions(
+                settings.sessions(),
+                new SteadyClock(clock)::now,
+                () -> {
+                    byte[] secret = new byte[SECRET];
+                    random.nextBytes(secret);
+                    return Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
+                },
+                store);
     }
 
     @Bean

@@ -11,12 +11,13 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Who is signed in. In memory only: a restart ends all sessions. */
+/** Who is signed in. A restart ends all sessions but those that the store keeps. */
 public final class Sessions {
 
     private final Limits limits;
     private final Supplier<Instant> now;
     private final Supplier<String> secrets;
+    private final SessionStore store;
     private final Map<String, Session> sessions = new HashMap<>();
 
     /**
@@ -47,7 +48,8 @@ public final class Sessions {
      * @param now a clock that only goes forward
      * @param secrets texts that nobody can guess
      */
-    public Sessions(Limits limits, Supplier<Instant> now, Supplier<String> secrets) {
+    public Sessions(Limits limits, Supplier<Instant> now, Supplier<String> secrets, SessionStore store) {
+        this.store = store;
         this.limits = limits;
         this.now = now;
         this.secrets = secrets;
@@ -56,20 +58,31 @@ public final class Sessions {
     /** Opens one, always under a new id. */
     public synchronized Opened open(SignedInPerson person) {
         endIdle();
-        while (sessions.size() >= limits.sessions()) {
-            endOldest();
-        }
-        Session session = new Session(person, secrets.get(), now.get());
         String id = secrets.get();
-        sessions.put(id, session);
+        Session session = add(id, person);
+        store.used(id, person);
         return new Opened(id, session);
     }
 
     /** The session of this id, which counts as a use of it. */
     public synchronized Optional<Session> use(String id) {
         endIdle();
-        Optional<Session> session = Optional.ofNullable(sessions.get(id));
-        session.ifPresent(one -> one.use(now.get()));
+        Optional<Session> session =
+                Optional.ofNullable(sessions.get(id)).or(() -> store.recall(id).map(person -> add(id, person)));
+        session.ifPresent(one -> {
+            one.use(now.get());
+            store.used(id, one.person());
+        });
+        return session;
+    }
+
+    private Session add(String id, SignedInPerson person) {
+        while (sessions.size() >= limits.sessions()) {
+            endOldest();
+        }
+        // From the id, so that a page which stays open across a restart still has the right one.
+        Session session = new Session(person, Digests.of("csrf:" + id), now.get());
+        sessions.put(id, session);
         return session;
     }
 
@@ -101,10 +114,11 @@ public final class Sessions {
     }
 
     private void end(Predicate<Session> which) {
-        sessions.values().removeIf(session -> {
-            boolean ends = which.test(session);
+        sessions.entrySet().removeIf(one -> {
+            boolean ends = which.test(one.getValue());
             if (ends) {
-                session.end();
+                one.getValue().end();
+                store.ended(one.getKey());
             }
             return ends;
         });

@@ -16,7 +16,10 @@ class SessionsTest {
     private final AtomicInteger secret = new AtomicInteger();
     private Instant now = Instant.EPOCH;
     private final Sessions sessions = new Sessions(
-            new Sessions.Limits(3, Duration.ofHours(8)), () -> now, () -> "secret " + secret.incrementAndGet());
+            new Sessions.Limits(3, Duration.ofHours(8)),
+            () -> now,
+            () -> "secret " + secret.incrementAndGet(),
+            SessionStore.NONE);
 
     @Test
     void aSessionLivesAsLongAsItIsUsed() {

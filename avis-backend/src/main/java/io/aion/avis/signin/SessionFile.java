@@ -1,0 +1,133 @@
+package io.aion.avis.signin;
+
+import io.aion.avis.signin.access.Digests;
+import io.aion.avis.signin.access.SessionStore;
+import io.aion.avis.signin.access.SignedInPerson;
+import io.aion.avis.signin.access.User;
+import io.aion.spring.OwnFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Keeps sessions of users with a password across a restart, because nobody stands at a wall screen. The file has only digests of their ids. */
+final class SessionFile {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SessionFile.class);
+    /** Long enough for a device that is switched off during a week of holidays. */
+    private static final Duration KEPT = Duration.ofDays(10);
+
+    private static final Duration WRITE_EVERY = Duration.ofHours(1);
+
+    private final OwnFile file;
+    private final Users users;
+    private final Clock clock;
+    private final Map<String, Kept> sessions = new HashMap<>();
+
+    /**
+     * @param user the digest of the user's line, so that a new password or role ends the session
+     * @param used milliseconds since the epoch
+     */
+    record Kept(String user, long used) {}
+
+    SessionFile(Path folder, Users users, Clock clock) {
+        this.users = users;
+        this.clock = clock;
+        file = OwnFile.secret(folder.resolve("sessions"));
+        try {
+            String text = file.read();
+            if (!text.isEmpty()) {
+                sessions.putAll(JsonMapper.shared().readValue(text, new TypeReference<Map<String, Kept>>() {}));
+            }
+        } catch (IOException | JacksonException e) {
+            LOG.warn("everybody has to sign in again, because {} can't be read: {}", file, e.getClass());
+        }
+    }
+
+    /**
+     * The store of one page's sessions, which count for no other page.
+     *
+     * @param page its name; empty for AION's own page
+     * @param keeps whose sessions outlast a restart
+     */
+    SessionStore of(String page, Predicate<SignedInPerson> keeps) {
+        return new SessionStore() {
+            @Override
+            public void used(String id, SignedInPerson person) {
+                if (person.source() == SignedInPerson.Source.PASSWORD && keeps.test(person)) {
+                    keep(key(page, id), person.name());
+                }
+            }
+
+            @Override
+            public void ended(String id) {
+                forget(key(page, id));
+            }
+
+            @Override
+            public Optional<SignedInPerson> recall(String id) {
+                return user(key(page, id))
+                        .map(user -> new SignedInPerson(user.name(), user.role(), SignedInPerson.Source.PASSWORD));
+            }
+        };
+    }
+
+    private synchronized void keep(String key, String name) {
+        Kept before = sessions.get(key);
+        if (before != null && age(before) < WRITE_EVERY.toMillis()) {
+            return;
+        }
+        Optional<String> user = before == null
+                ? users.all().stream()
+                        .filter(one -> one.name().equals(name))
+                        .map(one -> Digests.of(one.line()))
+                        .findFirst()
+                : Optional.of(before.user());
+        user.ifPresent(digest -> {
+            sessions.put(key, new Kept(digest, clock.millis()));
+            write();
+        });
+    }
+
+    private synchronized void forget(String key) {
+        if (sessions.remove(key) != null) {
+            write();
+        }
+    }
+
+    private synchronized Optional<User> user(String key) {
+        return Optional.ofNullable(sessions.get(key))
+                .filter(kept -> age(kept) < KEPT.toMillis())
+                .flatMap(kept -> users.all().stream()
+                        .filter(user -> Digests.of(user.line()).equals(kept.user()))
+                        .findFirst());
+    }
+
+    private void write() {
+        sessions.values().removeIf(kept -> age(kept) >= KEPT.toMillis());
+        try {
+            file.write(JsonMapper.shared().writeValueAsString(sessions));
+        } catch (IOException e) {
+            LOG.warn(
+                    "{} can't be written, so a restart finds the sessions as they were before: {}", file, e.toString());
+        }
+    }
+
+    /** Negative on a device without a battery that has started with a date in the past. Its sessions go on. */
+    private long age(Kept kept) {
+        return clock.millis() - kept.used();
+    }
+
+    private static String key(String page, String id) {
+        return Digests.of(page + " " + id);
+    }
+}

@@ -1,0 +1,66 @@
+package io.aion.avis.signin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.avis.signin.access.Role;
+import io.aion.avis.signin.access.Session;
+import io.aion.avis.signin.access.Sessions;
+import io.aion.avis.signin.access.SignedInPerson;
+import io.aion.avis.signin.access.User;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SessionFileTest {
+
+    private static final SignedInPerson WALL = new SignedInPerson("wall", Role.VIEWER, SignedInPerson.Source.PASSWORD);
+
+    @TempDir
+    Path folder;
+
+    private Sessions.Opened opened;
+
+    @BeforeEach
+    void signIn() {
+        new Users(folder).put(new User("wall", Role.VIEWER, "{a}one"));
+        opened = started("hall", 0).open(WALL);
+    }
+
+    @Test
+    void aSessionOutlastsARestartOnItsOwnPageAndForSomeDays() {
+        Session again = started("hall", 3).use(opened.id()).orElseThrow();
+        assertThat(again.person()).isEqualTo(WALL);
+        assertThat(again.csrf()).isEqualTo(opened.session().csrf());
+        assertThat(started("office", 3).use(opened.id())).isEmpty();
+        assertThat(started("hall", 14).use(opened.id())).isEmpty();
+        assertThat(started("hall", 12).use(opened.id())).isPresent();
+        assertThat(folder.resolve("sessions")).content().doesNotContain(opened.id());
+    }
+
+    @Test
+    void aNewPasswordEndsIt() {
+        new Users(folder).put(new User("wall", Role.VIEWER, "{a}two"));
+        assertThat(started("hall", 0).use(opened.id())).isEmpty();
+    }
+
+    @Test
+    void aSignOutEndsIt() {
+        Sessions sessions = started("hall", 0);
+        sessions.end(sessions.use(opened.id()).orElseThrow());
+        assertThat(sessions.use(opened.id())).isEmpty();
+        assertThat(started("hall", 0).use(opened.id())).isEmpty();
+    }
+
+    private Sessions started(String page, int daysLater) {
+        Clock clock = Clock.offset(Clock.systemUTC(), Duration.ofDays(daysLater));
+        return new Sessions(
+                new Sessions.Limits(3, Duration.ofHours(8)),
+                clock::instant,
+                () -> UUID.randomUUID().toString(),
+                new SessionFile(folder, new Users(folder), clock).of(page, _ -> true));
+    }
+}
