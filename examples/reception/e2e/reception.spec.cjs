@@ -111,13 +111,20 @@ test("the camera notices a visitor", async ({ page: desk }) => {
 });
 
 test("if nobody answers, the desk says so and becomes free", async ({ page: desk }) => {
+  const sent = [];
+  desk.on("request", (request) => request.url().includes("/aion/send/") && sent.push(request.url()));
   await desk.clock.install();
   await openDesk(desk);
   await desk.getByRole("button", { name: "I am here" }).click();
+  await desk.clock.fastForward("00:02");
+  // The date stands still, so that the next tap comes at once however slow the machine is.
+  await desk.clock.setFixedTime(Date.now() + 60_000);
   await desk.getByRole("button", { name: "Anna Berg" }).click();
   await says(desk, "Calling Anna Berg");
+  await desk.getByRole("button", { name: "Cancel" }).click();
   await desk.clock.fastForward("02:00");
   await says(desk, "Anna Berg does not answer");
+  expect(sent, "a double tap does not end the visit").toHaveLength(1);
   await desk.clock.fastForward("00:30");
   await says(desk, "Welcome");
 });

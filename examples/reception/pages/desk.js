@@ -2,6 +2,8 @@
 const CAMERA_PORT = 8102;
 const IDLE_MS = 30000; // without movement or touch, until the desk is free for the next visitor
 const ANSWER_MS = 120000; // until the visitor is told that nobody answers
+const DOUBLE_TAP_MS = 1000; // after the screen has changed, a tap on the same spot is meant for the button that was there before
+const SAME_SPOT_PX = 40;
 const TEXTS = {
   calling: (name) => [`Calling ${name}`, "One moment, please."],
   coming: (name) => [`${name} is coming`, "Please wait here."],
@@ -15,12 +17,13 @@ const $ = (selector) => document.querySelector(selector);
 const newest = (entries) => entries[entries.length - 1]?.metadata ?? {};
 let visit = {};
 let answer = {};
-let unanswered, shown, timer, sending;
+let unanswered, shown, timer, sending, changed, lastTap;
 
 /** Shows one section, and does `then` if nothing else happens within that time. */
 function show(id, then, ms) {
   for (const section of document.querySelectorAll("section")) section.hidden = section.id !== id;
   if (id !== shown || id === "visit") $(`#${id} h1`).focus();
+  if (id !== shown) changed = Date.now();
   shown = id;
   clearTimeout(timer);
   if (then) timer = setTimeout(then, ms);
@@ -59,6 +62,14 @@ async function tell(metadata) {
   sending = false;
 }
 
+/** The second tap of a double tap must not press the button that the first one has brought there. */
+function ignoreDoubleTap(event) {
+  if (event.detail === 0) return; // a key
+  const sameSpot = lastTap && Math.hypot(event.clientX - lastTap.clientX, event.clientY - lastTap.clientY) < SAME_SPOT_PX;
+  if (Date.now() - changed < DOUBLE_TAP_MS && (sameSpot || event.target.id === "end")) event.stopPropagation();
+  lastTap = event;
+}
+
 function personButton({ name, role }) {
   const button = $("template").content.firstElementChild.cloneNode(true);
   button.querySelector(".initials").textContent = name.split(" ", 2).map(([first]) => first).join("");
@@ -84,6 +95,7 @@ function startCamera() {
   document.head.append(script);
 }
 
+document.addEventListener("click", ignoreDoubleTap, true);
 $("#begin").onclick = $("#choose").onkeydown = $("#choose").onpointerdown = offerPeople;
 $("#end").onclick = () => tell({});
 page.follow("notice", offerPeople);
