@@ -1,7 +1,7 @@
 // AION serves this file as /aion/page.js without a build, and turns its last line into the global `aion`.
 // types.d.ts describes the functions, and PageUpdates.java the messages of the socket.
 
-/** @import { Code, Entry, Kanban, SendOptions, Status } from "./types.js" */
+/** @import { Code, Entry, Curve, Kanban, SendOptions, Show, Status } from "./types.js" */
 
 /** @type {Record<Code, string>} */
 const SENTENCES = {
@@ -18,6 +18,8 @@ const SENTENCES = {
 const CODES = { 400: "invalid", 401: "signIn", 403: "forbidden", 404: "invalid", 413: "tooLarge", 421: "forbidden", 429: "busy" };
 /** Three heartbeats. A network that is gone closes no socket. */
 const SILENCE = 15000;
+/** A page that has changed loads again when nobody has touched it for so long. */
+const UNTOUCHED = 30000;
 const SESSION = "aion.session";
 
 class PageError extends Error {
@@ -51,25 +53,34 @@ function safely(listener) {
   }
 }
 
+/** Moves each time in an answer from AION's clock to this browser's. @template T @param {T} answer @param {number} now @returns {T} */
+function onOwnClock(answer, now) {
+  const ahead = Date.now() - now;
+  return JSON.parse(JSON.stringify(answer), (name, value) => (["at", "since", "from", "to"].includes(name) ? value + ahead : value));
+}
+
 /** @type {typeof import("./types.js").connect} */
 function connect(options = {}) {
   const sentences = { ...SENTENCES, ...options.sentences };
   const session = findSession();
-  /** @type {Set<{ service: string, listener: (kanban: Kanban) => void }>} */
+  /** @type {Set<{ service: string, listener: (kanban: Kanban) => void, latest?: boolean, last?: string }>} */
   const services = new Set();
   /** @type {Set<{ topic: string, listener: (entries: Entry[]) => void }>} */
   const topics = new Set();
   /** @type {Map<string, (answer: Kanban | null) => void>} */
   const flows = new Map();
+  /** @type {Set<{ listener: (show: Show) => void }>} */
+  const shows = new Set();
   /** @type {Set<(status: Status) => void>} */
   const watchers = new Set();
   /** @type {Status} */
-  let status = { online: false, message: "", user: "" };
+  let status = { online: false, message: "", user: "", missed: false };
   /** @type {WebSocket | undefined} */
   let socket;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   let timer;
   let [position, round, failures, maxSize, current, told] = [0, 0, 0, Infinity, Date.now(), false];
+  let [heard, touched, version, revision, outdated] = [Date.now(), 0, "", "", false];
 
   // The first call waits until AION reads the log for this page, so that a follower sees what the call causes.
   /** @type {(value?: unknown) => void} */
@@ -81,10 +92,10 @@ function connect(options = {}) {
   const failure = (code, detail = "") => new PageError(code, sentences[code], detail);
 
   /** @param {Code | ""} problem */
-  function become(problem, detail = "", user = status.user) {
+  function become(problem, detail = "", user = status.user, missed = status.missed) {
     // What is not allowed never comes, but all else is current.
-    const next = { online: !problem || problem === "forbidden", message: problem && sentences[problem], user };
-    if (next.online) current = Date.now();
+    const next = { online: !problem || problem === "forbidden", message: problem && sentences[problem], user, missed };
+    if (next.online && !missed) current = Date.now();
     if (JSON.stringify(next) === JSON.stringify(status)) return;
     if (detail) console.error(`AION: ${detail}`);
     status = next;
@@ -104,7 +115,8 @@ function connect(options = {}) {
       told = false;
       if (socket?.readyState !== WebSocket.OPEN) return;
       const wanted = { services: [...services].map((one) => one.service), topics: [...topics].map((one) => one.topic), flows: [...flows.keys()] };
-      socket.send(JSON.stringify({ session, position, round, ...wanted }));
+      const latest = [...services].flatMap((one) => (one.latest ? [one.service] : []));
+      socket.send(JSON.stringify({ session, position, round, latest, show: shows.size > 0, ...wanted }));
     });
   }
 
@@ -122,9 +134,21 @@ function connect(options = {}) {
     socket.onmessage = (event) => {
       later(lost, SILENCE);
       failures = 0;
+      heard = Date.now();
       for (const message of JSON.parse(event.data)) receive(message);
-      if (status.online) current = Date.now();
+      if (status.online && !status.missed) current = Date.now();
     };
+  }
+
+  /** Timers stand still while a device sleeps, so only the date shows that the connection has been silent. */
+  const silent = () => status.online && Date.now() - heard > SILENCE;
+
+  function look() {
+    if (silent()) lost();
+    if (outdated && status.online && Date.now() - touched > UNTOUCHED) {
+      outdated = false;
+      location.reload();
+    }
   }
 
   function drop() {
@@ -145,13 +169,24 @@ function connect(options = {}) {
 
   /**
    * @param {{ type: string, position?: number, kanban?: Kanban, age: number, gap?: boolean, flow: string, topic: string, entries: Entry[],
-   *   state: { user: string, maxSize: number, problem: Code | "", detail: string } }} message
+   *   now: number, show: Show & { revision: string },
+   *   state: { user: string, maxSize: number, problem: Code | "", detail: string, version?: string, missed?: boolean } }} message
    */
   function receive(message) {
     position = message.position ?? position;
     const kanban = message.kanban ? { ...message.kanban, at: Date.now() - message.age, gap: message.gap ?? false } : null;
-    if (message.type === "kanban") {
-      services.forEach((one) => one.service === kanban?.service && safely(() => one.listener(kanban)));
+    if (kanban && (message.type === "kanban" || message.type === "latest")) {
+      services.forEach((one) => {
+        const wants = message.type === "kanban" || (one.latest && !one.last);
+        // After a gap AION gives the newest kanban, which the listener may have.
+        if (one.service !== kanban.service || !wants || (kanban.gap && one.last === kanban.id)) return;
+        one.last = kanban.id;
+        safely(() => one.listener(kanban));
+      });
+    } else if (message.type === "show") {
+      revision = message.show.revision;
+      const show = onOwnClock(message.show, message.now);
+      shows.forEach((one) => safely(() => one.listener(show)));
     } else if (message.type === "static") {
       topics.forEach((one) => one.topic === message.topic && safely(() => one.listener(message.entries)));
     } else if (message.type === "answer") {
@@ -159,7 +194,9 @@ function connect(options = {}) {
     } else if (message.type === "state") {
       maxSize = message.state.maxSize;
       if (message.state.problem !== "unavailable") start();
-      become(message.state.problem, message.state.detail, message.state.user);
+      version ||= message.state.version ?? "";
+      outdated = options.reload !== false && version !== (message.state.version ?? "");
+      become(message.state.problem, message.state.detail, message.state.user, message.state.missed ?? false);
     }
   }
 
@@ -196,8 +233,11 @@ function connect(options = {}) {
     return call("POST", `send/${encodeURIComponent(service)}?number=${number}${query}`, all.length ? new Blob([head, ...all]) : head);
   }
 
+  /** @param {object} value */
+  const bodyOf = (value) => new TextEncoder().encode(JSON.stringify(value));
+
   /** @param {string} method @param {string} topic @param {object} metadata */
-  const write = async (method, topic, metadata) => (await call(method, `static/${encodeURIComponent(topic)}`, new Blob([JSON.stringify(metadata)]))).id;
+  const write = async (method, topic, metadata) => (await call(method, `static/${encodeURIComponent(topic)}`, bodyOf(metadata))).id;
 
   /** @template T @param {Set<T>} followers @param {T} follower */
   function follow(followers, follower) {
@@ -206,6 +246,11 @@ function connect(options = {}) {
     return () => void (followers.delete(follower) && tell());
   }
 
+  const looking = setInterval(look, 1000);
+  const touch = () => (touched = Date.now());
+  /** @type {[string, () => void][]} */
+  const events = [["pointerdown", touch], ["keydown", touch], ["visibilitychange", look]];
+  events.forEach(([name, listener]) => globalThis.document?.addEventListener(name, listener, true));
   open();
   return {
     send: (service, metadata = {}, options = {}) => send(service, metadata, options),
@@ -225,6 +270,23 @@ function connect(options = {}) {
       }
     },
     follow: (service, listener) => follow(services, { service, listener }),
+    latest(service, listener) {
+      round++;
+      return follow(services, { service, listener, latest: true });
+    },
+    async history(service, field, { span = 3600000 } = {}) {
+      /** @type {Curve} */
+      const curve = await call("GET", `history/${encodeURIComponent(service)}?${new URLSearchParams({ field, span: `${Math.round(span)}` })}`);
+      return onOwnClock(curve, curve.to);
+    },
+    show: {
+      follow(listener) {
+        round++;
+        return follow(shows, { listener });
+      },
+      send: (index, value = "") => call("POST", `show/${index}`, bodyOf({ revision, value: String(value) })),
+      seen: async (ids) => void (await call("POST", "seen", bodyOf(ids))),
+    },
     static: {
       read: (topic) => call("GET", `static/${encodeURIComponent(topic)}`),
       keep: (topic, metadata) => write("POST", topic, metadata),
@@ -243,12 +305,14 @@ function connect(options = {}) {
       listener(status);
       return () => void watchers.delete(listener);
     },
-    age: () => (status.online ? 0 : Date.now() - current),
+    age: () => (status.online && !status.missed && !silent() ? 0 : Date.now() - current),
     async signOut() {
       await call("POST", "sign-out");
       location.reload();
     },
     close() {
+      clearInterval(looking);
+      events.forEach(([name, listener]) => globalThis.document?.removeEventListener(name, listener, true));
       clearTimeout(latestStart);
       start();
       drop();

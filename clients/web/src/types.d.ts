@@ -42,6 +42,120 @@ export interface Status {
   message: string;
   /** Who has signed in. Empty on an open page. */
   user: string;
+  /** Whether the page may have missed kanban that AION no longer has. It lasts until each such microservice has finished another one. */
+  missed: boolean;
+}
+
+/** The history of a number. Times are on this browser's `Date.now()`. */
+export interface Curve {
+  from: number;
+  to: number;
+  /** The milliseconds that one point covers: 5 s for up to an hour, 1 min for up to a day, else 10 min. */
+  step: number;
+  /** Oldest first. A step without a value has no point. */
+  points: CurvePoint[];
+}
+
+/** All values of one step. */
+export interface CurvePoint {
+  /** When the step began. */
+  at: number;
+  min: number;
+  mean: number;
+  max: number;
+  /** Whether values are missing before this point, so that no line may lead to it. */
+  gap: boolean;
+}
+
+export interface HistoryOptions {
+  /** Milliseconds until now, from 1 s to 7 days; an hour by default. */
+  span?: number;
+}
+
+/** The page's `show` as it is now. Times are on this browser's `Date.now()`. */
+export interface Show {
+  title: string;
+  /** In the order of `show`. */
+  items: (ShowReading | ShowInput | ShowButton | { kind: "alarms" })[];
+  /** The first 50 raised alarms: those that nobody has seen, then the newest. Missing while AION does not know them. */
+  alarms?: ShowAlarm[];
+  /** How many are raised. */
+  raised?: number;
+}
+
+export interface ShowReading {
+  kind: "value" | "curve";
+  service: string;
+  field: string;
+  label: string;
+  unit: string;
+  limit?: number;
+  decimals?: number;
+  /** Missing before the first value. */
+  latest?: ShowValue;
+}
+
+export interface ShowValue {
+  /** The value as JSON text, so that a long whole number stays exact. */
+  json: string;
+  /** The kanban's own time. */
+  at: number;
+  /** Whether a newer one is overdue, or its machine is away. */
+  old: boolean;
+}
+
+export interface ShowInput {
+  kind: "input";
+  service: string;
+  field: string;
+  label: string;
+  unit: string;
+  /** Whether it takes a text in place of a number. */
+  text: boolean;
+  /** From the machine's `write`; empty without limits, as is `max`. */
+  min: string;
+  max: string;
+  /** Whether the microservice is down or can't reach its machine. */
+  away: boolean;
+  write?: ShowWrite;
+}
+
+export interface ShowButton {
+  kind: "button";
+  service: string;
+  label: string;
+  away: boolean;
+  write?: ShowWrite;
+}
+
+/** The last use of an input or a button, on any screen of the page. */
+export interface ShowWrite {
+  flow: string;
+  /** `written`: the microservice has handled it. `refused`: it is in `dead`. `unknown`: neither, after 45 s. */
+  state: "sent" | "written" | "refused" | "unknown";
+  at: number;
+  /** Why it was refused. */
+  reason: string;
+}
+
+export interface ShowAlarm {
+  id: string;
+  service: string;
+  text: string;
+  /** The value of its rule's `by`; empty without one. */
+  by: string;
+  since: number;
+  seen?: { at: number; user: string };
+}
+
+/** What `show` of the page grants. */
+export interface ShowCalls {
+  /** Calls the listener soon, after each change, and at least every 5 s. Returns the function that stops it. */
+  follow(listener: (show: Show) => void): () => void;
+  /** Uses the input or button at this index of the items that `follow` gave last. Resolves when RabbitMQ has the kanban. */
+  send(index: number, value?: string | number): Promise<{ flow: string }>;
+  /** Records that a person has seen these alarms. */
+  seen(ids: string[]): Promise<void>;
 }
 
 export interface SendOptions {
@@ -61,6 +175,8 @@ export interface AskOptions extends SendOptions {
 export interface ConnectOptions {
   /** Replaces the English sentences of `PageError.message` and `Status.message`. */
   sentences?: Partial<Record<Code, string>>;
+  /** Whether the browser loads the page again when its HTML, scripts or styles have changed, after 30 s without a touch; true by default. */
+  reload?: boolean;
 }
 
 /** Static kanban of the topics in `reads` and `writes`. A page can read and fill a topic up to 1 MiB. */
@@ -84,11 +200,16 @@ export interface Page {
   ask(service: string, metadata?: object, options?: AskOptions): Promise<Kanban | null>;
   /** Calls the listener with each kanban that a microservice in `follows` finishes from now on. Returns the function that stops it. */
   follow(service: string, listener: (kanban: Kanban) => void): () => void;
+  /** The same, but first with the newest kanban that AION has of it, however old. For a state, where `follow` is for events. */
+  latest(service: string, listener: (kanban: Kanban) => void): () => void;
+  /** The history of a field that the page has as a `curve` in `show`. */
+  history(service: string, field: string, options?: HistoryOptions): Promise<Curve>;
+  readonly show: ShowCalls;
   readonly static: StaticKanban;
   readonly status: Status;
   /** Calls the listener now and after each change. Returns the function that stops it. */
   onStatus(listener: (status: Status) => void): () => void;
-  /** Milliseconds since what the page follows was last known to be current; 0 while it is online. */
+  /** Milliseconds since what the page follows was last known to be current; 0 while it is online and has missed nothing. */
   age(): number;
   /** Ends the session, and loads the page again. */
   signOut(): Promise<void>;

@@ -7,7 +7,7 @@ export function useStatus(page) {
 
 /** @type {typeof import("./react.js").useLatest} */
 export function useLatest(page, service) {
-  return useFollowed(useCallback((listener) => page.follow(service, listener), [page, service]));
+  return useFollowed(useCallback((listener) => page.latest(service, listener), [page, service]));
 }
 
 /** @type {typeof import("./react.js").useStatic} */

@@ -31,7 +31,7 @@ async function scene(t, answer = () => [200, { flow: "f" }], { hash = "", senten
   const stored = new Map();
   const browser = {
     WebSocket,
-    location: { origin, pathname: "/desk", search: "", hash, assign: (url) => server.emit("left", url) },
+    location: { origin, pathname: "/desk", search: "", hash, assign: (url) => server.emit("left", url), reload: () => server.emit("reloaded") },
     history: { replaceState: (_state, _title, url) => (location.hash = new URL(url, origin).hash) },
     localStorage: { getItem: (key) => stored.get(key), setItem: (key, value) => stored.set(key, value) },
   };
@@ -105,6 +105,47 @@ test("it takes its session out of the address, and leads to the sign-in when tha
   assert.deepEqual([session, location.hash], ["s-1", "#list"]);
   socket.close(4401);
   assert.deepEqual(await once(server, "left"), ["/aion/sign-in?back=%2Fdesk%23list"]);
+});
+
+test("latest begins with the newest kanban, follow does not, and neither gets one twice", async (t) => {
+  const { page, wanted } = await scene(t);
+  const [states, events] = [[], []];
+  page.latest("door", ({ id }) => states.push(id));
+  page.follow("door", ({ id }) => events.push(id));
+  const { latest, say } = await wanted();
+  assert.deepEqual(latest, ["door"]);
+  say({ ...kanban(4, "door"), type: "latest", position: undefined }, kanban(6, "door"), kanban(6, "door", { gap: true }), kanban(7, "door"));
+  await next((resolve) => page.follow("door", ({ id }) => id === "k7" && resolve()));
+  assert.deepEqual([states, events], [["k4", "k6", "k7"], ["k6", "k7"]]);
+});
+
+test("its data are not current after a sleep, nor while it may have missed kanban", async (t) => {
+  const { page, wanted } = await scene(t);
+  const first = await wanted();
+  first.say(state(5));
+  await next((resolve) => page.onStatus(({ online }) => online && resolve()));
+  t.mock.timers.enable({ apis: ["Date"], now: Date.now() + 3600000 });
+  assert.ok(page.age() >= 3600000);
+  const { say } = await wanted(({ position }) => position === 5);
+  say({ ...state(-9), state: { ...state(0).state, missed: true } });
+  await next((resolve) => page.onStatus(({ missed }) => missed && resolve()));
+  assert.ok(page.status.online && page.age() >= 3600000);
+});
+
+test("it loads again when its page has changed", async (t) => {
+  const { wanted, server } = await scene(t);
+  (await wanted()).say(...["a", "b"].map((version) => ({ ...state(5), state: { ...state(0).state, version } })));
+  await once(server, "reloaded");
+});
+
+test("a history comes on the browser's clock", async (t) => {
+  const curve = { from: 0, to: 60000, step: 5000, points: [{ at: 55000, min: 1, mean: 2, max: 3, gap: false }] };
+  const { page, wanted } = await scene(t, ({ url }) => (url === "/aion/history/press?field=a%26b&span=60000" ? [200, curve] : [404, {}]));
+  (await wanted()).say(state(5));
+  const before = Date.now();
+  const { to, points } = await page.history("press", "a&b", { span: 60000 });
+  assert.ok(to >= before);
+  assert.deepEqual(points, [{ at: to - 5000, min: 1, mean: 2, max: 3, gap: false }]);
 });
 
 test("hooks show what comes, and nothing of a topic that they have left", async (t) => {

@@ -91,6 +91,51 @@ class UserPageServingTest {
     }
 
     @Test
+    void servesItsFolderAsWebServersDo() throws Exception {
+        assertThat(header(send(to(kiosk, "/sub?line=3")), "Location")).endsWith("/sub/?line=3");
+        String navigation = "text/html,*/*;q=0.8";
+        for (String route : List.of("/orders/17", "/orders/", "/people/kim.sato")) {
+            assertThat(send(to(kiosk, route).header("Accept", navigation)).body())
+                    .as(route)
+                    .isEqualTo("<h1>Desk</h1>");
+        }
+        for (String file : List.of("/gone.js", "/gone.html", "/.env", "/aion/other")) {
+            assertThat(send(to(kiosk, file).header("Accept", navigation)).statusCode())
+                    .as(file)
+                    .isEqualTo(404);
+        }
+        for (String one : List.of(
+                "wasm application/wasm",
+                "webmanifest application/manifest+json",
+                "JPG image/jpeg",
+                "avif image/avif",
+                "webp image/webp",
+                "svg image/svg+xml",
+                "woff2 font/woff2",
+                "mp4 video/mp4",
+                "vtt text/vtt",
+                "csv text/csv",
+                "json application/json",
+                "onnx application/octet-stream")) {
+            String name = "a." + one.split(" ")[0];
+            write("config/web/" + name, "x");
+            assertThat(header(send(to(kiosk, "/" + name + "?v=2")), "Content-Type"))
+                    .startsWith(one.split(" ")[1]);
+        }
+    }
+
+    @Test
+    void showGrantsOnlyWhatItNames() throws Exception {
+        assertThat(send(to(kiosk, "/aion/history/vault?field=bar&span=60000")).body())
+                .contains("\"points\":[]");
+        assertProblem(
+                send(to(kiosk, "/aion/history/vault?field=code&span=60000")), 403, "no entry {curve: vault.code}");
+        assertProblem(send(to(kiosk, "/aion/history/vault?field=bar&span=604800001")), 400, "7 days");
+        assertProblem(send(to(staff, "/aion/history/vault?field=bar&span=60000")), 401, "sign-in");
+        assertProblem(send(post(kiosk, "/aion/show/2", "{\"revision\":\"old\",\"value\":\"1\"}")), 400, "has changed");
+    }
+
+    @Test
     void refusesWhatTheFileDoesNotAllow() throws Exception {
         assertProblem(send(post(kiosk, "/aion/send/vault", "{}")), 403, "'vault' is not in 'sends' of the page kiosk");
         assertProblem(send(to(kiosk, "/aion/static/keys")), 403, "'keys' is not in 'reads'");
@@ -170,6 +215,8 @@ class UserPageServingTest {
         write("secrets/shop.pem", "no certificate");
         services("  secure: {folder: web, port: %d, certificate: shop.pem}".formatted(secure));
         await().atMost(LIMIT).until(() -> pages.problem().contains("the secret shop.pem must hold"));
+        assertThat(send(service.request("/api/pages")).body())
+                .contains("\"name\":\"secure\"", "the secret shop.pem must hold");
 
         try (HttpClient https =
                 HttpClient.newBuilder().sslContext(certificate()).build()) {
@@ -220,7 +267,8 @@ class UserPageServingTest {
         write("config/services.yml", """
                 microservices: {desk: {}, vault: {}}
                 pages:
-                  kiosk: {folder: web, port: %d, access: open, sends: [desk], reads: [news], maxSize: 2K}
+                  kiosk: {folder: web, port: %d, access: open, sends: [desk], reads: [news], maxSize: 2K,
+                    show: [{curve: vault.bar}, {value: vault.code}, {input: vault.speed}]}
                   staff: {folder: web, port: %d, access: viewer}
                   office: {folder: web, port: %d}
                 %s

@@ -37,7 +37,7 @@ class UserPagesTest {
                   front: {startup: yes, always: yes, command: %1$s, nextService: {default: [{name: back}]}}
                   back: {startup: yes, always: yes, command: %1$s}
                 pages:
-                  desk: {port: %2$d, access: open, sends: [front], follows: [front], writes: [choice, large], maxRate: 1000}
+                  desk: {port: %2$d, access: open, sends: [front], follows: [front], writes: [choice, large, guests], maxRate: 1000}
                   other: {port: %3$d, access: open, sends: [front], follows: [back], maxRate: 1}
                 """.formatted(Programs.part("Echo"), desk, other));
         // The first kanban of each microservice has passed when this one has.
@@ -142,6 +142,24 @@ class UserPagesTest {
                                     .statusCode()
                             == 200);
             awaitHosts(browser);
+        }
+    }
+
+    @Test
+    void halfAnEmojiReachesThePageAndAForgedSenderDoesNot() throws Exception {
+        String metadata = "{'name':'Kim \\ud83d','\\ude00':1,'aionPage':{'name':'office','user':'otto'}}";
+        JsonNode signed = json(metadata.replace("office", "desk").replace("otto", ""));
+        try (PageBrowser browser = new PageBrowser(desk)) {
+            assertThat(answer(browser, "{'metadata':" + metadata + "}").at("/kanban/metadata"))
+                    .isEqualTo(signed);
+            browser.call("POST", "/aion/static/guests", metadata);
+            browser.want("{'topics':['guests'],'services':['front'],'latest':['front']}");
+            browser.newest(
+                    "static", message -> message.at("/entries/0/metadata").equals(signed));
+            browser.newest("latest", message -> message.at("/kanban/metadata").equals(signed));
+            assertThat(json(browser.call("GET", "/aion/static/guests", "").body())
+                            .at("/0/metadata"))
+                    .isEqualTo(signed);
         }
     }
 

@@ -1,9 +1,13 @@
 package io.aion.avis.page;
 
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -56,6 +60,23 @@ public final class PageFiles {
     /** Whether a path, as it was sent, is the page or one of its files. */
     public boolean has(String path) {
         return path.equals("/") || path.startsWith("/") && file(path).isPresent();
+    }
+
+    /** Sends the file under a path. Returns false, and sends nothing, if there is none. */
+    public boolean send(String path, HttpServletRequest request, HttpServletResponse response)
+            throws ServletException, IOException {
+        Optional<PageFile> file = file(path);
+        if (file.isPresent()) {
+            new PageAnswer(file.get()).handleRequest(request, response);
+        }
+        return file.isPresent();
+    }
+
+    /** A text that changes with the content under a path; empty if there is none. */
+    public String version(String path) {
+        return file(path)
+                .map(file -> Integer.toHexString(Arrays.hashCode(file.content())))
+                .orElse("");
     }
 
     /** What stands under a path; {@code /} is the page itself. */

@@ -18,12 +18,20 @@ final class AskedFlow {
     private final Set<Step> expected = new HashSet<>();
     private final Set<Step> handled = new HashSet<>();
     private boolean unknowable;
+    private boolean firstStepOnly;
 
     /** @param from the microservice whose kanban is the answer; empty for any */
     AskedFlow(String id, String service, int number, String from) {
         this.id = id;
         this.from = from;
         expected.add(new Step(id, service, number));
+    }
+
+    /** Ends, without an answer, when the first instance of the microservice has handled the kanban. */
+    static AskedFlow firstStep(String id, String service) {
+        AskedFlow flow = new AskedFlow(id, service, 1, "");
+        flow.firstStepOnly = true;
+        return flow;
     }
 
     /** An instance handles a kanban. */
@@ -44,7 +52,7 @@ final class AskedFlow {
 
     Outcome see(LoggedKanban kanban, InstanceRoutes routes) {
         FinishedKey key = kanban.key();
-        if (kanban.entry() != null) {
+        if (kanban.entry() != null && !firstStepOnly) {
             List<Destination> next = routes.targets(kanban.service(), key.connectionKey(), key.number());
             if (!key.device().isEmpty() || !next.stream().allMatch(Destination::local)) {
                 // This log does not show what another device does, but the flow may come back.

@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the log for all pages, while a browser needs it. It keeps the newest kanban that pages follow, and the answers to their flows.
- * Browsers fetch both at their own pace, so the feed never waits for one.
+ * Reads the log for all pages: always if one follows or shows something, else while a browser needs it. It fills {@link FollowedKanban},
+ * and keeps the answers to the pages' flows. Browsers fetch both at their own pace, so the feed never waits for one.
  */
 final class KanbanFeed implements AutoCloseable {
 
@@ -39,8 +39,14 @@ final class KanbanFeed implements AutoCloseable {
             Duration.ofMillis(100),
             Duration.ofSeconds(2));
 
-    /** A browser that loses the network for a minute finds what it has missed. */
+    /** A browser that loses the network for a minute finds its answers. */
     private static final Duration LINGER = Duration.ofMinutes(2);
+    /** Seldom, to spare a flash disk. The log keeps far more than that. */
+    private static final Duration SAVE_EVERY = Duration.ofMinutes(5);
+    /** Microservices may have sent before the first start of the feed. */
+    private static final Duration LOOK_BACK = Duration.ofMinutes(1);
+    /** The feed has caught up when it reads a kanban that is younger. */
+    private static final Duration CURRENT = Duration.ofSeconds(2);
 
     private static final Duration READING_WITHIN = Duration.ofSeconds(5);
     private static final int MAX_KANBAN = 2_000;
@@ -48,10 +54,10 @@ final class KanbanFeed implements AutoCloseable {
 
     private final PageSurroundings surroundings;
     private final Supplier<ServicesFile> file;
+    private final FollowedKanban followed;
     private final ChangeSignal changes;
     private final DataLinks links;
     private final Clock clock;
-    private final RecentItems<ShownKanban> followed;
     /** A flow may end before its sender has learned its id. */
     private final RecentItems<LoggedKanban> recent = new RecentItems<>(MAX_KANBAN, MAX_BYTES, LoggedKanban::bytes, 0);
     /** By page, so that a page gets only its own answers and pushes out only its own flows. */
@@ -59,45 +65,64 @@ final class KanbanFeed implements AutoCloseable {
 
     private @Nullable LogReader reader;
     private @Nullable LogFollower follower;
-    private long used;
+    private long used = System.nanoTime() - LINGER.toNanos();
+    private long saved = System.nanoTime();
     private int hurried;
     private boolean reading;
     private boolean closed;
+    private volatile boolean always;
 
-    KanbanFeed(PageSurroundings surroundings, Supplier<ServicesFile> file, ChangeSignal changes) {
+    KanbanFeed(
+            PageSurroundings surroundings, Supplier<ServicesFile> file, FollowedKanban followed, ChangeSignal changes) {
         this.surroundings = surroundings;
         this.file = file;
+        this.followed = followed;
         this.changes = changes;
         clock = surroundings.clock();
         links = new DataLinks(surroundings.token(), clock);
-        // A position from before a restart of AION then shows as a gap.
-        followed =
-                new RecentItems<>(MAX_KANBAN, MAX_BYTES, kanban -> kanban.json().length(), clock.millis() * 1_000);
     }
 
     ServicesFile file() {
         return file.get();
     }
 
-    /** Begins to read, or goes on. Returns whether the log is open. */
+    /** Follows a change of the file, saves from time to time, and stops reading if nobody needs it. For one thread, once a second. */
+    void look() {
+        always = followed.follow(file());
+        if (always) {
+            begin();
+        } else {
+            end(false);
+        }
+        if (System.nanoTime() - saved >= SAVE_EVERY.toNanos()) {
+            saved = System.nanoTime();
+            followed.save();
+        }
+    }
+
+    /** A browser needs the log. Returns whether the feed is current. */
     synchronized boolean use() {
         used = System.nanoTime();
+        begin();
+        return reading;
+    }
+
+    private synchronized void begin() {
         if (follower == null && !closed) {
             LogReader fresh = new LogReader(surroundings.rabbitMq(), "avis-backend pages", SETTINGS);
             if (hurried > 0) {
                 fresh.hurry();
             }
             reader = fresh;
-            follower = new LogFollower(fresh, new Reading(), clock);
+            follower = new LogFollower(fresh, new Reading(always), clock);
             // Threads inherit the class loader of the caller's web server, which may end before them.
             Thread starter = Thread.ofVirtual().unstarted(follower::start);
             starter.setContextClassLoader(KanbanFeed.class.getClassLoader());
             starter.start();
         }
-        return reading;
     }
 
-    /** Waits a few seconds at most until the log is open, so that nothing can be missed. Returns whether it is. */
+    /** Waits a few seconds at most until the feed is current, so that nothing can be missed. Returns whether it is. */
     boolean awaitReading() throws InterruptedException {
         long deadline = System.nanoTime() + READING_WITHIN.toNanos();
         for (long seen = -1; !use(); seen = changes.await(seen, Duration.ofNanos(deadline - System.nanoTime()))) {
@@ -118,17 +143,10 @@ final class KanbanFeed implements AutoCloseable {
         }
     }
 
-    synchronized long position() {
-        return followed.position();
-    }
-
-    synchronized RecentItems.Since<ShownKanban> since(long position) {
-        return followed.since(position);
-    }
-
     synchronized void expect(UserPage page, AskedFlow flow) {
-        FlowAnswers own =
-                answers.computeIfAbsent(page.name(), _ -> new FlowAnswers(kanban -> kanban.shown(links, clock)));
+        FlowAnswers own = answers.computeIfAbsent(
+                page.name(),
+                _ -> new FlowAnswers(kanban -> kanban.content().map(content -> kanban.shown(content, links, clock))));
         own.expect(flow);
         InstanceRoutes routes = InstanceRoutes.of(file());
         recent.since(0).items().stream()
@@ -141,13 +159,10 @@ final class KanbanFeed implements AutoCloseable {
         return Optional.ofNullable(answers.get(page.name())).flatMap(own -> own.answer(flow));
     }
 
-    void endIfUnused() {
-        end(false);
-    }
-
     @Override
     public void close() {
         end(true);
+        followed.save();
     }
 
     private void end(boolean forGood) {
@@ -155,34 +170,47 @@ final class KanbanFeed implements AutoCloseable {
         synchronized (this) {
             closed |= forGood;
             ending = follower;
-            if (ending == null || !forGood && System.nanoTime() - used < LINGER.toNanos()) {
+            if (ending == null || !forGood && isUsed()) {
                 return;
             }
             follower = null;
             reader = null;
             reading = false;
-            followed.interrupt();
             recent.interrupt();
             answers.clear();
         }
         ending.close();
+        if (!always) {
+            followed.interrupt();
+        }
     }
 
-    private synchronized boolean add(LoggedKanban kanban, ServicesFile now) {
-        recent.add(kanban);
-        boolean news = false;
-        for (FlowAnswers own : answers.values()) {
-            news |= own.see(kanban, InstanceRoutes.of(now));
+    private synchronized boolean isUsed() {
+        return System.nanoTime() - used < LINGER.toNanos();
+    }
+
+    /** Returns whether a flow has ended. */
+    private synchronized boolean answer(List<LoggedKanban> kanban) {
+        if (!isUsed()) {
+            recent.interrupt();
+            answers.clear();
+            return false;
         }
-        if (now.pages().values().stream().anyMatch(page -> page.follows().contains(kanban.service()))) {
-            kanban.shown(links, clock).ifPresent(followed::add);
-            news = true;
+        boolean news = false;
+        for (LoggedKanban one : kanban) {
+            recent.add(one);
+            for (FlowAnswers own : answers.values()) {
+                news |= own.see(one, InstanceRoutes.of(file()));
+            }
         }
         return news;
     }
 
     private void reading(boolean now) {
         synchronized (this) {
+            if (reading == now) {
+                return;
+            }
             reading = now && follower != null;
         }
         changes.raise();
@@ -190,23 +218,46 @@ final class KanbanFeed implements AutoCloseable {
 
     private final class Reading implements LogHandler {
 
-        private @Nullable Position last;
         /** Where it goes on after an interruption without a position: RabbitMQ may take kanban before this reader is back. */
-        private Start first = new Start.Now();
+        private Start first;
+        /** Whether it has read all that came before its start. */
+        private boolean caughtUp;
+
+        Reading(boolean withPast) {
+            first = withPast ? new Start.Since(clock.instant().minus(LOOK_BACK)) : new Start.Now();
+            caughtUp = !withPast;
+            if (!withPast) {
+                followed.interrupt();
+            }
+        }
 
         @Override
         public Start start() {
-            return last == null ? first : new Start.Behind(last, new Start.Now());
+            Position last = followed.read();
+            return last == null
+                    ? first
+                    : new Start.Behind(last, new Start.Since(clock.instant().minus(LOOK_BACK)));
+        }
+
+        @Override
+        public void madeAnew() {
+            followed.interrupt();
         }
 
         @Override
         public void opened(long missed) {
-            first = new Start.Since(clock.instant());
-            if (missed > 0) {
-                synchronized (KanbanFeed.this) {
-                    followed.interrupt();
-                }
+            if (first instanceof Start.Now) {
+                first = new Start.Since(clock.instant());
             }
+            if (missed > 0) {
+                followed.interrupt();
+            }
+            reading(caughtUp);
+        }
+
+        @Override
+        public void idle() {
+            caughtUp = true;
             reading(true);
         }
 
@@ -217,15 +268,17 @@ final class KanbanFeed implements AutoCloseable {
 
         @Override
         public void handle(List<LogEntry> entries) {
-            boolean news = false;
-            for (LogEntry entry : entries) {
-                for (LoggedKanban kanban : LoggedKanban.of(entry, clock)) {
-                    news |= add(kanban, file());
-                }
-            }
-            last = Position.of(entries.getLast());
-            if (news) {
+            List<LoggedKanban> kanban = entries.stream()
+                    .flatMap(entry -> LoggedKanban.of(entry, clock).stream())
+                    .toList();
+            boolean news = followed.add(kanban, Position.of(entries.getLast()), caughtUp);
+            if (answer(kanban) || news) {
                 changes.raise();
+            }
+            if (!caughtUp
+                    && !kanban.isEmpty()
+                    && clock.millis() - kanban.getLast().finished(clock) < CURRENT.toMillis()) {
+                idle();
             }
         }
     }

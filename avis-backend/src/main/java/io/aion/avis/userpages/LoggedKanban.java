@@ -12,8 +12,13 @@ import io.aion.spring.DataLinks;
 import io.aion.topology.FinishedKey;
 import io.aion.topology.Names;
 import java.time.Clock;
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -32,6 +37,9 @@ record LoggedKanban(
 
     /** A kanban may name 10,000 files, and each link has a proof. */
     private static final int MAX_FILES = 100;
+    /** A UUIDv7, which begins with its time. */
+    private static final Pattern FIRST_ID =
+            Pattern.compile("\\p{XDigit}{8}-\\p{XDigit}{4}-7\\p{XDigit}{3}-\\p{XDigit}{4}-\\p{XDigit}{12}");
 
     /** Service and key come from exchange and routing key, which RabbitMQ has checked. Empty for entries of other kinds. */
     static List<LoggedKanban> of(LogEntry entry, Clock clock) {
@@ -56,18 +64,40 @@ record LoggedKanban(
         return entry == null ? 0 : entry.body().length;
     }
 
-    /** As a page gets it; empty without an output, and for a body that can't be read. */
-    Optional<ShownKanban> shown(DataLinks links, Clock clock) {
-        if (entry == null) {
-            return Optional.empty();
-        }
-        Kanban kanban;
+    /** Empty without an output, and for a body that can't be read. */
+    Optional<Kanban> content() {
         try {
-            kanban = KanbanCodec.decode(entry.properties().getContentType(), entry.body(), KanbanLimits.STANDARD)
-                    .kanban();
+            return Optional.ofNullable(entry)
+                    .map(one -> KanbanCodec.decode(one.properties().getContentType(), one.body(), KanbanLimits.STANDARD)
+                            .kanban());
         } catch (BadKanban e) {
             return Optional.empty();
         }
+    }
+
+    /** In milliseconds since the epoch. */
+    long finished(Clock clock) {
+        return trail.sent() == 0 ? clock.millis() : trail.sent() / 1_000;
+    }
+
+    /** When its flow began, or when a machine measured what it reports from its history. In milliseconds since the epoch. */
+    long ownTime(Kanban content, Clock clock) {
+        if (content.metadata().get("machine") instanceof Map<?, ?> machine
+                && Boolean.TRUE.equals(machine.get("history"))
+                && machine.get("time") instanceof String time) {
+            try {
+                return Instant.parse(time).toEpochMilli();
+            } catch (DateTimeException | ArithmeticException e) {
+                // It is a field of the user's own.
+            }
+        }
+        return FIRST_ID.matcher(trail.flow()).matches()
+                ? UUID.fromString(trail.flow()).getMostSignificantBits() >>> 16
+                : finished(clock);
+    }
+
+    /** As a page gets it. */
+    ShownKanban shown(Kanban kanban, DataLinks links, Clock clock) {
         ObjectNode json = JsonMapper.shared()
                 .createObjectNode()
                 .put("id", trail.id())
@@ -78,13 +108,11 @@ record LoggedKanban(
                 .putPOJO("metadata", kanban.metadata());
         ArrayNode files = json.putArray("files");
         String folder = kanban.dataPath().isEmpty() ? service + "_" + key.number() : kanban.dataPath();
-        kanban.fileList().stream().limit(MAX_FILES).forEach(file -> {
-            String link = links.to(file.startsWith("/") ? file : folder + "/" + file);
-            files.addObject()
-                    .put("name", file.substring(file.lastIndexOf('/') + 1))
-                    .put("url", "/aion/file" + link.substring(link.indexOf('?')));
-        });
-        long finished = trail.sent() == 0 ? clock.millis() : trail.sent() / 1_000;
-        return Optional.of(new ShownKanban(service, JsonMapper.shared().writeValueAsString(json), finished));
+        kanban.fileList().stream()
+                .limit(MAX_FILES)
+                .forEach(file -> files.addObject()
+                        .put("name", file.substring(file.lastIndexOf('/') + 1))
+                        .put("url", ShownKanban.url(links, file.startsWith("/") ? file : folder + "/" + file)));
+        return new ShownKanban(service, JsonMapper.shared().writeValueAsString(json), finished(clock));
     }
 }

@@ -7,12 +7,15 @@ import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.services.UserPage;
 import io.aion.spring.Problem;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.Map;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.ErrorResponseException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads the JSON that a page sends. A page gives only metadata, so it can't name files or devices. */
 final class PageMetadata {
@@ -20,7 +23,13 @@ final class PageMetadata {
     /** Forms are far smaller. Larger things go into files. */
     static final int MAX_BYTES = 64 << 10;
 
+    static final String SENDER = "aionPage";
+
     private PageMetadata() {}
+
+    static JsonNode parse(InputStream body) throws IOException {
+        return parse(body.readNBytes(MAX_BYTES + 1));
+    }
 
     static JsonNode parse(byte[] json) {
         if (json.length > MAX_BYTES) {
@@ -31,6 +40,11 @@ final class PageMetadata {
         } catch (JacksonException e) {
             throw Problem.badRequest("this is not JSON: " + JsonErrors.describe(e));
         }
+    }
+
+    /** Says who has sent it, in place of whatever the page wrote there. */
+    static void sign(ObjectNode metadata, UserPage page, String user) {
+        metadata.putObject(SENDER).put("name", page.name()).put("user", user);
     }
 
     static Kanban kanban(JsonNode metadata) {

@@ -113,7 +113,7 @@ final class PageSending {
             throws IOException, InterruptedException {
         JsonNode head = PageMetadata.parse(firstLine(body));
         if (head.path("metadata") instanceof ObjectNode metadata) {
-            metadata.putObject("aionPage").put("name", page.name()).put("user", user);
+            PageMetadata.sign(metadata, page, user);
         }
         Kanban kanban = PageMetadata.kanban(head.path("metadata"));
         JsonNode files = head.path("files");

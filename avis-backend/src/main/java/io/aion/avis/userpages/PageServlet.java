@@ -2,6 +2,7 @@ package io.aion.avis.userpages;
 
 import io.aion.avis.signin.Refusal;
 import io.aion.services.UserPage;
+import io.aion.spring.ApiGuard;
 import io.aion.spring.Problem;
 import io.aion.spring.ServiceAnswer;
 import jakarta.servlet.ServletException;
@@ -9,11 +10,15 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,15 +33,24 @@ final class PageServlet extends HttpServlet {
     /** Open tabs of one page. Each costs about 100 KB. */
     static final int MAX_BROWSERS = 100;
 
+    /** Among the files of avis-frontend. */
+    static final String SCREEN = "/screen.html";
+
     private static final Logger LOG = LoggerFactory.getLogger(PageServlet.class);
     private static final String OWN = "/aion/";
+    private static final Pattern SCREEN_PATH = Pattern.compile("/|/mark\\.svg|/assets/.*");
     private static final String BEARER = "Bearer ";
     /** Names that no stranger can point at this device by DNS: addresses, and names of the local network. */
     private static final Pattern LOCAL_NAME =
             Pattern.compile("(?i)[^.]+|[0-9.]+|\\[.*]|.*\\.(local|localhost|internal|home\\.arpa)");
 
-    private static final List<String> FILE_HEADERS =
-            List.of("Content-Type", "Content-Length", "Content-Disposition", "Content-Security-Policy");
+    private static final List<String> FILE_HEADERS = List.of(
+            "Content-Type",
+            "Content-Length",
+            "Content-Disposition",
+            "Content-Range",
+            "Accept-Ranges",
+            "Content-Security-Policy");
 
     private final UserPage page;
     private final PageSurroundings surroundings;
@@ -44,6 +58,8 @@ final class PageServlet extends HttpServlet {
     private final PageFolder folder;
     private final PageSending sending;
     private final PageStatics statics;
+    private final PageShow show;
+    private final Supplier<String> version;
     private final SignInForm form;
     private final CallRate rate;
     private final Semaphore browsers = new Semaphore(MAX_BROWSERS);
@@ -55,6 +71,10 @@ final class PageServlet extends HttpServlet {
         folder = new PageFolder(surroundings.servicesDir().resolve(page.folder()));
         sending = new PageSending(page, surroundings.home().data(), pipeline);
         statics = new PageStatics(page, pipeline);
+        show = new PageShow(page, pipeline, surroundings.clock());
+        version = page.folder().isEmpty()
+                ? () -> surroundings.built().version(SCREEN)
+                : new PageVersion(surroundings.servicesDir().resolve(page.folder()))::current;
         form = new SignInForm(page, surroundings.signIn());
         rate = new CallRate(page.maxRate(), System::nanoTime);
     }
@@ -82,7 +102,7 @@ final class PageServlet extends HttpServlet {
                         HttpStatus.FORBIDDEN,
                         "a page with a sign-in may have no service worker, which would see the password");
             } else if (page.folder().isEmpty()) {
-                throw Problem.notFound("this page has no folder");
+                screen(path, request, response);
             } else {
                 folder.serve(path, request, response);
             }
@@ -96,6 +116,15 @@ final class PageServlet extends HttpServlet {
             Refusal.write(response, HttpStatus.SERVICE_UNAVAILABLE, "AION is stopping");
         } catch (IOException e) {
             LOG.debug("a browser of the page {} has gone: {}", page.name(), e.toString());
+        }
+    }
+
+    private void screen(String path, HttpServletRequest request, HttpServletResponse response)
+            throws IOException, ServletException {
+        if (!ApiGuard.isReading(request)
+                || !SCREEN_PATH.matcher(path).matches()
+                || !surroundings.built().send(path.equals("/") ? SCREEN : path, request, response)) {
+            throw Problem.notFound("this screen has no such file");
         }
     }
 
@@ -128,25 +157,45 @@ final class PageServlet extends HttpServlet {
             case "GET sign-in" -> form.show(response, "");
             case "POST sign-in" -> form.submit(request, response);
             case "POST sign-out" -> surroundings.signIn().signOut(page, session(request));
-            case "GET socket" -> new PageSocket(page, surroundings, pipeline, browsers).accept(request, response);
-            case "GET file" -> file(request, response);
+            case "GET socket" ->
+                new PageSocket(
+                                page,
+                                surroundings,
+                                pipeline,
+                                browsers,
+                                () -> new PageUpdates(page, pipeline, show, version, surroundings.clock()))
+                        .accept(request, response);
+            case "GET file", "HEAD file" -> file(request, response);
             case "POST send/" -> json(response, sending.send(name, writer(request), request));
             case "GET static/" -> {
                 user(request);
                 json(response, statics.read(name));
             }
             case "POST static/", "PUT static/" -> {
-                writer(request);
                 json(
                         response,
                         statics.write(
                                 name,
+                                writer(request),
                                 request.getInputStream(),
                                 request.getMethod().equals("PUT")));
             }
             case "DELETE static/" -> {
                 writer(request);
-                statics.delete(name, Objects.requireNonNullElse(request.getParameter("id"), ""));
+                statics.delete(name, parameter(request, "id"));
+                json(response, Map.of());
+            }
+            case "GET history/" -> {
+                user(request);
+                json(response, show.history(name, parameter(request, "field"), parameter(request, "span")));
+            }
+            case "POST show/" -> {
+                String user = writer(request);
+                json(response, show.send(name, PageMetadata.parse(request.getInputStream()), user));
+            }
+            case "POST seen" -> {
+                String user = writer(request);
+                show.seen(PageMetadata.parse(request.getInputStream()), user);
                 json(response, Map.of());
             }
             default -> throw Problem.notFound("all below " + OWN + " is AION's, and it has no such call");
@@ -181,14 +230,25 @@ final class PageServlet extends HttpServlet {
     /** The link carries its own proof, because a picture's request can't show a session. The service broker checks it. */
     private void file(HttpServletRequest request, HttpServletResponse response)
             throws IOException, InterruptedException {
-        try (ServiceAnswer file = pipeline.calls().file(String.valueOf(request.getQueryString()))) {
+        Map<String, String> range = Stream.of("Range", "If-Range")
+                .filter(name -> request.getHeader(name) != null)
+                .collect(Collectors.toMap(name -> name, request::getHeader));
+        try (ServiceAnswer file =
+                pipeline.calls().file(request.getMethod(), String.valueOf(request.getQueryString()), range)) {
+            response.setStatus(file.status());
             FILE_HEADERS.forEach(name -> file.header(name).ifPresent(value -> response.setHeader(name, value)));
             file.body().transferTo(response.getOutputStream());
         }
     }
 
+    private static String parameter(HttpServletRequest request, String name) {
+        return Objects.requireNonNullElse(request.getParameter(name), "");
+    }
+
     private static void json(HttpServletResponse response, Object value) throws IOException {
         response.setContentType("application/json");
-        response.getOutputStream().write(JsonMapper.shared().writeValueAsBytes(value));
+        response.getOutputStream()
+                .write(JsonText.escapeHalves(JsonMapper.shared().writeValueAsString(value))
+                        .getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,11 +48,18 @@ final class PageSocket extends Endpoint {
     private final PageSurroundings surroundings;
     private final PipelineAccess pipeline;
     private final Semaphore browsers;
+    private final Supplier<PageUpdates> newUpdates;
     private final CallRate messages;
     private volatile @Nullable JsonNode wanted;
     private volatile long heard = System.nanoTime();
 
-    PageSocket(UserPage page, PageSurroundings surroundings, PipelineAccess pipeline, Semaphore browsers) {
+    PageSocket(
+            UserPage page,
+            PageSurroundings surroundings,
+            PipelineAccess pipeline,
+            Semaphore browsers,
+            Supplier<PageUpdates> newUpdates) {
+        this.newUpdates = newUpdates;
         this.page = page;
         this.surroundings = surroundings;
         this.pipeline = pipeline;
@@ -115,7 +123,7 @@ final class PageSocket extends Endpoint {
 
     private void run(Session socket) {
         HttpStatus end = HttpStatus.REQUEST_TIMEOUT;
-        try (PageUpdates updates = new PageUpdates(page, pipeline, surroundings.clock())) {
+        try (PageUpdates updates = newUpdates.get()) {
             long seen = -1;
             long beat = System.nanoTime() - HEARTBEAT.toNanos();
             while (socket.isOpen() && System.nanoTime() - heard < SILENCE.toNanos()) {

@@ -15,6 +15,7 @@ import org.springframework.http.HttpStatus;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads and writes static kanban for one page, one call at a time. */
 final class PageStatics {
@@ -50,10 +51,15 @@ final class PageStatics {
      *
      * @param replace whether it then deletes those that were there
      */
-    Map<String, String> write(String topic, InputStream body, boolean replace)
+    Map<String, String> write(String topic, String user, InputStream body, boolean replace)
             throws IOException, InterruptedException {
         checkWrites(topic);
-        Kanban kanban = PageMetadata.kanban(PageMetadata.parse(body.readNBytes(PageMetadata.MAX_BYTES + 1)));
+        JsonNode metadata = PageMetadata.parse(body);
+        // Only where the page has the field: other pages read the topic, and need not learn the names of users.
+        if (metadata instanceof ObjectNode fields && fields.has(PageMetadata.SENDER)) {
+            PageMetadata.sign(fields, page, user);
+        }
+        Kanban kanban = PageMetadata.kanban(metadata);
         awaitTurn();
         try {
             ArrayNode before = pipeline.calls().entries(topic);

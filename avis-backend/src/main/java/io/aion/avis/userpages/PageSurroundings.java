@@ -1,6 +1,7 @@
 package io.aion.avis.userpages;
 
 import io.aion.avis.logs.output.BrokerLocation;
+import io.aion.avis.page.PageFiles;
 import io.aion.avis.picks.KanbanLocation;
 import io.aion.avis.signin.PageSignIn;
 import io.aion.messaging.BrokerAddress;
@@ -15,6 +16,7 @@ import java.util.List;
  *
  * @param servicesDir {@code AION_SERVICES_DIR}, which holds the folders of the pages
  * @param allowedHosts {@code aion.api.allowed-hosts}
+ * @param built the files of avis-frontend, which has the screen
  */
 record PageSurroundings(
         AionHome home,
@@ -25,4 +27,11 @@ record PageSurroundings(
         KanbanLocation statusKanban,
         BrokerLocation serviceBroker,
         PageSignIn signIn,
-        Clock clock) {}
+        PageFiles built,
+        Clock clock) {
+
+    /** For what pages keep across restarts. */
+    Path folder() {
+        return home.root().resolve("avis").resolve("pages");
+    }
+}

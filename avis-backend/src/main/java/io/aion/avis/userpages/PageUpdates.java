@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -15,15 +16,19 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Finds what one browser does not have yet.
  *
- * <p>The browser sends {@code {session, services, topics, flows, position, round}}, with a new round when it wants all its
- * topics again. It gets arrays of these messages:
+ * <p>The browser sends {@code {session, services, latest, topics, flows, show, position, round}}, with a new round when it wants its
+ * topics, its latest kanban and {@code show} again. It gets arrays of these messages:
  *
  * <ul>
  *   <li>{@code {type: "kanban", position, gap, age, kanban}}
+ *   <li>{@code {type: "latest", age, kanban}}: the newest of a microservice, which the browser may have had
+ *   <li>{@code {type: "show", now, show}}
  *   <li>{@code {type: "answer", flow, age, kanban}}, without the last two if the flow had no answer
  *   <li>{@code {type: "static", topic, entries}}
- *   <li>{@code {type: "state", position, state: {user, maxSize, problem, detail}}} after a change, and as the heartbeat
+ *   <li>{@code {type: "state", position, state: {user, maxSize, problem, detail, version, missed}}} after a change, and as the heartbeat
  * </ul>
+ *
+ * <p>A position is negative while the browser may have missed kanban, so that this outlasts the connection.
  */
 final class PageUpdates implements AutoCloseable {
 
@@ -33,19 +38,25 @@ final class PageUpdates implements AutoCloseable {
     private final UserPage page;
     private final PipelineAccess pipeline;
     private final KanbanFeed feed;
+    private final PageShow show;
+    private final Supplier<String> version;
     private final Clock clock;
     private final Map<String, TopicWatches.Listing> listed = new HashMap<>();
     private final Set<String> answered = new HashSet<>();
     private final StringBuilder frame = new StringBuilder();
-    private long position = -1;
+    private final Set<String> missed = new HashSet<>();
+    private final Set<String> withLatest = new HashSet<>();
+    private long position;
     private long round;
-    private boolean gap;
     private boolean waiting;
+    private String shown = "";
     private String state = "";
     private String problem = "";
     private String detail = "";
 
-    PageUpdates(UserPage page, PipelineAccess pipeline, Clock clock) {
+    PageUpdates(UserPage page, PipelineAccess pipeline, PageShow show, Supplier<String> version, Clock clock) {
+        this.show = show;
+        this.version = version;
         this.page = page;
         this.pipeline = pipeline;
         this.clock = clock;
@@ -61,34 +72,39 @@ final class PageUpdates implements AutoCloseable {
     boolean send(JsonNode wanted, String user, boolean heartbeat, Frames out) throws IOException, InterruptedException {
         problem = "";
         detail = "";
-        if (position < 0) {
-            position = wanted.path("position").asLong(0) > 0
-                    ? wanted.path("position").asLong(0)
-                    : feed.position();
-        }
-        boolean needsLog = !page.follows().isEmpty() || !page.sends().isEmpty();
+        boolean needsLog = !page.follows().isEmpty()
+                || !page.sends().isEmpty()
+                || !page.show().isEmpty();
         // The first browser has to wait for the reader. That is no problem to show on its screen.
-        if (needsLog && !(state.isEmpty() ? feed.awaitReading() : feed.use())) {
-            report("unavailable", "AION can't read the log of RabbitMQ now");
+        boolean current = !needsLog || (state.isEmpty() ? feed.awaitReading() : feed.use());
+        if (!current) {
+            report("unavailable", "AION can't read the log of RabbitMQ now, or is catching up with it");
         }
         if (round != wanted.path("round").asLong(0)) {
             round = wanted.path("round").asLong(0);
             listed.clear();
+            withLatest.clear();
+            shown = "";
         }
         answers(names(wanted, "flows"), out);
         topics(names(wanted, "topics"), out);
-        boolean followed = kanban(names(wanted, "services"), out);
+        boolean followed = current && kanban(wanted, out);
+        if (wanted.path("show").asBoolean(false)) {
+            show(heartbeat, out);
+        }
         String now = JsonMapper.shared()
                 .createObjectNode()
                 .put("user", user)
                 .put("maxSize", page.maxSize())
                 .put("problem", problem)
                 .put("detail", detail)
+                .put("version", version.get())
+                .put("missed", !missed.isEmpty())
                 .toString();
         if (heartbeat || !now.equals(state)) {
             state = now;
-            // A gap that no kanban has reported yet must outlast the connection.
-            add("{\"type\":\"state\",\"position\":" + (gap ? 1 : position) + ",\"state\":" + state + "}", out);
+            long told = position == 0 ? wanted.path("position").asLong(0) : told(position);
+            add("{\"type\":\"state\",\"position\":" + told + ",\"state\":" + state + "}", out);
         }
         flush(out);
         return followed && !waiting;
@@ -126,27 +142,58 @@ final class PageUpdates implements AutoCloseable {
         }
     }
 
-    private boolean kanban(Set<String> services, Frames out) throws IOException {
+    private void show(boolean heartbeat, Frames out) throws IOException {
+        String now = show.current().toString();
+        if (heartbeat || !now.equals(shown)) {
+            shown = now;
+            add("{\"type\":\"show\",\"now\":" + clock.millis() + ",\"show\":" + shown + "}", out);
+        }
+    }
+
+    private boolean kanban(JsonNode wanted, Frames out) throws IOException {
+        Set<String> services = names(wanted, "services");
         services.stream()
                 .filter(service -> !page.follows().contains(service))
                 .forEach(service -> refuse("follows", service));
         services.retainAll(page.follows());
-        RecentItems.Since<ShownKanban> since = feed.since(position);
-        gap = !services.isEmpty() && (gap || since.gap());
-        position = since.position() - since.items().size();
-        boolean any = false;
-        for (ShownKanban kanban : since.items()) {
-            position++;
-            if (services.contains(kanban.service())) {
-                add(
-                        "{\"type\":\"kanban\",\"position\":" + position + ",\"gap\":" + gap + ","
-                                + kanban.members(clock) + "}",
-                        out);
-                gap = false;
-                any = true;
+        if (position == 0) {
+            long given = wanted.path("position").asLong(0);
+            position = given == 0 ? pipeline.followed().position() : Math.abs(given);
+            services.stream()
+                    .filter(service ->
+                            given < 0 && pipeline.followed().newest(service).isEmpty())
+                    .forEach(missed::add);
+        }
+        FollowedKanban.News news = pipeline.followed().since(position, services);
+        missed.addAll(news.missed());
+        missed.retainAll(services);
+        for (FollowedKanban.Item item : news.kanban()) {
+            boolean gap = missed.remove(item.kanban().service()) || item.gap();
+            add(
+                    "{\"type\":\"kanban\",\"position\":" + told(item.position()) + ",\"gap\":" + gap + ","
+                            + item.kanban().members(clock) + "}",
+                    out);
+        }
+        position = news.position();
+        services.retainAll(names(wanted, "latest"));
+        latest(services, out);
+        return !news.kanban().isEmpty();
+    }
+
+    /** One that is newer than the position comes with the next news. */
+    private void latest(Set<String> services, Frames out) throws IOException {
+        withLatest.retainAll(services);
+        for (String service : services) {
+            Optional<PageMemory.Newest> newest =
+                    withLatest.add(service) ? pipeline.followed().newest(service) : Optional.empty();
+            if (newest.isPresent() && newest.get().position() <= position) {
+                add("{\"type\":\"latest\"," + newest.get().kanban().members(clock) + "}", out);
             }
         }
-        return any;
+    }
+
+    private long told(long at) {
+        return missed.isEmpty() ? at : -at;
     }
 
     private void refuse(String key, String name) {
@@ -179,7 +226,7 @@ final class PageUpdates implements AutoCloseable {
             String text = frame.append(']').toString();
             frame.setLength(0);
             frame.trimToSize();
-            out.send(text);
+            out.send(JsonText.escapeHalves(text));
         }
     }
 

@@ -9,6 +9,7 @@ import io.aion.spring.ServiceRequest;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import org.springframework.http.HttpStatus;
 import tools.jackson.core.JacksonException;
@@ -70,9 +71,32 @@ final class ServiceCalls {
         return call(surroundings.statusKanban().address(), "GET", "/api/static/" + topic + "/events", NO_BODY);
     }
 
-    /** A file by the query of its link. */
-    ServiceAnswer file(String query) throws InterruptedException {
-        return call(surroundings.serviceBroker().address(), "GET", "/api/data?" + query, NO_BODY);
+    /** A file by the query of its link, or the part of it that the headers ask for. The answer may be a refusal. */
+    ServiceAnswer file(String method, String query, Map<String, String> headers) throws InterruptedException {
+        return send(surroundings.serviceBroker().address(), method, "/api/data?" + query, headers, NO_BODY);
+    }
+
+    /** The raised alarms of all rules. */
+    JsonNode alarms() throws InterruptedException {
+        return list(surroundings.statusKanban().address(), "/api/board/alarms");
+    }
+
+    /** All microservices with their instances. */
+    JsonNode services() throws InterruptedException {
+        return list(surroundings.serviceBroker().address(), "/api/services");
+    }
+
+    /** The kanban of a flow that were given up. */
+    JsonNode dead(String flow) throws InterruptedException {
+        return list(surroundings.serviceBroker().address(), "/api/dead?flow=" + flow);
+    }
+
+    private JsonNode list(Optional<URI> service, String path) throws InterruptedException {
+        try (ServiceAnswer answer = call(service, "GET", path, NO_BODY)) {
+            return answer.json(JsonNode.class);
+        } catch (IOException e) {
+            throw Problem.unavailable("a service of AION broke off its answer");
+        }
     }
 
     private JsonNode json(String method, String path, byte[] body) throws InterruptedException {
@@ -81,15 +105,26 @@ final class ServiceCalls {
 
     private ServiceAnswer call(Optional<URI> service, String method, String path, byte[] body)
             throws InterruptedException {
+        ServiceAnswer answer = send(service, method, path, Map.of("Content-Type", "application/json"), body);
+        if (answer.isRefusal()) {
+            throw Refusal.of(
+                    HttpStatus.valueOf(answer.status()),
+                    read(answer).path("detail").asString("AION's log says why"));
+        }
+        return answer;
+    }
+
+    private ServiceAnswer send(
+            Optional<URI> service, String method, String path, Map<String, String> headers, byte[] body)
+            throws InterruptedException {
         URI address = service.orElseThrow(() -> Problem.unavailable("AION is starting"));
-        ServiceAnswer answer;
         try {
-            answer = new ServiceRequest(method, address + path, ANSWER_WITHIN)
+            ServiceRequest request = new ServiceRequest(method, address + path, ANSWER_WITHIN)
                     .silence(SILENCE)
                     .token(surroundings.token())
-                    .header("Content-Type", "application/json")
-                    .body(body)
-                    .send();
+                    .body(body);
+            headers.forEach(request::header);
+            return request.send();
         } catch (IllegalArgumentException e) {
             throw Problem.badRequest("the address of the call has characters that no address has");
         } catch (IOException e) {
@@ -98,12 +133,6 @@ final class ServiceCalls {
             }
             throw Problem.unavailable("a service of AION does not answer at " + address);
         }
-        if (answer.isRefusal()) {
-            throw Refusal.of(
-                    HttpStatus.valueOf(answer.status()),
-                    read(answer).path("detail").asString("AION's log says why"));
-        }
-        return answer;
     }
 
     private static JsonNode read(ServiceAnswer answer) {

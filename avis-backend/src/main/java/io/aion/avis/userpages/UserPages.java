@@ -1,12 +1,19 @@
 package io.aion.avis.userpages;
 
+import io.aion.avis.logs.lines.Level;
+import io.aion.avis.logs.lines.LineCopies;
+import io.aion.avis.logs.lines.LogLine;
+import io.aion.avis.logs.lines.Output;
+import io.aion.avis.series.SeriesStore;
 import io.aion.services.UserPage;
+import io.aion.spring.Problem;
 import io.aion.spring.SecretFiles;
 import io.aion.spring.ServicesView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +22,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +32,7 @@ import org.springframework.boot.ssl.SslBundle;
 import org.springframework.context.SmartLifecycle;
 
 /** Keeps a server running for each page of {@code services.yml}. Without pages it only looks at the file once a second. */
-public final class UserPages implements SmartLifecycle {
+public final class UserPages implements SmartLifecycle, LineCopies {
 
     private static final Logger LOG = LoggerFactory.getLogger(UserPages.class);
     private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
@@ -35,10 +44,19 @@ public final class UserPages implements SmartLifecycle {
     private final Map<String, PageServer> servers = new HashMap<>();
     private final Map<String, String> problems = new ConcurrentHashMap<>();
     private final Semaphore stopping = new Semaphore(0);
-    private @Nullable PipelineAccess pipeline;
+    private final SeriesStore series;
+    private volatile @Nullable PipelineAccess pipeline;
     private volatile @Nullable Thread thread;
 
-    UserPages(PageSurroundings surroundings) {
+    /**
+     * A page of the file.
+     *
+     * @param problem why it is not served; empty if it is
+     */
+    record State(String name, int port, String problem) {}
+
+    UserPages(PageSurroundings surroundings, SeriesStore series) {
+        this.series = series;
         this.surroundings = surroundings;
         view = new ServicesView(surroundings.home().servicesFile());
         secrets = new SecretFiles(surroundings.home().root().resolve("secrets"));
@@ -46,7 +64,41 @@ public final class UserPages implements SmartLifecycle {
 
     /** Why pages are not served; empty if all are. */
     public String problem() {
-        return String.join("; ", problems.values());
+        return problems.entrySet().stream()
+                .map(one -> sentence(one.getKey(), one.getValue()))
+                .collect(Collectors.joining("; "));
+    }
+
+    List<State> states() {
+        return view.current().pages().values().stream()
+                .map(page -> new State(page.name(), page.port(), problems.getOrDefault(page.name(), "")))
+                .toList();
+    }
+
+    /** Forgets each kept kanban that would be erased if it were a line of its microservice. */
+    @Override
+    public void erase(Predicate<LogLine> goes) {
+        forget(kanban ->
+                goes.test(new LogLine(kanban.service(), 0, Output.ANY, Level.NONE, kanban.finished(), kanban.json())));
+    }
+
+    /** Only the log knows which kanban were made from a person's, so all from before the request go. */
+    @Override
+    public void erasePerson(Predicate<Instant> earlier) {
+        forget(kanban -> earlier.test(Instant.ofEpochMilli(kanban.finished())));
+    }
+
+    private void forget(Predicate<ShownKanban> goes) {
+        PipelineAccess shared = pipeline;
+        if (shared != null) {
+            shared.followed().erase(goes);
+            return;
+        }
+        try {
+            Files.deleteIfExists(PipelineAccess.keptFile(surroundings));
+        } catch (IOException e) {
+            throw Problem.unavailable(PipelineAccess.keptFile(surroundings) + " can't be deleted");
+        }
     }
 
     Set<Integer> ports() {
@@ -98,14 +150,16 @@ public final class UserPages implements SmartLifecycle {
             }
         }
         problems.keySet().retainAll(wanted.keySet());
+        PipelineAccess open = pipeline;
         if (!wanted.isEmpty()) {
-            PipelineAccess shared = pipeline == null ? new PipelineAccess(surroundings, view::current) : pipeline;
+            PipelineAccess shared = open == null ? new PipelineAccess(surroundings, view::current, series) : open;
             pipeline = shared;
+            shared.feed().look();
             wanted.values().forEach(page -> serve(page, shared));
-            shared.feed().endIfUnused();
-        } else if (pipeline != null) {
-            pipeline.close();
+        } else if (open != null) {
+            open.close();
             pipeline = null;
+            series.keepOnly(Set.of());
         }
     }
 
@@ -124,17 +178,37 @@ public final class UserPages implements SmartLifecycle {
                 servers.put(page.name(), server);
                 LOG.info("the page {} is at {}", page.name(), server.address());
             }
-            Path folder = surroundings.servicesDir().resolve(page.folder());
-            if (!Files.isDirectory(folder) || !Files.isReadable(folder)) {
-                throw new IOException("its folder " + folder + " does not exist, or AION may not read it");
-            }
+            checkFiles(page);
             problems.remove(page.name());
         } catch (IOException | RuntimeException e) {
-            String problem = "the page " + page.name() + " can't be served: " + e.getMessage();
+            String problem = String.valueOf(e.getMessage());
             if (!problem.equals(problems.put(page.name(), problem))) {
-                LOG.error("{}; AION tries again by itself", problem);
+                LOG.error("{}; AION tries again by itself", sentence(page.name(), problem));
             }
         }
+    }
+
+    private void checkFiles(UserPage page) throws IOException {
+        if (page.folder().isEmpty()) {
+            if (!surroundings.built().has(PageServlet.SCREEN)) {
+                throw new IOException(
+                        "this AION was built without its web page, which has the screens; install Node.js and npm, and build again");
+            }
+            return;
+        }
+        Path folder = surroundings.servicesDir().resolve(page.folder());
+        if (!Files.isDirectory(folder) || !Files.isReadable(folder)) {
+            throw new IOException("its folder " + folder + " does not exist, or AION may not read it");
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            if (files.findAny().isEmpty()) {
+                throw new IOException("its folder " + folder + " is empty");
+            }
+        }
+    }
+
+    private static String sentence(String page, String problem) {
+        return "the page " + page + " can't be served: " + problem;
     }
 
     private void end(PageServer server) {

@@ -1,7 +1,9 @@
 package io.aion.avis.userpages;
 
 import io.aion.avis.logs.output.BrokerLocation;
+import io.aion.avis.page.PageFiles;
 import io.aion.avis.picks.KanbanLocation;
+import io.aion.avis.series.SeriesStore;
 import io.aion.avis.signin.PageSignIn;
 import io.aion.messaging.BrokerAddress;
 import io.aion.spring.AionHome;
@@ -11,10 +13,12 @@ import java.nio.file.Path;
 import java.time.Clock;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /** The pages of {@code services.yml}. */
 @Configuration(proxyBeanMethods = false)
+@Import(PagesController.class)
 public class UserPagesConfiguration {
 
     @Bean
@@ -26,6 +30,7 @@ public class UserPagesConfiguration {
             KanbanLocation statusKanban,
             BrokerLocation serviceBroker,
             PageSignIn signIn,
+            PageFiles built,
             Clock clock) {
         AionHome home = new AionHome(properties.home());
         // Pages lie beside services.yml, as the programs of microservices do.
@@ -39,12 +44,18 @@ public class UserPagesConfiguration {
                 statusKanban,
                 serviceBroker,
                 signIn,
+                built,
                 clock);
     }
 
     @Bean
-    UserPages userPages(PageSurroundings surroundings) {
-        return new UserPages(surroundings);
+    SeriesStore pageSeries(PageSurroundings surroundings) {
+        return new SeriesStore(surroundings.folder().resolve("curves"), surroundings.clock());
+    }
+
+    @Bean
+    UserPages userPages(PageSurroundings surroundings, SeriesStore series) {
+        return new UserPages(surroundings, series);
     }
 
     @Bean

@@ -1,5 +1,6 @@
 package io.aion.avis.logs.lines;
 
+import java.time.Instant;
 import java.util.function.Predicate;
 
 /** Parts of lines that are kept beside the logs, and have to go with them. */
@@ -12,4 +13,11 @@ public interface LineCopies {
      * @param goes says of a line, or of a part of one, whether it was erased; for one thread
      */
     void erase(Predicate<LogLine> goes);
+
+    /**
+     * A person is erased. Forgets what may have been made from their data, though it does not name them.
+     *
+     * @param earlier says of a time whether it was before the request
+     */
+    default void erasePerson(Predicate<Instant> earlier) {}
 }

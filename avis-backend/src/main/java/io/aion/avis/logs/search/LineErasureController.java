@@ -53,6 +53,9 @@ public final class LineErasureController {
             if (!wanted.dryRun()) {
                 // Also where no line is left: what is kept beside them may be older.
                 copies.forEach(one -> one.erase(goes));
+                if (wanted.person() != null) {
+                    copies.forEach(one -> one.erasePerson(wanted::isBefore));
+                }
             }
             return new Erased(gone, "");
         } catch (MongoException | ExecutionException | TimeoutException e) {

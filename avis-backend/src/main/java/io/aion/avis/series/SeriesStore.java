@@ -1,0 +1,113 @@
+package io.aion.avis.series;
+
+import io.aion.services.ShowItem.FieldPath;
+import io.aion.spring.OwnFile;
+import io.aion.spring.Problem;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The series of all curves, in memory and in a file each. */
+public final class SeriesStore {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SeriesStore.class);
+
+    private final Path folder;
+    private final Clock clock;
+    private final Map<FieldPath, Series> series = new HashMap<>();
+    private final Set<FieldPath> changed = new HashSet<>();
+
+    /** @param folder made with the first file */
+    public SeriesStore(Path folder, Clock clock) {
+        this.folder = folder;
+        this.clock = clock;
+    }
+
+    /** Holds exactly these from now on. The file of another one stays for 7 days, so that a slip in services.yml costs no history. */
+    public synchronized void keepOnly(Set<FieldPath> fields) {
+        series.keySet().retainAll(fields);
+        changed.retainAll(fields);
+        fields.forEach(field -> series.computeIfAbsent(field, this::load));
+    }
+
+    /**
+     * Adds a value, if the field has a curve.
+     *
+     * @param at milliseconds since the epoch; a later time than now counts as now
+     */
+    public synchronized void add(FieldPath field, long at, double value) {
+        Series one = series.get(field);
+        if (one != null && Double.isFinite(value)) {
+            long now = clock.millis();
+            one.add(Math.min(at, now), value, now);
+            changed.add(field);
+        }
+    }
+
+    /**
+     * The history of a field until now.
+     *
+     * @param span milliseconds, as a caller wrote them
+     * @throws Problem for a field without a curve, and for a span that is not 1 s to 7 days
+     */
+    public synchronized Curve curve(FieldPath field, String span) {
+        Series one = series.get(field);
+        if (one == null) {
+            throw Problem.notFound("AION keeps no history of " + field + "; name it as a 'curve' in 'show' of a page");
+        }
+        long millis = span.matches("[0-9]{4,10}") ? Long.parseLong(span) : 0;
+        if (millis < 1_000 || millis > Series.LONGEST.toMillis()) {
+            throw Problem.badRequest(
+                    "'span' must be 1000 to " + Series.LONGEST.toMillis() + " milliseconds, which are 7 days");
+        }
+        return one.curve(Duration.ofMillis(millis), clock.millis());
+    }
+
+    /** Writes the series that have changed, and deletes files that hold only values older than 7 days. */
+    public synchronized void save() throws IOException {
+        for (Map.Entry<FieldPath, Series> one : series.entrySet()) {
+            if (changed.contains(one.getKey())) {
+                new OwnFile(file(one.getKey())).write(one.getValue().text());
+                changed.remove(one.getKey());
+            }
+        }
+        if (Files.isDirectory(folder)) {
+            Instant oldest = clock.instant().minus(Series.LONGEST);
+            try (Stream<Path> files = Files.list(folder)) {
+                for (Path file : files.toList()) {
+                    if (Files.getLastModifiedTime(file).toInstant().isBefore(oldest)) {
+                        Files.delete(file);
+                    }
+                }
+            }
+        }
+    }
+
+    private Series load(FieldPath field) {
+        try {
+            String text = new OwnFile(file(field)).read();
+            return text.isEmpty() ? new Series() : Series.of(text);
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("the curve of {} begins anew, because {} can't be read: {}", field, file(field), e.toString());
+            return new Series();
+        }
+    }
+
+    /** The name of a field may have any character and length. */
+    private Path file(FieldPath field) {
+        return folder.resolve(UUID.nameUUIDFromBytes(field.toString().getBytes(StandardCharsets.UTF_8))
+                .toString());
+    }
+}

@@ -1,0 +1,120 @@
+package io.aion.avis.series;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/** Least, mean and most value of each step of one length, in a ring that covers a fixed span. Times are milliseconds. */
+final class Steps {
+
+    /** Of one step in a file. */
+    static final int BYTES = Long.BYTES + Integer.BYTES + 3 * Double.BYTES;
+
+    /** A slow source has a gap when it is silent for more than this many of its usual pauses. */
+    private static final int PAUSES = 3;
+
+    private final long step;
+    private final long[] starts;
+    private final int[] counts;
+    private final double[] least;
+    private final double[] means;
+    private final double[] most;
+
+    Steps(long step, long span) {
+        this.step = step;
+        // The span begins and ends within a step.
+        int size = (int) (span / step) + 1;
+        starts = new long[size];
+        counts = new int[size];
+        least = new double[size];
+        means = new double[size];
+        most = new double[size];
+    }
+
+    int size() {
+        return starts.length;
+    }
+
+    long span() {
+        return (size() - 1) * step;
+    }
+
+    void add(long at, double value, long now) {
+        if (at < now - span()) {
+            return;
+        }
+        int slot = slot(at);
+        if (starts[slot] != start(at) || counts[slot] == 0) {
+            set(start(at), 1, value, value, value);
+            return;
+        }
+        int count = ++counts[slot];
+        least[slot] = Math.min(least[slot], value);
+        most[slot] = Math.max(most[slot], value);
+        // A sum could overflow.
+        means[slot] = Math.clamp(means[slot] + (value / count - means[slot] / count), least[slot], most[slot]);
+    }
+
+    Curve curve(long span, long now) {
+        int[] slots = LongStream.iterate(start(now - span), start -> start <= now, start -> start + step)
+                .filter(start -> starts[slot(start)] == start && counts[slot(start)] > 0)
+                .mapToInt(this::slot)
+                .toArray();
+        long longestPause = longestPause(slots);
+        List<Curve.Point> points = new ArrayList<>();
+        for (int slot : slots) {
+            boolean gap = !points.isEmpty() && starts[slot] - points.getLast().at() > longestPause;
+            points.add(new Curve.Point(starts[slot], least[slot], means[slot], most[slot], gap));
+        }
+        return new Curve(now - span, now, step, points);
+    }
+
+    /** A source with several values in a step leaves no step empty. A slower one does, without any gap. */
+    private long longestPause(int[] slots) {
+        if (slots.length < 2 || median(IntStream.of(slots).mapToLong(slot -> counts[slot])) > 1) {
+            return step;
+        }
+        return PAUSES
+                * median(IntStream.range(1, slots.length).mapToLong(i -> starts[slots[i]] - starts[slots[i - 1]]));
+    }
+
+    private static long median(LongStream values) {
+        long[] sorted = values.sorted().toArray();
+        return sorted[(sorted.length - 1) / 2];
+    }
+
+    void write(ByteBuffer out) {
+        out.putInt((int) IntStream.of(counts).filter(count -> count > 0).count());
+        for (int slot = 0; slot < size(); slot++) {
+            if (counts[slot] > 0) {
+                out.putLong(starts[slot]).putInt(counts[slot]);
+                out.putDouble(least[slot]).putDouble(means[slot]).putDouble(most[slot]);
+            }
+        }
+    }
+
+    void read(ByteBuffer in) {
+        for (int left = in.getInt(); left > 0; left--) {
+            set(in.getLong(), in.getInt(), in.getDouble(), in.getDouble(), in.getDouble());
+        }
+    }
+
+    private void set(long start, int count, double min, double mean, double max) {
+        int slot = slot(start);
+        starts[slot] = start;
+        counts[slot] = count;
+        least[slot] = min;
+        means[slot] = mean;
+        most[slot] = max;
+    }
+
+    private long start(long at) {
+        return at - Math.floorMod(at, step);
+    }
+
+    private int slot(long at) {
+        return Math.floorMod(Math.floorDiv(at, step), size());
+    }
+}

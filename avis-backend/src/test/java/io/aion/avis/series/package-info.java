@@ -1,0 +1,4 @@
+@NullMarked
+package io.aion.avis.series;
+
+import org.jspecify.annotations.NullMarked;
