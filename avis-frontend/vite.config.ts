@@ -1,3 +1,4 @@
+import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 
 /** A running AION, for `npm run dev`. Its services share this address where they run in one process. */
@@ -8,7 +9,10 @@ const proxy = { "/api": { target: aion, changeOrigin: true } };
 export default defineConfig({
   // Relative, so that the page also works below a path prefix of a reverse proxy.
   base: "./",
+  // Screens use the client that users get for their own pages.
+  resolve: { alias: { "@aion/page": fileURLToPath(new URL("../clients/web/src/page.js", import.meta.url)) } },
   build: {
+    rollupOptions: { input: ["index.html", "screen.html"] },
     target: "es2022",
     // A data: address would need an exception in the Content-Security-Policy.
     assetsInlineLimit: 0,

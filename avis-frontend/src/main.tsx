@@ -2,6 +2,7 @@ import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import { currentPulse, onPulse } from "./api/pulse";
 import { followAddress } from "./api/session";
+import "./base.css";
 import "./aion.css";
 import "./kanban.css";
 import "./video.css";

@@ -23,7 +23,7 @@ beforeEach(() => {
   aion.asked = [];
   vi.stubGlobal("EventSource", Boards);
   vi.useFakeTimers({ now: Date.parse("2026-01-02T03:04:05Z") });
-  vi.stubGlobal("window", globalThis);
+  vi.stubGlobal("window", Object.assign(new EventTarget(), { setTimeout, clearTimeout }));
   vi.stubGlobal("document", page);
   vi.stubGlobal("navigator", { languages: ["en"] });
   vi.stubGlobal("location", { host: "device" });

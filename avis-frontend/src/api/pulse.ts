@@ -4,6 +4,7 @@ import { liveOf, type Live } from "../model/live";
 import { shownWorker } from "./address";
 import * as calls from "./calls";
 import { disks } from "./disk";
+import { alarms, pages as askedPages, type RaisedAlarm, type UserPage } from "./pages";
 import type { Board, Service } from "./records";
 import { pollBoard, watchBoard } from "./watch";
 import { workers as askedWorkers, type WorkerStatus } from "./workers";
@@ -42,6 +43,8 @@ let services: readonly Service[] | null = null;
 let servicesHeard = 0;
 let workers: readonly WorkerStatus[] = [];
 let workersAsked = -Infinity;
+let raised: readonly RaisedAlarm[] = [];
+let pages: readonly UserPage[] = [];
 let board: Board | null = null;
 /** Long ago: one from before a pause is no news. */
 let boardHeard = -Infinity;
@@ -68,7 +71,7 @@ function publish(next: Pulse) {
 function show() {
   if (!services || !board) return;
   const live = liveOf(graph, services, board, pulse.live);
-  publish({ phase: "live", heard: Date.now(), failure: "", services, workers, graph, live: { ...live, facts: { ...live.facts, disk, logLag } } });
+  publish({ phase: "live", heard: Date.now(), failure: "", services, workers, graph, live: { ...live, facts: { ...live.facts, disk, logLag, raised, pages } } });
   expectNews(PATIENCE);
 }
 
@@ -96,11 +99,12 @@ async function askWorkers(): Promise<readonly WorkerStatus[]> {
 /** @param failed whether the call before has failed */
 async function askServices(own: number, failed = false) {
   try {
-    const [answer, itsWorkers] = await Promise.all([calls.services(), askWorkers()]);
+    // Without an answer the last one stands. A worker of an older version has neither call.
+    const [answer, itsWorkers, itsAlarms, itsPages] = await Promise.all([calls.services(), askWorkers(), alarms().catch(() => raised), askedPages().catch(() => pages)]);
     if (own !== round) return;
     const first = !services;
     services = answer;
-    workers = itsWorkers;
+    [workers, raised, pages] = [itsWorkers, itsAlarms, itsPages];
     servicesHeard = performance.now();
     const made = graphOf(answer);
     if (JSON.stringify(made) !== JSON.stringify(graph)) graph = made;
@@ -177,8 +181,7 @@ function stop() {
 }
 
 /**
- * Whether the board comes as a stream. A view with a stream of its own does without: browsers allow six connections to one host, those
- * of all tabs together.
+ * Whether the board comes as a stream. A view with a stream of its own does without, because a browser has only one (watch.ts).
  */
 export function streamBoard(wanted: boolean) {
   if (wanted === streams) return;

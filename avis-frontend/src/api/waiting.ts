@@ -7,6 +7,8 @@ export interface Waiting {
   kanban: { kanban: LoggedKanban; since: string }[];
   behind: number;
   missing: number;
+  /** Whether the first of them is known to be the first of the queue. An older worker does not say. */
+  headFound?: boolean;
   workMs: number | null;
   arrivalsPerMinute: number | null;
 }

@@ -41,10 +41,38 @@ function poll(ask: () => Promise<void>, lost: () => void): () => void {
   };
 }
 
-/** Follows server-sent events until the returned function is called. */
-function follow({ address, event, heard, silence, ask, asksFirst, lost }: Stream): () => void {
+let windows: BroadcastChannel | undefined;
+
+/**
+ * Follows a stream until the returned function is called. A browser allows six connections to one host, for all its windows together. So
+ * only the window that was opened or chosen last holds a stream, and the others ask.
+ */
+function follow(wanted: Stream): () => void {
   // The link between master and worker carries no streams.
-  if (shownWorker()) return poll(ask, lost);
+  if (shownWorker()) return poll(wanted.ask, wanted.lost);
+  const others = (windows ??= new BroadcastChannel("aion.stream"));
+  let end = () => {};
+  let streams = false;
+  const change = (now: boolean) => {
+    if (now === streams) return;
+    streams = now;
+    end();
+    if (now) others.postMessage("taken");
+    end = now ? stream(wanted) : poll(wanted.ask, wanted.lost);
+  };
+  const [take, give] = [() => change(true), () => change(false)];
+  others.addEventListener("message", give);
+  window.addEventListener("focus", take);
+  take();
+  return () => {
+    others.removeEventListener("message", give);
+    window.removeEventListener("focus", take);
+    end();
+  };
+}
+
+/** Follows server-sent events until the returned function is called. */
+function stream({ address, event, heard, silence, ask, asksFirst, lost }: Stream): () => void {
   let source: EventSource | undefined;
   let timer = 0;
   let failures = 0;

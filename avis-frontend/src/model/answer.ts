@@ -1,7 +1,9 @@
+import type { RaisedAlarm, UserPage } from "../api/pages";
 import type { Cycle } from "../api/records";
 import type { Words } from "../words/words";
 import { worstOf } from "./cycle";
 import { sayAlert, type DiskAlert } from "./disk";
+import { visible } from "./readable";
 import type { StateKind, Trouble } from "./state";
 
 /** What the sentence at the top is made of. */
@@ -38,6 +40,9 @@ export interface Facts {
   disk: DiskAlert | null;
   /** How far the log is behind, in milliseconds; 0 while it is current. */
   logLag: number;
+  /** The alarms that rules have raised. */
+  raised?: readonly RaisedAlarm[];
+  pages?: readonly UserPage[];
 }
 
 /** `note`: nothing is down, but something wants to be read. */
@@ -57,8 +62,29 @@ export interface Answer {
 /** What stays the same while a screen reader has nothing new to say: numbers and times change all the time. */
 export const gistOf = ({ strong, changing }: Answer) => (changing ? "" : strong.replace(/(?<![\w-])\d[\d.,:]*/g, "0"));
 
-/** The answer to "is all well?": the worst that there is, in one sentence. */
+/** The answer to "is all well?": the worst that there is, in one sentence. An alarm of the plant comes before any trouble of AION. */
 export function answerOf(facts: Facts, words: Words): Answer {
+  const own = withPages(answerOfPipeline(facts, words), facts.pages ?? [], words);
+  const raised = facts.raised ?? [];
+  const [newest] = [...raised].sort((one, other) => Date.parse(other.since) - Date.parse(one.since));
+  if (!newest) return own;
+  const by = Object.values(newest.by).map(String).join(", ");
+  const strong = words.screen.alarm(visible(by ? `${newest.text} (${by})` : newest.text), raised.length - 1);
+  return { tone: "bad", strong, quiet: own.tone === "ok" && own.about ? own.quiet : own.tone === "ok" ? words.allRun : own.strong, about: { service: newest.service } };
+}
+
+function withPages(pipeline: Answer, pages: readonly UserPage[], words: Words): Answer {
+  const broken = pages.filter(({ problem }) => problem);
+  const [first] = broken;
+  if (!first) return pipeline;
+  const strong = words.screen.notServed(first.name, broken.length - 1);
+  const reason = sentence(visible(first.problem));
+  if (pipeline.tone === "ok" || pipeline.tone === "rest") return { tone: "note", strong, quiet: pipeline.about ? `${reason} ${pipeline.quiet}` : reason, about: null };
+  const allElseWell = pipeline.quiet === words.everythingElse || pipeline.quiet === words.allRun;
+  return { ...pipeline, quiet: `${allElseWell ? "" : pipeline.quiet} ${strong} ${reason}`.trim() };
+}
+
+function answerOfPipeline(facts: Facts, words: Words): Answer {
   const { count } = words.format;
   const { services } = facts;
   const answer = (tone: Tone, strong: string, quiet = "", about: Answer["about"] = null): Answer => ({ tone, strong, quiet, about });

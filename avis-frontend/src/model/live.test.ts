@@ -135,6 +135,15 @@ describe("the sentence at the top", () => {
     const { facts } = liveOf(graphOf([service("a")]), [service("a")], board([]), null);
     expect(answerOf({ ...facts, logLag: 480_000 }, en)).toMatchObject({ tone: "note", strong: "The log is 8 min behind." });
   });
+  it("puts a raised alarm first, and calls nothing well beside a page that is not served", () => {
+    const factsOf = (...services: Parameters<typeof liveOf>[1]) => liveOf(graphOf(services), services, board([]), null).facts;
+    const [well, down] = [factsOf(service("a")), factsOf(service("a"), service("b", "", failed))];
+    const raised = [9, 5].map((seconds) => ({ service: "hot", text: "Too hot", since: ago(seconds), by: { oven: seconds } }));
+    const pages = [{ name: "hall", problem: "" }, { name: "wall", problem: "its port is taken" }];
+    expect(answerOf({ ...down, raised }, en)).toEqual({ tone: "bad", strong: "Too hot (5), and 1 more alarm.", quiet: "b is down.", about: { service: "hot" } });
+    expect(answerOf({ ...well, pages }, en)).toMatchObject({ tone: "note", strong: "The page wall can't be served.", quiet: "Its port is taken." });
+    expect(answerOf({ ...down, pages }, en)).toMatchObject({ strong: "b is down.", quiet: "The page wall can't be served. Its port is taken." });
+  });
   it("says that kanban are lost, also beside what is down", () => {
     expect(said([service("a")], [], { lost: 3, dead: 1 })).toBe("3 kanban are lost. See what to do.");
     expect(said([service("a"), service("b", "", failed)], [], { lost: 1 })).toBe("b is down. 1 kanban is lost.");

@@ -3,6 +3,8 @@ import { visible } from "./readable";
 /** A line of metadata: values within others stand below them, a step to the right. */
 export interface MetadataRow {
   path: string;
+  /** The keys that lead to it. */
+  keys: string[];
   name: string;
   value: unknown;
   depth: number;
@@ -17,16 +19,16 @@ const isObject = (value: unknown): value is Record<string, unknown> =>
 /** The first lines of metadata, and whether there are more. */
 export function rowsOf(metadata: Record<string, unknown>): { rows: MetadataRow[]; more: boolean } {
   const rows: MetadataRow[] = [];
-  const add = (values: Record<string, unknown>, depth: number, above: string) => {
+  const add = (values: Record<string, unknown>, depth: number, above: string[]) => {
     for (const [name, value] of Object.entries(values)) {
       if (rows.length > MOST) return;
       const opens = isObject(value) && depth < DEEPEST;
-      const path = `${above}/${name}`;
-      rows.push({ path, name: visible(name), value: opens ? undefined : value, depth });
-      if (opens) add(value, depth + 1, path);
+      const keys = [...above, name];
+      rows.push({ path: `/${keys.join("/")}`, keys, name: visible(name), value: opens ? undefined : value, depth });
+      if (opens) add(value, depth + 1, keys);
     }
   };
-  add(metadata, 0, "");
+  add(metadata, 0, []);
   return { rows: rows.slice(0, MOST), more: rows.length > MOST };
 }
 

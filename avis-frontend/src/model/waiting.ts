@@ -1,17 +1,20 @@
-import type { Line, Service } from "../api/records";
+import type { Line, Parked, Service } from "../api/records";
 
 /**
  * The question for what waits for a microservice: its queues as the board counted them, and the ways that lead to it.
  *
  * @param at the time of the board, in milliseconds
+ * @param dead oldest first. The log does not show that these have left their queue
  */
-export function waitingQuery(name: string, services: readonly Service[], lines: readonly Pick<Line, "number" | "waiting">[], at: number): string {
+export function waitingQuery(name: string, services: readonly Service[], lines: readonly Pick<Line, "number" | "waiting">[], at: number, dead: readonly Pick<Parked, "id" | "service" | "number">[] = []): string {
   const count = lines.reduce((sum, { waiting }) => sum + (waiting ?? 0), 0);
   const query = new URLSearchParams({ count: `${count}`, at: new Date(at).toISOString() });
   for (const { number, waiting } of lines) if (waiting) query.append("number", `${number}`);
   for (const sender of services.filter(({ nextService }) => Object.values(nextService).flat().includes(name))) {
     for (const [key, targets] of Object.entries(sender.nextService)) query.append(targets.includes(name) ? "from" : "elsewhere", `${sender.name}/${key}`);
   }
+  const lastGivenUp = new Map(dead.filter(({ service }) => service === name).map(({ number, id }) => [number, id]));
+  for (const id of lastGivenUp.values()) query.append("givenUp", id);
   return query.toString();
 }
 

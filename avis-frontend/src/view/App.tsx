@@ -1,5 +1,6 @@
 import { Suspense, useEffect, useEffectEvent, useLayoutEffect, useMemo, useState, useSyncExternalStore, type ReactNode } from "react";
 import { shownWorker } from "../api/address";
+import { packDrafts } from "../api/drafts";
 import { currentPulse, onPulse, streamBoard, type Pulse } from "../api/pulse";
 import { currentVisitor, onSignIn, signedIn, signOut, type SignIn, type Visitor } from "../api/session";
 import { answerOf, type Answer } from "../model/answer";
@@ -35,6 +36,15 @@ function sentence(pulse: Pulse, words: Words): Answer {
     case "live":
       return pulse.live ? answerOfMaster(answerOf(pulse.live.facts, words), pulse.workers, words) : { tone: "rest", strong: words.asking, quiet: "", about: null };
   }
+}
+
+/** Nobody reloads a screen on a wall. The build names each script by its content, so an upgrade shows in the page's HTML. */
+async function reloadIfUpgraded() {
+  const script = document.querySelector("script[type=module]")?.getAttribute("src") ?? "";
+  const html = await fetch("./", { cache: "no-store" }).then((answer) => (answer.ok ? answer.text() : "")).catch(() => "");
+  if (!html.includes("/assets/") || html.includes(script)) return;
+  packDrafts();
+  location.reload();
 }
 
 export function App() {
@@ -83,6 +93,7 @@ function Page({ language, session, visitor }: { language: ReactNode; session: Si
   const worker = shownWorker();
   const master = pulse.workers.length > 0;
   useRest(() => {
+    void reloadIfUpgraded();
     if (worker) open(toWorker("", toFleet));
     else if (master) open(toFleet);
     else if (location.hash) open(toPipeline);

@@ -1,6 +1,10 @@
+import { Suspense, useState } from "react";
 import { PAYLOADS, plainValue, rowsOf } from "../model/metadata";
 import { visible } from "../model/readable";
 import { useWords } from "../words";
+import { loaded } from "./loaded";
+
+const NumberCurve = loaded(() => import("./NumberCurve"));
 
 /** Longer values are cut: they are data, not something to read here. */
 const LONGEST = 400;
@@ -11,24 +15,47 @@ export function shown(value: unknown): string {
   return text.length > LONGEST ? `${text.slice(0, LONGEST)} …` : text;
 }
 
+interface MetadataProps {
+  /** The microservice of this device that has finished the kanban. With it, a click on a number draws its curve. */
+  service?: string | undefined;
+  metadata: Record<string, unknown>;
+}
+
 /** Metadata alone. References to payloads are shown with the files. */
-export function Metadata({ metadata }: { metadata: Record<string, unknown> }) {
+export function Metadata({ service, metadata }: MetadataProps) {
   const rest = Object.fromEntries(Object.entries(metadata).filter(([key]) => key !== PAYLOADS));
   return (
     <dl className="content">
-      <MetadataRows metadata={rest} />
+      <MetadataRows service={service} metadata={rest} />
     </dl>
   );
 }
 
-function MetadataRows({ metadata }: { metadata: Record<string, unknown> }) {
+function MetadataRows({ service, metadata }: MetadataProps) {
+  const words = useWords();
+  const [drawn, draw] = useState("");
   const { rows, more } = rowsOf(metadata);
   return (
     <>
-      {rows.map(({ path, name, value, depth }) => (
+      {rows.map(({ path, keys, name, value, depth }) => (
         <div key={path}>
           <dt style={{ paddingLeft: depth * 12 }}>{name}</dt>
-          <dd>{value === undefined ? "" : shown(value)}</dd>
+          {service && typeof value === "number" ? (
+            <dd>
+              <button type="button" className="link" title={words.screen.curveOf(name)} aria-expanded={drawn === path} onClick={() => draw(drawn === path ? "" : path)}>
+                {shown(value)}
+              </button>
+            </dd>
+          ) : (
+            <dd>{value === undefined ? "" : shown(value)}</dd>
+          )}
+          {service && drawn === path && (
+            <dd className="of-number">
+              <Suspense fallback={words.loading}>
+                <NumberCurve service={service} keys={keys} />
+              </Suspense>
+            </dd>
+          )}
         </div>
       ))}
       {more && (
@@ -42,11 +69,11 @@ function MetadataRows({ metadata }: { metadata: Record<string, unknown> }) {
 }
 
 /** What a kanban carries. All of it comes from users' programs, so it is shown as text and as nothing else. */
-export function Content({ id, metadata, files = [], bad = "" }: { id: string; metadata: Record<string, unknown>; files?: readonly string[]; bad?: string }) {
+export function Content({ id, service, metadata, files = [], bad = "" }: MetadataProps & { id: string; files?: readonly string[]; bad?: string }) {
   const words = useWords();
   return (
     <dl className="content">
-      <MetadataRows metadata={metadata} />
+      <MetadataRows service={service} metadata={metadata} />
       {files.length > 0 && (
         <div>
           <dt>{words.files}</dt>

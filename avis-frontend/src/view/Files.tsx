@@ -6,7 +6,7 @@ import { useLast } from "./useLast";
 
 const MOST = 20;
 
-/** The files of a kanban: pictures as pictures, others with their size, and a word where there is nothing to show. */
+/** The files of a kanban: pictures as pictures, video and sound with a player, others with their size, and a word where there is nothing to show. */
 export function Files({ files }: { files: readonly { name: string; link: string }[] }) {
   const words = useWords();
   return (
@@ -54,6 +54,8 @@ function File(file: { name: string; link: string }) {
   }
   return (
     <li>
+      {value.type.startsWith("video/") && <video src={link} controls preload="none" aria-label={name} />}
+      {value.type.startsWith("audio/") && <audio src={link} controls preload="none" aria-label={name} />}
       <a className="link" href={link} download={name} title={words.download}>
         {name}
       </a>

@@ -1,4 +1,4 @@
-import { useEffect, useRef } from "react";
+import { useEffect, useLayoutEffect, useRef } from "react";
 import { shownWorker } from "../api/address";
 import type { Answer } from "../model/answer";
 import { useWords } from "../words";
@@ -22,8 +22,15 @@ interface HeaderProps {
   children: React.ReactNode;
 }
 
-/** Characters that fit the header of a small screen in its full size. */
-const LONG = 66;
+/** Gives the sentence the largest letters with which none of it is cut off. */
+function fit(heading: HTMLElement | null) {
+  const sentence = heading?.querySelector("[role=status]");
+  if (!heading || !sentence) return;
+  for (const size of ["full", "small", "lines"]) {
+    heading.dataset.fit = size;
+    if (sentence.scrollWidth <= sentence.clientWidth && sentence.scrollHeight <= sentence.clientHeight + 4) return;
+  }
+}
 
 const addressAbout = (about: NonNullable<Answer["about"]>) =>
   typeof about === "string" ? { parked: toParked, disk: toDisk, fleet: toFleet }[about] : (about.cycle ? toCycle : toService)(about.service);
@@ -51,13 +58,28 @@ export function Header({ answer, page, master, onlyManages, parked, search, setS
     window.addEventListener("keydown", onKey);
     return () => window.removeEventListener("keydown", onKey);
   }, [page]);
+  const heading = useRef<HTMLHeadingElement>(null);
+  // Figures have one width, so the rate may change without a new measurement.
+  const shape = `${answer.strong} ${answer.quiet}`.replace(/\d/g, "0");
+  useLayoutEffect(() => {
+    const again = () => fit(heading.current);
+    again();
+    // The header has the width of the page, also where a wall screen zooms it.
+    let width = heading.current?.clientWidth;
+    const observer = new ResizeObserver(() => {
+      if (width !== heading.current?.clientWidth) requestAnimationFrame(again);
+      width = heading.current?.clientWidth;
+    });
+    if (heading.current) observer.observe(heading.current);
+    return () => observer.disconnect();
+  }, [shape]);
   const leads = answer.about && addressAbout(answer.about);
   const worker = shownWorker();
   const strong = <b>{answer.strong}</b>;
   const quiet = <span className="quiet">{answer.quiet}</span>;
   return (
     <header className="top">
-      <h1 className={answer.strong.length > LONG ? `${answer.tone} long` : answer.tone}>
+      <h1 ref={heading} className={answer.tone}>
         {worker && <span className="shown-worker">{worker}</span>}
         <Icon mark={markOf[answer.tone]} />
         <span role="status" aria-live={spoken} title={`${answer.strong} ${answer.quiet}`.trim()}>

@@ -1,5 +1,6 @@
 import { memo, useState } from "react";
 import type { WrittenLine } from "../api/records";
+import { printedOf } from "../model/printed";
 import { piecesOf } from "../model/readable";
 import { useWords } from "../words";
 import { Icon } from "./Icon";
@@ -21,7 +22,9 @@ export const Line = memo(function Line({ line, wanted, leads, hit }: LineProps) 
   const { id, at, service, number, level, text } = line;
   const { exact, stamp, bytes } = words.format;
   const time = Date.parse(at);
-  const { pieces, cut } = piecesOf(text, wanted, whole);
+  const plain = printedOf(text)?.text;
+  // A search may have found the JSON itself.
+  const { pieces, cut } = piecesOf(plain?.toLowerCase().includes(wanted.toLowerCase()) ? plain : text, wanted, whole);
   return (
     <div role="listitem" id={lineOf(id)} className={`line ${level}`} aria-current={hit ? "true" : undefined}>
       <a href={leads(id)} tabIndex={-1}>

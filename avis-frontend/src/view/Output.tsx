@@ -1,5 +1,6 @@
 import { useLayoutEffect, useRef, useState } from "react";
 import * as calls from "../api/calls";
+import { withoutJson } from "../model/printed";
 import { readable } from "../model/readable";
 import { useWords } from "../words";
 import { NoNews } from "./NoNews";
@@ -18,7 +19,7 @@ const NEAR = 24;
 export function Output({ service, numbers }: { service: string; numbers: readonly number[] }) {
   const words = useWords();
   const [chosen, choose] = useState(numbers[0] ?? 1);
-  const { value, failure, heard } = useAsked(`output ${service} ${chosen}`, () => printed(service, chosen), EVERY);
+  const { value, failure, heard } = useAsked(`output ${service} ${chosen}`, () => printed(service, chosen, words.format.when), EVERY);
   const text = useRef<HTMLPreElement>(null);
   /** What somebody reads who has scrolled up: newer lines would push it away. */
   const [read, keep] = useState<string | null>(null);
@@ -88,9 +89,9 @@ export function Output({ service, numbers }: { service: string; numbers: readonl
 }
 
 /** One that has not run yet has printed nothing either. */
-async function printed(service: string, number: number): Promise<string> {
+async function printed(service: string, number: number, when: (at: number) => string): Promise<string> {
   try {
-    return readable(await calls.output(service, number, LINES)).trimEnd();
+    return readable(withoutJson(await calls.output(service, number, LINES), when)).trimEnd();
   } catch (failure) {
     if (failure instanceof calls.CallFailed && failure.status === 404) return "";
     throw failure;

@@ -50,10 +50,11 @@ function Queue({ service, services, live, node, changes }: QueueProps) {
   const { count } = words.format;
   const { name } = service;
   const { value, failure, heard } = useWaiting(name, services, live);
-  const waited = (since: string) => words.format.span(live.at - Date.parse(since));
+  const waited = (since: string) => words.format.lasting(live.at - Date.parse(since));
   // A count is some seconds old, so a few that the log does not have are no news.
   const missing = value && (value.missing > 2 || value.kanban.length === 0) ? value.missing : 0;
-  const [first] = missing > 0 ? [] : (value?.kanban ?? []);
+  const headless = value?.headFound === false && value.kanban.length > 0;
+  const [first] = missing > 0 || headless ? [] : (value?.kanban ?? []);
   useTell(answerOf(name, node, first && waited(first.since), words));
   const inHand = first ? busyCopies(service, node.counts.lines) : 0;
   return (
@@ -64,7 +65,7 @@ function Queue({ service, services, live, node, changes }: QueueProps) {
         {!value && !failure && Boolean(node.counts.waiting) && <p className="quiet">{words.loading}</p>}
         {value && value.kanban.length > 0 && (
           <p className="head quiet">
-            <span>{words.queue.inOrder}</span>
+            <span>{headless ? words.queue.headless : words.queue.inOrder}</span>
             <span>{words.queue.waits}</span>
           </p>
         )}
@@ -115,7 +116,7 @@ function Row({ kanban, inHand, waited }: { kanban: LoggedKanban; inHand: boolean
         {open && (
           <div className="inside">
             {fileList.length > 0 && <KanbanFiles id={id} />}
-            <Content id={id} metadata={metadata} bad={bad} />
+            <Content id={id} service={service} metadata={metadata} bad={bad} />
             <a className="link" href={toFlow(flow, id)}>
               {words.openFlow}
             </a>

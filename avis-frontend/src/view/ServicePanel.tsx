@@ -13,6 +13,7 @@ import { inTrouble, stateOf, takesKanban } from "../model/state";
 import { useWords } from "../words";
 import { CycleCause, CycleState } from "./CycleState";
 import { Icon } from "./Icon";
+import { LatestKanban } from "./LatestKanban";
 import { LatestPicture } from "./LatestPicture";
 import { LiveVideo } from "./LiveVideo";
 import { Output } from "./Output";
@@ -99,6 +100,7 @@ export function ServicePanel({ id, services, graph, live }: ServicePanelProps) {
       <ServiceCurve service={id} />
       {service.instances.length > 1 && <Instances service={service} live={live} node={node} />}
       <LatestPicture service={id} />
+      <LatestKanban key={`kanban ${id}`} service={id} />
       <Output key={id} service={id} numbers={[...new Set(service.instances.map(({ number }) => number))]} />
       <Ways graph={graph} live={live} id={id} />
       <Part title={words.kanban}>

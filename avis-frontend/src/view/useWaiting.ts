@@ -1,4 +1,6 @@
-import type { Service } from "../api/records";
+import { useRef } from "react";
+import { parked } from "../api/calls";
+import type { Parked, Service } from "../api/records";
 import { waiting } from "../api/waiting";
 import type { Live } from "../model/live";
 import { waitingQuery } from "../model/waiting";
@@ -10,6 +12,12 @@ const EVERY = 5_000;
 /** What waits for a microservice, kept up to date. It asks at once when the queue fills or empties. */
 export function useWaiting(name: string, services: readonly Service[], live: Live) {
   const counts = live.nodes.get(name)?.counts;
-  const ask = async () => (counts?.waiting ? waiting(name, waitingQuery(name, services, counts.lines, live.at)) : undefined);
+  const dead = useRef({ count: 0, all: [] as Parked[] });
+  const ask = async () => {
+    if (!counts?.waiting) return undefined;
+    // To read `dead` is costly, so it is read again only when its count has changed.
+    if (dead.current.count !== live.facts.dead) dead.current = { count: live.facts.dead, all: live.facts.dead > 0 ? await parked("dead") : [] };
+    return waiting(name, waitingQuery(name, services, counts.lines, live.at, dead.current.all));
+  };
   return useAsked(`waiting ${name} ${Boolean(counts?.waiting)}`, ask, EVERY);
 }

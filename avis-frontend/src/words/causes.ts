@@ -32,6 +32,7 @@ export const CAUSES: Readonly<Record<string, string>> = {
   "image-refused": "レジストリがイメージの取得を拒否しました。",
   "pull-secret-missing": "イメージを取得するための Secret がありません。",
   "registry-unreachable": "レジストリが応答しません。",
+  "rule-not-run": "ルールですが、status-kanban が実行していません。",
   "image-name-invalid": "イメージ名に誤りがあります。",
   "image-not-pulled": "イメージを取得できません。",
   "no-node-cpu": "CPU に空きのあるノードがありません。",

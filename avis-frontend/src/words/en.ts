@@ -8,6 +8,7 @@ import { historyInEnglish } from "./history";
 import { picksInEnglish } from "./picks";
 import { queueInEnglish } from "./queue";
 import { rolloutInEnglish } from "./rollout";
+import { screenInEnglish } from "./screen";
 import { signInInEnglish } from "./signin";
 import type { Words } from "./words";
 
@@ -203,6 +204,7 @@ export const en: Words = {
   cycle: cycleInEnglish,
   fleet: fleetInEnglish,
   rollout: rolloutInEnglish,
+  screen: screenInEnglish,
   history: historyInEnglish,
 
   device: "Device",

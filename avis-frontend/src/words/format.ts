@@ -5,6 +5,8 @@ export interface Format {
   short: (value: number) => string;
   /** 0.012, 9.9, 120: a figure that is compared with another one. */
   amount: (value: number) => string;
+  /** 190.24, 0.000012, 123,457: what a sensor has measured, with 5 digits or all before the point. */
+  measure: (value: number) => string;
   /** Kanban a second, so coarse that it does not waver. */
   rate: (value: number) => string;
   /** 14:07, or the day where that is further away: there is little room in a box. */
@@ -19,9 +21,11 @@ export interface Format {
   exact: (at: number) => string;
   /** Day and time, with seconds. */
   stamp: (at: number) => string;
-  /** 40 s, 3 min, 2 h, 5 d */
+  /** 40 s, 3 min, 2 h, 5 d: an age or an estimate, rounded down. */
   span: (milliseconds: number) => string;
-  /** 0.06 ms, 142 ms, 1.4 s, and longer ones as `span` has them */
+  /** 40 s, 2 min 30 s, 14 min, 2 h 5 min: a length of time that was measured. */
+  lasting: (milliseconds: number) => string;
+  /** 0.06 ms, 142 ms, 1.4 s, and longer ones as `lasting` has them */
   time: (milliseconds: number) => string;
   bytes: (value: number) => string;
 }
@@ -46,6 +50,7 @@ export function formatOf(language: string, units: { ms: string; s: string; min: 
   const coarse = numbers({ maximumFractionDigits: 1 });
   const fine = numbers({ maximumFractionDigits: 2 });
   const twoDigits = numbers({ maximumSignificantDigits: 2 });
+  const fiveDigits = numbers({ maximumSignificantDigits: 5 });
   const compact = numbers({ notation: "compact", maximumFractionDigits: 0 });
   /** A date that no calendar has, as a sender may write it, must not end the page. */
   const dates = (parts: Intl.DateTimeFormatOptions) => {
@@ -56,17 +61,23 @@ export function formatOf(language: string, units: { ms: string; s: string; min: 
   const seconds = dates({ hour: "2-digit", minute: "2-digit", second: "2-digit", hourCycle: "h23" });
   const exact = dates({ hour: "2-digit", minute: "2-digit", second: "2-digit", fractionalSecondDigits: 3, hourCycle: "h23" });
   const day = dates({ month: "short", day: "numeric" });
-  const span = (milliseconds: number) => {
+  const span = (milliseconds: number, withRest = false) => {
     const total = Math.max(0, Math.round(milliseconds / 1_000));
+    /** Below 10 of a unit, the rest is more than a tenth of the whole. */
+    const both = (amount: number, per: number, unit: string, smaller: string) => {
+      const [many, rest] = [Math.floor(amount / per), Math.floor(amount % per)];
+      return withRest && many < 10 && rest > 0 ? `${many} ${unit} ${rest} ${smaller}` : `${many} ${unit}`;
+    };
     if (total < 120) return `${total} ${units.s}`;
-    if (total < 120 * 60) return `${Math.floor(total / 60)} ${units.min}`;
-    if (total < 48 * 3_600) return `${Math.floor(total / 3_600)} ${units.h}`;
-    return `${Math.floor(total / 86_400)} ${units.d}`;
+    if (total < 120 * 60) return both(total, 60, units.min, units.s);
+    if (total < 48 * 3_600) return both(total / 60, 60, units.h, units.min);
+    return both(total / 3_600, 24, units.d, units.h);
   };
   return {
     count: (value) => whole.format(value),
     short: (value) => (value < 10_000 ? whole : compact).format(value),
     amount: (value) => (value < 1 ? twoDigits : value < 100 ? coarse : whole).format(value),
+    measure: (value) => (Math.abs(value) < 10_000 ? fiveDigits : whole).format(value),
     rate: (value) => (value < 3 ? coarse.format(value) : whole.format(value)) + "/s",
     clock: (at, now) => (Math.abs(now - at) < NEAR ? clock : day).format(at),
     moment: (at) => `${day.format(at)} ${clock.format(at)}`,
@@ -74,11 +85,12 @@ export function formatOf(language: string, units: { ms: string; s: string; min: 
     exact: (at) => exact.format(at),
     when: (at, now = Date.now()) => (Math.abs(now - at) < NEAR ? "" : `${day.format(at)} `) + seconds.format(at),
     stamp: (at) => `${day.format(at)} ${seconds.format(at)}`,
-    span,
+    span: (milliseconds) => span(milliseconds),
+    lasting: (milliseconds) => span(milliseconds, true),
     time: (milliseconds) => {
       if (milliseconds < 0.095) return `${fine.format(milliseconds)} ${units.ms}`;
       if (milliseconds < 999.5) return `${(milliseconds < 9.95 ? coarse : whole).format(milliseconds)} ${units.ms}`;
-      return milliseconds < 9_950 ? `${coarse.format(milliseconds / 1_000)} ${units.s}` : span(milliseconds);
+      return milliseconds < 9_950 ? `${coarse.format(milliseconds / 1_000)} ${units.s}` : span(milliseconds, true);
     },
     bytes: (value) => {
       if (value < 1_000) return `${value} B`;

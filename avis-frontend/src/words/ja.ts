@@ -8,6 +8,7 @@ import { historyInJapanese } from "./history";
 import { picksInJapanese } from "./picks";
 import { queueInJapanese } from "./queue";
 import { rolloutInJapanese } from "./rollout";
+import { screenInJapanese } from "./screen";
 import { signInInJapanese } from "./signin";
 import type { Words } from "./words";
 
@@ -203,6 +204,7 @@ export const ja: Words = {
   cycle: cycleInJapanese,
   fleet: fleetInJapanese,
   rollout: rolloutInJapanese,
+  screen: screenInJapanese,
   history: historyInJapanese,
 
   device: "デバイス",

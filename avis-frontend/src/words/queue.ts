@@ -5,6 +5,7 @@ export interface QueueWords {
   firstFor: (span: string) => string;
   noneWaits: (service: string) => string;
   inOrder: string;
+  headless: string;
   waits: string;
   inHand: string;
   missing: (count: string) => string;
@@ -41,6 +42,7 @@ export const queueInEnglish: QueueWords = {
   firstFor: (span) => `The first has waited ${span}.`,
   noneWaits: (service) => `No kanban waits for ${service}.`,
   inOrder: "In order, the first at the top",
+  headless: "In order, but the first ones may be missing",
   waits: "waits",
   inHand: "being handled",
   missing: (count) => `${count} more ${count === "1" ? "was" : "were"} not found in the log, so they can't be shown.`,
@@ -77,6 +79,7 @@ export const queueInJapanese: QueueWords = {
   firstFor: (span) => `先頭は ${span}待っています`,
   noneWaits: (service) => `${service} を待つかんばんはありません`,
   inOrder: "到着順 (先頭が上)",
+  headless: "到着順 (先頭の数件は欠けている可能性があります)",
   waits: "待ち時間",
   inHand: "処理中",
   missing: (count) => `ほか ${count} 件はログに見つからないため、表示できません。`,

@@ -23,3 +23,8 @@ describe("times", () => {
     expect(format.stamp(Date.parse("9999-12-31T10:00:00Z"))).not.toContain("?");
   });
 });
+
+it("leaves no large rest out of a measured time", () => {
+  const { lasting, time } = formatOf("en", { ms: "ms", s: "s", min: "min", h: "h", d: "d" });
+  expect([time(150_000), ...[119, 180, 870, 9_000, 216_000].map((seconds) => lasting(seconds * 1_000))]).toEqual(["2 min 30 s", "119 s", "3 min", "14 min", "2 h 30 min", "2 d 12 h"]);
+});

@@ -9,6 +9,7 @@ import type { HistoryWords } from "./history";
 import type { PickWords } from "./picks";
 import type { QueueWords } from "./queue";
 import type { RolloutWords } from "./rollout";
+import type { ScreenWords } from "./screen";
 import type { SignInWords } from "./signin";
 
 export type Language = "en" | "ja";
@@ -207,6 +208,7 @@ export interface Words {
   cycle: CycleWords;
   fleet: FleetWords;
   rollout: RolloutWords;
+  screen: ScreenWords;
   history: HistoryWords;
 
   /** This device, with a page for each of the first three. */

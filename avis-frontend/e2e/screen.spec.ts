@@ -1,0 +1,187 @@
+import { expect, test, type Page } from "@playwright/test";
+import { accessible, inEveryLook, picture, send, token } from "./aion";
+
+const url = process.env.AION_URL ?? "";
+const port = Number(process.env.PAGE_PORT) + 1;
+const screen = `http://127.0.0.1:${port}/`;
+const authorized = () => ({ Authorization: `Bearer ${token()}` });
+const apply = (body: string) => fetch(`${url}/api/file`, { method: "PUT", body, headers: authorized() });
+const ask = async <T>(path: string) => (await (await fetch(`${url}/api/${path}`, { headers: authorized() })).json()) as T;
+const headline = (page: Page) => page.getByRole("heading", { level: 1 });
+const MINUTE = 60_000;
+
+/** Rules stand in for the machine, so that the test says what it measures. `replay` reports the past, as an OPC UA server does. */
+const PRESS = `
+  replay:
+    readyMade: {compute: {split: past, set: {bar: past.bar, oil: past.oil, machine: past.machine}}}
+    nextService: {default: [{name: press}]}
+  press:
+    readyMade: {compute: {key: "$exists(machine) ? 'past' : 'now'"}}
+    nextService: {now: [{name: too-high}], past: [{name: nowhere}]}
+  nowhere:
+    readyMade: {compute: {where: "false"}}
+  too-high:
+    readyMade: {alarm: {when: bar > 180, text: Pressure is above 180 bar}}
+  drive:
+    readyMade: {compute: {set: {turns: speed * 2}}}
+pages:
+  press-9:
+    port: ${port}
+    access: open
+    title: Press 9
+    show:
+      - {alarms: [too-high]}
+      - {curve: press.bar, label: Pressure, unit: bar, limit: 180}
+      - {curve: press.oil, label: Oil temperature, unit: °C, limit: 70}
+      - {value: press.order, label: Order}
+      - {value: drive.turns, label: Turns}
+      - {input: drive.speed, label: Speed, unit: /min}
+      - {button: Call maintenance, send: {drive: {lamp: true}}}
+`;
+
+let original = "";
+const measure = (bar: number) => send("press", 1, { bar, oil: 60.3, order: "<b>4711-020</b>", password: "not shown" });
+
+/** Values from `first` to `last` minutes ago. */
+async function replay(first: number, last: number, every: number) {
+  const past = Array.from({ length: (first - last) / every }, (_, step) => ({
+    bar: 150 + 8 * Math.sin(step / 40) + 4 * (step % 2),
+    oil: 58 + Math.sin(step / 90),
+    machine: { history: true, time: new Date(Date.now() - (first - step * every) * MINUTE).toISOString() },
+  }));
+  await send("replay", 1, { past });
+}
+
+test.beforeAll(async () => {
+  original = await (await fetch(`${url}/api/file`, { headers: authorized() })).text();
+  const applied = await apply(original + PRESS);
+  expect(applied.status, await applied.text()).toBe(200);
+  await expect(async () => {
+    await measure(150);
+    expect((await ask<{ points?: unknown[] }>("curve?service=press&field=bar")).points?.length).toBeGreaterThan(0);
+  }).toPass();
+  await replay(7 * 24 * 60, 80, 10);
+  await replay(60, 38, 1 / 24);
+  await replay(35, 0, 1 / 24);
+});
+
+test.afterAll(async () => {
+  await apply(original);
+});
+
+test("draws a curve of 7 days, and shows only what `show` names", async ({ page }) => {
+  await expect.poll(async () => (await ask<{ points: unknown[] }>("curve?service=press&field=bar&span=604800000")).points.length).toBeGreaterThan(1_000);
+  const frames: string[] = [];
+  page.on("websocket", (socket) => socket.on("framereceived", ({ payload }) => frames.push(payload.toString())));
+  const began = performance.now();
+  await page.goto(screen);
+  await Promise.all([page.waitForResponse(/field=bar&span=604800000/), page.getByRole("button", { name: "7 days" }).click()]);
+  await page.waitForFunction(() => document.querySelectorAll(".curve canvas").length === 2);
+  console.log(`from the address to a screen with two curves of 7 days: ${Math.round(performance.now() - began)} ms`);
+  await expect(page.getByRole("img", { name: /^Pressure: between 142(\.\d+)? and 16[12]/ })).toBeVisible();
+  await expect(headline(page)).toHaveText("No alarm.");
+  await expect(page.getByRole("definition").first()).toContainText("<b>4711-020</b>");
+  await expect(page.getByRole("definition").last()).toContainText("no value");
+  expect(frames.join()).not.toContain("not shown");
+  expect((await page.request.post(`${screen}aion/send/drive`, { data: { metadata: { speed: 9_999 } } })).status()).toBe(403);
+});
+
+test("a control says whether its write arrived, without a mouse", async ({ page }) => {
+  await page.goto(screen);
+  const [speed, lamp] = [page.getByRole("status").first(), page.getByRole("status").last()];
+  await page.getByRole("textbox", { name: "Speed" }).pressSequentially("1,500\n");
+  await expect(speed).toHaveText("Type a number, without separators.");
+  await page.getByRole("textbox", { name: "Speed" }).fill("９００");
+  await page.keyboard.press("Enter");
+  await expect(speed).toHaveText(/^Written at \d\d:\d\d:\d\d$/);
+  await expect(page.getByRole("definition").last()).toContainText("1,800");
+  for (const key of ["Tab", "Tab", "Enter"]) await page.keyboard.press(key);
+  await expect(lamp).toHaveText(/^Refused at .*speed/);
+  const [refused] = (await ask<{ id: string; service: string }[]>("dead")).filter(({ service }) => service === "drive");
+  await fetch(`${url}/api/dead/${refused?.id}`, { method: "DELETE", headers: authorized() });
+});
+
+test("without a connection no value is current, and no control is on", async ({ page }) => {
+  let [connected, cut] = [true, () => Promise.resolve()];
+  await page.routeWebSocket("**/aion/socket", (route) => {
+    cut = () => route.close();
+    if (connected) route.connectToServer();
+    else void cut();
+  });
+  await measure(150);
+  await page.goto(screen);
+  await expect(page.getByRole("button", { name: "Call maintenance" })).toBeEnabled();
+  connected = false;
+  await cut();
+  await expect(headline(page)).toContainText("There is no connection at the moment.");
+  await expect(page.getByRole("button", { name: "Call maintenance" })).toBeDisabled();
+  await expect(page.locator(".value.stale")).toHaveText([/\d s old$/, /\d s old$/]);
+});
+
+test("an alarm takes the headline of the screen and of AION's page, and all screens learn that it was seen", async ({ page, context }) => {
+  await page.goto("./");
+  const [one, other] = [await context.newPage(), await context.newPage()];
+  await Promise.all([one.goto(screen), other.goto(screen)]);
+  await measure(190.2);
+  await expect(headline(page)).toContainText("Pressure is above 180 bar.");
+  await expect(headline(one)).toHaveText(/^Pressure is above 180 bar since \d\d:\d\d, for \d+ s\.$/);
+  await one.getByRole("button", { name: "Seen" }).press("Enter");
+  await expect(headline(other)).toContainText(/Seen at \d\d:\d\d\./);
+  await measure(150);
+  await expect(headline(other)).toHaveText("No alarm.");
+});
+
+inEveryLook("the screen looks right", async (page, pictured) => {
+  if (page.url() !== screen) await page.goto(screen);
+  await expect(async () => {
+    await measure(190.2);
+    await expect(page.locator(".value.alarm")).toContainText("190.2", { timeout: 3_000 });
+  }).toPass();
+  await expect(page.locator(".curve canvas")).toHaveCount(2);
+  if (pictured) await picture(page, "screen");
+  await accessible(page);
+});
+
+test("a click on a number in AION's page draws its curve", async ({ page }) => {
+  await measure(151);
+  await page.goto("./#service/press");
+  await page.getByTitle("Curve of bar").click();
+  await page.getByRole("button", { name: "7 days" }).click();
+  await expect(page.getByRole("img", { name: /^bar: between 142(\.\d+)? and 190.2/ })).toBeVisible();
+  await accessible(page);
+  // No screen has this one, so it comes from the log.
+  await page.goto("./#service/drive");
+  await page.getByTitle("Curve of turns").press("Enter");
+  await expect(page.getByRole("img", { name: "turns: between 1,800 and 1,800" })).toBeVisible();
+});
+
+test("a control is off while its microservice is down, and a page that can't be served is in the headline", async ({ page, context }) => {
+  await page.goto(screen);
+  await expect(page).toHaveTitle("Press 9");
+  const more = `      - {button: Read label, send: {broken: {now: true}}}\n  wall: {folder: missing, port: ${port + 1}}\n`;
+  expect((await apply(`${original}  broken: {startup: yes, always: yes, command: [sh, -c, exit 1]}${PRESS}${more}`)).status).toBe(200);
+  await expect(page.getByRole("status").last()).toHaveText("broken is away.");
+  await expect(page.getByRole("button", { name: "Read label" })).toBeDisabled();
+
+  const own = await context.newPage();
+  await own.goto("./");
+  const sentence = own.getByRole("status").first();
+  await expect(sentence).toContainText(/The page wall can't be served\. Its folder .*missing does not exist/);
+  for (const width of [1280, 800]) {
+    await own.setViewportSize({ width, height: 800 });
+    await expect.poll(() => sentence.evaluate((text) => text.scrollWidth <= text.clientWidth && text.scrollHeight <= text.clientHeight + 4), "none of it is cut off").toBe(true);
+  }
+});
+
+test("seven windows of AION's page all load and stay live", async ({ context }) => {
+  const windows = [];
+  for (let count = 0; count < 7; count++) {
+    const page = await context.newPage();
+    await page.goto("./#service/press");
+    await expect(page.getByTitle("Curve of bar")).toBeVisible();
+    windows.push(page);
+  }
+  await measure(190.2);
+  for (const page of windows) await expect(headline(page)).toContainText("Pressure is above 180 bar.");
+  await measure(150);
+});

@@ -1,0 +1,51 @@
+const MESSAGE = ["message", "msg"];
+const TIME = ["time", "timestamp", "@timestamp", "ts"];
+const LEVEL = ["level", "severity", "log.level"];
+/** AION's clients add them to each line, and the page says them beside it. */
+const KNOWN = ["service", "number"];
+
+/** A line of a log in JSON, taken apart. */
+export interface Printed {
+  /** Null where it has no date that the page can read. */
+  at: number | null;
+  level: string;
+  /** The message, and then the other fields as `name=value`. */
+  text: string;
+}
+
+/** Keeps a number as it was written where the browser can, because JSON.parse rounds long ones. */
+const exactly = (_name: string, value: unknown, context?: { source?: string }) => (typeof value === "number" && !Number.isSafeInteger(value) && Number.isInteger(value) ? (context?.source ?? value) : value);
+
+/** Null for any other line, also for JSON without a message. */
+export function printedOf(line: string): Printed | null {
+  if (!line.startsWith("{")) return null;
+  let fields: Record<string, unknown>;
+  try {
+    fields = JSON.parse(line, exactly) as Record<string, unknown>;
+  } catch {
+    return null;
+  }
+  const rest = new Map(Object.entries(fields));
+  const take = (names: readonly string[], fits: (value: string) => boolean = () => true) => {
+    const name = names.find((one) => typeof fields[one] === "string" && fits(fields[one]));
+    if (name) rest.delete(name);
+    return name ? String(fields[name]) : null;
+  };
+  const message = take(MESSAGE);
+  if (message === null) return null;
+  const time = take(TIME, (value) => /^\d{4}-/.test(value) && !Number.isNaN(Date.parse(value)));
+  const level = take(LEVEL) ?? "";
+  if (KNOWN.every((name) => rest.has(name))) KNOWN.forEach((name) => rest.delete(name));
+  const others = [...rest].map(([name, value]) => ` ${name}=${typeof value === "string" ? value : JSON.stringify(value)}`);
+  return { at: time ? Date.parse(time) : null, level, text: message + (others.length > 0 ? " " : "") + others.join("") };
+}
+
+/** Output with each line of JSON as time, level and text. */
+export const withoutJson = (output: string, when: (at: number) => string) =>
+  output
+    .split("\n")
+    .map((line) => {
+      const printed = printedOf(line);
+      return printed ? [printed.at !== null && when(printed.at), printed.level, printed.text].filter(Boolean).join(" ") : line;
+    })
+    .join("\n");

@@ -1,0 +1,24 @@
+import { expect, it } from "vitest";
+import { en } from "../words/en";
+import { columnsOf, curveOfKanban, gapsOf, rangeOf } from "./curve";
+import { shownValue, typedNumber } from "./screen";
+
+it("shows a value as it is, and rounds only decimals", () => {
+  const shown = ["340123450000000017", "190.23750000000001", "123456.78", "0.000012", '"007"', "true", "null", "[1,2]"].map((json) => shownValue(json, undefined, en));
+  expect(shown).toEqual(["340,123,450,000,000,017", "190.24", "123,457", "0.000012", "007", "on", null, "[1,2]"]);
+  expect([shownValue("190", 1, en), shownValue("190.26", 1, en)]).toEqual(["190.0", "190.3"]);
+});
+
+it("takes a typed number only if it has one meaning and is within the limits", () => {
+  const typed = ["900", " ９００ ", "1,5", "0,125", "1,500", "1501", "-1", "", "9e2", "1.2.3"].map((text) => typedNumber(text, "0", "1500"));
+  expect(typed).toEqual(["900", "900", "1.5", "0.125", null, null, null, null, null, null]);
+  expect(typedNumber("-340123450000000017", "", "")).toBe("-340123450000000017");
+});
+
+it("draws no line through a gap in the kanban, and passes over what is no number", () => {
+  const kanban = [63, 62, 3, 2, 1, 0].map((second) => ({ at: new Date(second * 1_000).toISOString(), metadata: { oil: second === 0 ? null : { bar: second } } }));
+  const curve = curveOfKanban(kanban, ["oil", "bar"]);
+  expect(columnsOf(curve)[3]).toEqual([1, 2, 3, null, 62, 63]);
+  expect(gapsOf(curve)).toEqual([{ from: 3_000, to: 62_000 }]);
+  expect(rangeOf(curve, 180)).toEqual([0, 190]);
+});

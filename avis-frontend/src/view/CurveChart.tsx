@@ -1,0 +1,129 @@
+import type { Curve } from "@aion/page";
+import { useEffect, useRef, useState } from "react";
+import UPlot from "uplot";
+import "uplot/dist/uPlot.min.css";
+import "../curve.css";
+import { columnsOf, extremesOf, gapsOf, HOUR, rangeOf } from "../model/curve";
+import { useWords, type Words } from "../words";
+import { useMedia } from "./useMedia";
+import { useSize } from "./useSize";
+
+interface CurveChartProps {
+  /** Missing while it loads. */
+  curve: Curve | undefined;
+  label: string;
+  limit?: number | undefined;
+  withTimes: boolean;
+}
+
+/** The mean as a line, on a band from the least to the most value. A gap in the values is a gap in both. */
+export default function CurveChart({ curve, label, limit, withTimes }: CurveChartProps) {
+  const words = useWords();
+  const { frame, width, height } = useSize();
+  const plot = useRef<HTMLDivElement>(null);
+  const [pointed, point] = useState<number | null>(null);
+  // A canvas does not follow the colours of CSS by itself.
+  const dark = useMedia("(prefers-color-scheme: dark)");
+  useEffect(() => {
+    if (!plot.current || !curve?.points.length || width === 0) return;
+    const options = optionsOf(curve, limit, withTimes, getComputedStyle(plot.current), words);
+    const setCursor = ({ cursor, data }: UPlot) => point(data[0][cursor.idx ?? -1] ?? null);
+    const chart = new UPlot({ ...options, width, height, hooks: { ...options.hooks, setCursor: [setCursor] } }, columnsOf(curve), plot.current);
+    return () => chart.destroy();
+  }, [curve, limit, withTimes, width, height, dark, words]);
+
+  const { measure, when } = words.format;
+  const at = curve?.points.find((one) => one.at === pointed);
+  const extremes = curve && extremesOf(curve);
+  const summary = !curve ? words.loading : extremes ? words.screen.between(measure(extremes.min), measure(extremes.max)) : words.screen.noValues;
+  return (
+    <div ref={frame} className="curve" role="img" aria-label={`${label}: ${summary}`}>
+      <div ref={plot} className="plot" />
+      {!extremes && <p>{summary}</p>}
+      {at && (
+        <p>
+          {when(at.at)}: {measure(at.mean)} {at.max > at.min && `(${words.screen.range(measure(at.min), measure(at.max))})`}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function optionsOf(curve: Curve, limit: number | undefined, withTimes: boolean, style: CSSStyleDeclaration, { format, screen }: Words): Omit<UPlot.Options, "width" | "height"> {
+  const colour = (token: string) => style.getPropertyValue(token);
+  const size = parseFloat(style.fontSize);
+  const font = `${size}px ${style.fontFamily}`;
+  const span = curve.to - curve.from;
+  const [low, high] = rangeOf(curve, limit);
+  // The limit's label takes the place of one that it would cover.
+  const marks = [low, high].filter((mark) => limit === undefined || Math.abs(mark - limit) > (high - low) / 6).concat(limit ?? []);
+  const axis = { font, stroke: colour("--ink-2"), grid: { show: false }, ticks: { show: false } };
+  const edge = { stroke: "transparent", points: { show: false } };
+  const time = span > 24 * HOUR ? format.moment : span < HOUR / 6 ? format.seconds : (at: number) => format.clock(at, at);
+  return {
+    padding: [size * 1.6, 0, withTimes ? 0 : size, size * (span > 24 * HOUR ? 3.5 : 2.2)],
+    legend: { show: false },
+    cursor: { y: false, drag: { x: false, y: false }, points: { show: false } },
+    scales: { x: { time: false, range: [curve.from, curve.to] }, y: { range: [low, high] } },
+    axes: [
+      {
+        ...axis,
+        show: withTimes,
+        size: size * 2,
+        splits: ({ width }) => (width < size * 40 ? [0, 1] : [0, 0.25, 0.5, 0.75, 1]).map((part) => curve.from + part * span),
+        values: (_chart, splits) => splits.map((at) => (Math.abs(Date.now() - at) < Math.max(span / 100, 15_000) && at >= curve.to ? screen.now : time(at))),
+      },
+      { ...axis, side: 1, size: size * 6.5, splits: marks, values: marks.map((mark) => (mark === limit ? screen.limit(format.measure(mark)) : format.measure(mark))) },
+    ],
+    series: [
+      {},
+      edge,
+      edge,
+      // A value between two gaps has no line, so it gets a dot.
+      { stroke: colour("--card"), width: 2, points: { show: false, size: 5, fill: colour("--card"), filter: ({ data }) => alone(data[3] ?? []) } },
+    ],
+    bands: [{ series: [1, 2], fill: `${colour("--card")}40` }],
+    hooks: { draw: [(chart) => drawMarks(chart, curve, limit, colour, (length) => screen.gap(format.lasting(length)), size, style.fontFamily)] },
+  };
+}
+
+const alone = (values: ArrayLike<number | null | undefined>) =>
+  Array.from(values).flatMap((value, at) => (typeof value === "number" && typeof values[at - 1] !== "number" && typeof values[at + 1] !== "number" ? [at] : []));
+
+/** The base line, the limit, what went beyond it, and how long the gaps are. */
+function drawMarks(chart: UPlot, curve: Curve, limit: number | undefined, colour: (token: string) => string, saysGap: (length: number) => string, size: number, family: string) {
+  const { ctx: canvas, bbox: box } = chart;
+  const pixel = UPlot.pxRatio;
+  const x = (at: number) => chart.valToPos(at, "x", true);
+  const y = (value: number) => chart.valToPos(value, "y", true);
+  const line = (height: number, token: string, dashes: number[]) => {
+    canvas.strokeStyle = colour(token);
+    canvas.lineWidth = pixel;
+    canvas.setLineDash(dashes.map((dash) => dash * pixel));
+    canvas.stroke(new Path2D(`M${box.left} ${Math.round(height) + pixel / 2}h${box.width}`));
+  };
+  canvas.save();
+  line(box.top + box.height, "--line", []);
+  if (limit !== undefined) {
+    line(y(limit), "--edge", [5, 4]);
+    canvas.fillStyle = colour("--bad");
+    const wide = Math.max(2 * pixel, x(curve.from + curve.step) - x(curve.from));
+    for (const { at, min, max } of curve.points.filter((one) => one.max > limit)) {
+      canvas.fillRect(x(at) - wide / 2, y(max) - pixel, wide, y(Math.max(min, limit)) - y(max) + 2 * pixel);
+    }
+  }
+  canvas.font = `${size * pixel}px ${family}`;
+  canvas.fillStyle = colour("--ink-2");
+  canvas.textAlign = "center";
+  canvas.textBaseline = "bottom";
+  let free = box.left;
+  for (const { from, to } of gapsOf(curve).filter((gap) => x(gap.to) - x(gap.from) > 20 * pixel)) {
+    const text = saysGap(to - from);
+    const half = canvas.measureText(text).width / 2;
+    const middle = Math.min(x((from + to) / 2), box.left + box.width - half);
+    if (middle - half < free) continue;
+    canvas.fillText(text, middle, box.top + box.height - 4 * pixel);
+    free = middle + half + size * pixel;
+  }
+  canvas.restore();
+}

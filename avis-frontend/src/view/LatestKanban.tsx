@@ -1,0 +1,22 @@
+import * as calls from "../api/calls";
+import { useWords } from "../words";
+import { Metadata } from "./Content";
+import { NoNews } from "./NoNews";
+import { Part } from "./Panel";
+import { useAsked } from "./useAsked";
+
+const EVERY = 2_000;
+
+/** The metadata of the newest kanban that a microservice has finished. Nothing where it has none. */
+export function LatestKanban({ service }: { service: string }) {
+  const words = useWords();
+  const { value, failure, heard } = useAsked(`latest ${service}`, () => calls.finishedBy(service, 1), EVERY);
+  const [kanban] = value ?? [];
+  if (!kanban || Object.keys(kanban.metadata).length === 0) return null;
+  return (
+    <Part title={words.latestKanban} beside={kanban.at && words.format.when(Date.parse(kanban.at))}>
+      <Metadata service={service} metadata={kanban.metadata} />
+      <NoNews failure={failure} heard={heard} />
+    </Part>
+  );
+}
