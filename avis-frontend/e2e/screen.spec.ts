@@ -40,7 +40,7 @@ pages:
 `;
 
 let original = "";
-const measure = (bar: number) => send("press", 1, { bar, oil: 60.3, order: "<b>4711-020</b>", password: "not shown" });
+const measure = (bar: number, order = "4711-020") => send("press", 1, { bar, oil: 60.3, order, password: "not shown" });
 
 /** Values from `first` to `last` minutes ago. */
 async function replay(first: number, last: number, every: number) {
@@ -71,6 +71,7 @@ test.afterAll(async () => {
 
 test("draws a curve of 7 days, and shows only what `show` names", async ({ page }) => {
   await expect.poll(async () => (await ask<{ points: unknown[] }>("curve?service=press&field=bar&span=604800000")).points.length).toBeGreaterThan(1_000);
+  await measure(150, "<b>4711-020</b>");
   const frames: string[] = [];
   page.on("websocket", (socket) => socket.on("framereceived", ({ payload }) => frames.push(payload.toString())));
   const began = performance.now();

@@ -58,7 +58,8 @@ function optionsOf(curve: Curve, limit: number | undefined, withTimes: boolean, 
   // The limit's label takes the place of one that it would cover.
   const marks = [low, high].filter((mark) => limit === undefined || Math.abs(mark - limit) > (high - low) / 6).concat(limit ?? []);
   const axis = { font, stroke: colour("--ink-2"), grid: { show: false }, ticks: { show: false } };
-  const edge = { stroke: "transparent", points: { show: false } };
+  // Without a line of its own, a short peak in a long span is too thin to see.
+  const edge = { stroke: `${colour("--card")}80`, points: { show: false } };
   const time = span > 24 * HOUR ? format.moment : span < HOUR / 6 ? format.seconds : (at: number) => format.clock(at, at);
   return {
     padding: [size * 1.6, 0, withTimes ? 0 : size, size * (span > 24 * HOUR ? 3.5 : 2.2)],
@@ -69,7 +70,8 @@ function optionsOf(curve: Curve, limit: number | undefined, withTimes: boolean, 
       {
         ...axis,
         show: withTimes,
-        size: size * 2,
+        size: size * 2.2,
+        gap: size * 0.7,
         splits: ({ width }) => (width < size * 40 ? [0, 1] : [0, 0.25, 0.5, 0.75, 1]).map((part) => curve.from + part * span),
         values: (_chart, splits) => splits.map((at) => (Math.abs(Date.now() - at) < Math.max(span / 100, 15_000) && at >= curve.to ? screen.now : time(at))),
       },
