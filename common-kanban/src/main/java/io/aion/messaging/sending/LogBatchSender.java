@@ -5,6 +5,7 @@ import io.aion.messaging.connection.AckBatch;
 import io.aion.messaging.message.LogBatch;
 import io.aion.messaging.message.Target;
 import io.aion.topology.Names;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,9 +16,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Gathers the log's copies of kanban, and sends them as a {@link LogBatch}. A batch goes when it is full, or {@link
- * OutputSender#GATHER} after the batch before it. So a kanban after a pause is logged at once.
+ * #GATHER} after the batch before it. So a kanban after a pause is logged at once.
  */
 final class LogBatchSender implements AutoCloseable {
+
+    /** The board shows no difference. */
+    static final Duration GATHER = Duration.ofMillis(100);
 
     private static final Logger LOG = LoggerFactory.getLogger(LogBatchSender.class);
 
@@ -31,7 +35,7 @@ final class LogBatchSender implements AutoCloseable {
     private final Target target;
 
     private Batch open = new Batch();
-    private long lastSent = System.nanoTime() - OutputSender.GATHER.toNanos();
+    private long lastSent = System.nanoTime() - GATHER.toNanos();
     private boolean sending;
 
     private static final class Batch {
@@ -87,7 +91,7 @@ final class LogBatchSender implements AutoCloseable {
     /** Waits until the open batch is due, and takes it. Null if it is empty. */
     private synchronized @Nullable Batch next() {
         sending = !open.copies.isEmpty();
-        long due = lastSent + OutputSender.GATHER.toNanos();
+        long due = lastSent + GATHER.toNanos();
         try {
             while (sending && !open.hurried && !open.holds(1) && due - System.nanoTime() > 0) {
                 TimeUnit.NANOSECONDS.timedWait(this, due - System.nanoTime());

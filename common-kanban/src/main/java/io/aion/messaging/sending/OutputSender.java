@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OutputSender implements AutoCloseable {
 
-    /** In memory, the longest wait of a batch or a receipt for more kanban. The board shows no difference. */
-    public static final Duration GATHER = Duration.ofMillis(100);
+    /** In memory, the longest wait of a batch or a receipt for more kanban. */
+    public static final Duration GATHER = LogBatchSender.GATHER;
 
     /** In memory, a received kanban is acknowledged with its batch. So this is two batches and some more. */
     public static final int PREFETCH = 256;

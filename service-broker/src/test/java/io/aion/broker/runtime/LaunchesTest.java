@@ -79,9 +79,11 @@ class LaunchesTest {
 
     @Test
     void onlyAMicroserviceThatSendsOrReceivesInMemoryIsToldOfIt() {
-        assertThat(launch("microservices: {press: {command: [run], inMemory: yes}}", 1).environment())
+        assertThat(launch("microservices: {press: {command: [run], inMemory: yes}}", 1)
+                        .environment())
                 .containsEntry("AION_IN_MEMORY", "{\"default\":false}");
-        assertThat(launch("microservices: {press: {command: [run], fast: yes}}", 1).environment())
+        assertThat(launch("microservices: {press: {command: [run], fast: yes}}", 1)
+                        .environment())
                 .doesNotContainKey("AION_IN_MEMORY");
     }
 
