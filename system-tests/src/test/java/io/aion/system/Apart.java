@@ -65,6 +65,11 @@ final class Apart implements AutoCloseable {
         return new Part(name, folder, command, Map.of());
     }
 
+    /** Address of the virtual host, with its password. */
+    String amqp() {
+        return host.amqp();
+    }
+
     Part gateway() {
         return gateway;
     }
