@@ -1,0 +1,124 @@
+package io.aion.benchmarks;
+
+import io.aion.client.InstanceEnvironment;
+import io.aion.client.MicroserviceClient;
+import io.aion.kanban.Kanban;
+import io.aion.messaging.SenderSettings;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The three rules of {@code benchmarks/rules}, and three microservices in Java in their places, in turn. The board measures both:
+ * the median of the last hops to each, plus the mean time in its handler.
+ */
+final class RuleRate {
+
+    private static final int PER_SECOND = 1_000;
+    private static final int COUNT = PER_SECOND * Integer.getInteger("seconds", 5);
+    private static final int ROUNDS = Math.min(3, Integer.getInteger("rounds", 3));
+    private static final int WARM_UP = Math.min(1, Integer.getInteger("warmup", 1));
+    private static final List<String> STAGES = List.of("compute", "window", "alarm");
+
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final String amqp;
+    private final String api;
+    private final Map<String, Figures> figures = new HashMap<>();
+
+    RuleRate(String amqp, String api) {
+        this.amqp = amqp;
+        this.api = api;
+    }
+
+    void run() throws InterruptedException {
+        try (MicroserviceClient rules = client("rules");
+                MicroserviceClient java = client("java");
+                MicroserviceClient compute = client("java-compute");
+                MicroserviceClient window = client("java-window");
+                MicroserviceClient alarm = client("java-alarm")) {
+            compute.receive(work -> work.finish(work.kanban()));
+            window.receive(_ -> {});
+            alarm.receive(_ -> {});
+            for (int round = -WARM_UP; round < ROUNDS; round++) {
+                if (round == 0) {
+                    figures.clear();
+                }
+                round("rules", rules);
+                round("java", java);
+            }
+        }
+        System.out.printf("| offered %d/s, %d rounds of %d | rules | Java | ratio |%n", PER_SECOND, ROUNDS, COUNT);
+        System.out.println("|---|---|---|---|");
+        row("handled a second", "rate", "%.0f");
+        STAGES.forEach(stage -> row("hop and handler of " + stage + ", ms", stage, "%.2f"));
+    }
+
+    private void round(String side, MicroserviceClient source) throws InterruptedException {
+        Map<String, JsonNode> before = board();
+        long start = System.nanoTime();
+        for (int i = 0; i < COUNT; i++) {
+            LockSupport.parkNanos(start + i * (1_000_000_000L / PER_SECOND) - System.nanoTime());
+            var unused = source.send(Kanban.of(Map.of("raw", 12_000 + i % 10_000)));
+        }
+        BoundedWait.until(() -> handledAll(side, before), Duration.ofSeconds(60), side + " has handled all");
+        figures(side, "rate").add(COUNT * 1e9 / (System.nanoTime() - start));
+        Map<String, JsonNode> after = board();
+        for (String stage : STAGES) {
+            String name = side + "-" + stage;
+            double work = (number(after, name, "workMicros") - number(before, name, "workMicros")) / COUNT / 1_000;
+            figures(side, stage).add(number(after, name, "hopP50Ms") + work);
+        }
+    }
+
+    private boolean handledAll(String side, Map<String, JsonNode> before) {
+        Map<String, JsonNode> now = board();
+        return STAGES.stream()
+                .map(stage -> side + "-" + stage)
+                .allMatch(name -> number(now, name, "in") - number(before, name, "in") >= COUNT);
+    }
+
+    private void row(String label, String figure, String format) {
+        Figures rules = figures("rules", figure);
+        Figures java = figures("java", figure);
+        System.out.printf(
+                "| %s | %s | %s | %s |%n",
+                label, rules.text(format), java.text(format), rules.over(java).text("%.2f"));
+    }
+
+    private Figures figures(String side, String figure) {
+        return figures.computeIfAbsent(side + " " + figure, _ -> new Figures());
+    }
+
+    private static double number(Map<String, JsonNode> board, String service, String field) {
+        JsonNode line = board.get(service);
+        return line == null ? 0 : line.path(field).asDouble(0);
+    }
+
+    private Map<String, JsonNode> board() {
+        HttpRequest request =
+                HttpRequest.newBuilder(URI.create(api + "/api/board/glance")).build();
+        String body = http.sendAsync(request, HttpResponse.BodyHandlers.ofString())
+                .join()
+                .body();
+        Map<String, JsonNode> lines = new HashMap<>();
+        JsonMapper.shared()
+                .readTree(body)
+                .path("services")
+                .forEach(line -> lines.put(line.path("service").asString(), line));
+        return lines;
+    }
+
+    private MicroserviceClient client(String name) {
+        InstanceEnvironment environment = InstanceEnvironment.of(Map.of("SERVICE_NAME", name, "AION_AMQP_URL", amqp));
+        return MicroserviceClient.connect(environment, SenderSettings.DEFAULT, Clock.systemUTC());
+    }
+}
