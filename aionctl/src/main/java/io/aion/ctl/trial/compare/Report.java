@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Report implements Pipeline.Observer {
 
     /** What is finished so close to the end of the span may have its counterpart just behind it. */
-    private static final Duration UNDER_WAY = Duration.ofSeconds(1);
+    private static final Duration UNDER_WAY = Duration.ofSeconds(2);
 
     private final Wiring before;
     private final Wiring after;

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /** One instance of a rule. Its clock is the time at which its kanban were sent. */
 final class RuleStage implements Stage {
 
+    /** As live, the clock wakes a rule this much later, for a kanban that is still on its way. */
+    private static final long SLACK_MILLIS = 1_000;
+
     private final Instance instance;
     private final Rule rule;
     private @Nullable RuleRun run;
@@ -34,20 +37,20 @@ final class RuleStage implements Stage {
             run = new RuleRun(rule, now);
         }
         for (Finished one : kanban) {
-            advance(run, one.at(), results);
+            advance(run, one.at(), SLACK_MILLIS, results);
             try {
                 finish(run.receive(one.kanban(), one.time().toEpochMilli(), now), one, results);
             } catch (Refusal e) {
                 results.gaveUp(one, e.reason());
             }
         }
-        advance(run, until, results);
+        advance(run, until, last ? 0 : SLACK_MILLIS, results);
     }
 
     /** Step by step: to a schedule, a jump would be a device that slept. */
-    private void advance(RuleRun running, Instant until, Results results) {
+    private void advance(RuleRun running, Instant until, long slack, Results results) {
         long end = until.toEpochMilli();
-        while (running.nextTime().orElse(Long.MAX_VALUE) <= end) {
+        while (running.nextTime().orElse(Long.MAX_VALUE) <= end - slack) {
             now = Math.max(now, running.nextTime().orElseThrow());
             finish(running.advance(now), null, results);
         }
