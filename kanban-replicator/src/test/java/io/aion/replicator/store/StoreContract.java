@@ -193,7 +193,7 @@ abstract class StoreContract {
         assertThat(sweep(new RetentionLimits(Duration.ofDays(1), 10_000, half), clock))
                 .isBetween(490L, 510L);
         // Some engines count whole pages.
-        assertThat(store.extent().bytes()).isLessThan(half * 11 / 10);
+        assertThat(store.extent().bytes()).isLessThan(half * 11 / 10 + 4_096);
     }
 
     @Test
