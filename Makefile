@@ -70,7 +70,7 @@ docker-push: ## the same
 bundle: ## images, manifests and aionctl in one signed file, for machines without internet; SERVICES=, WITH=, PLATFORM=, KEY=, FILE=, READY_MADE=
 	@scripts/bundle make $(if $(SERVICES),--services "$(SERVICES)") $(if $(FILE),--file "$(FILE)") $(if $(KEY),--key "$(KEY)") $(if $(WITH),--with "$(WITH)") $(if $(PLATFORM),--platform "$(PLATFORM)") $(if $(READY_MADE),--ready-made "$(READY_MADE)")
 
-build-single: ## images, and the manifest of a cluster of one node; NAMESPACE=prj|default, WITH="ferretdb" and other parts
+build-single: ## images, and the manifest of a cluster of one node; NAMESPACE=prj|default, WITH="ferretdb" and other components
 	@scripts/k8s render single $(render_options)
 
 build-master: ## the same for the master of a cluster; HOST=node

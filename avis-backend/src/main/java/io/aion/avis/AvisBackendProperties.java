@@ -90,8 +90,8 @@ public record AvisBackendProperties(
     /**
      * Logs that others send over Fluentd's forward protocol.
      *
-     * @param address address of the port for logs of other senders. Loopback, because without a shared key nobody
-     *     is asked who they are
+     * @param address address of the port for logs of other senders. Loopback, because without a shared key anybody
+     *     who reaches the port can send lines
      * @param port port for logs of other senders. 24224, as Fluentd's; 0 chooses a free one
      * @param maxConnections most senders at once. 256: each container of an engine has a connection of its own
      * @param sharedKey what senders must know, as {@code shared_key} in their configuration. Empty: anyone may send
