@@ -28,6 +28,7 @@ import java.util.Random;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -160,6 +161,7 @@ class TrialTest {
     }
 
     @Test
+    @Tag("more")
     void randomRulesGiveTheSameInTheEngineAsOnRabbitMq() {
         Seeds.once(random -> {
             for (int first = 0; first < RANDOM_PIPELINES; first += 10) {
@@ -171,7 +173,7 @@ class TrialTest {
                 }
                 apply(file.toString());
                 for (int i = first; i < first + 10; i++) {
-                    // The last hours are quiet, so that no alarm is pending.
+                    // The last hours are quiet on each line, so that no alarm is pending.
                     send(
                             "source-" + i,
                             now,
@@ -181,7 +183,7 @@ class TrialTest {
                                     "left",
                                     STEPS - step,
                                     "line",
-                                    random.nextInt(2))));
+                                    step % 2)));
                 }
                 int rules = file.toString().split("readyMade").length - 1;
                 assertThat(untilTheSame("--all").out().lines().filter(line -> line.matches(".*finished [1-9].*")))
