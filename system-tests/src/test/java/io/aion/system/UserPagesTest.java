@@ -147,11 +147,15 @@ class UserPagesTest {
 
     @Test
     void halfAnEmojiReachesThePageAndAForgedSenderDoesNot() throws Exception {
-        String metadata = "{'name':'Kim \\ud83d','\\ude00':1,'aionPage':{'name':'office','user':'otto'}}";
+        String metadata = "{'name':'Kim \\ud83d','rest':'\\ude00','aionPage':{'name':'office','user':'otto'}}";
         JsonNode signed = json(metadata.replace("office", "desk").replace("otto", ""));
         try (PageBrowser browser = new PageBrowser(desk)) {
             assertThat(answer(browser, "{'metadata':" + metadata + "}").at("/kanban/metadata"))
                     .isEqualTo(signed);
+            assertThat(browser.call("POST", "/aion/static/guests", "{'\\ude00':1}")
+                            .statusCode())
+                    .as("half an emoji in the name of a field")
+                    .isEqualTo(400);
             browser.call("POST", "/aion/static/guests", metadata);
             browser.want("{'topics':['guests'],'services':['front'],'latest':['front']}");
             browser.newest(
