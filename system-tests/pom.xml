@@ -55,6 +55,12 @@
       <artifactId>protobuf-java</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Before aionctl, whose jar has a copy of these classes: the analysis of dependencies credits the first jar that has them. -->
+    <dependency>
+      <groupId>com.rabbitmq</groupId>
+      <artifactId>amqp-client</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The programs under test are started as they are shipped; named here so that they are built first. -->
     <dependency>
       <groupId>io.aion</groupId>
@@ -79,11 +85,6 @@
       <groupId>io.aion</groupId>
       <artifactId>host-watch</artifactId>
       <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.rabbitmq</groupId>
-      <artifactId>amqp-client</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
