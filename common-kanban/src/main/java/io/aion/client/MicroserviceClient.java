@@ -13,6 +13,7 @@ import io.aion.messaging.SenderSettings;
 import io.aion.messaging.SenderStats;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.handling.KanbanReceiver;
+import io.aion.messaging.handling.Receipts;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.messaging.sending.OutputSender;
 import io.aion.topology.InMemoryKeys;
@@ -152,7 +153,14 @@ public final class MicroserviceClient implements AutoCloseable {
             throw new IllegalStateException("this client receives already; one queue has one handler");
         }
         receiver = KanbanReceiver.open(
-                receiving, outputs, environment.queue(), settings, logged(handler), payloads, clock, gatherReceipts());
+                receiving,
+                outputs,
+                environment.queue(),
+                settings,
+                logged(handler),
+                payloads,
+                clock,
+                Receipts.after(gatherReceipts()));
     }
 
     private Duration gatherReceipts() {

@@ -72,14 +72,14 @@ public final class KanbanReceiver implements AutoCloseable {
             Handler handler,
             Payloads payloads,
             Clock clock,
-            Duration gatherReceipts) {
+            Receipts receipts) {
         this.sender = sender;
         this.settings = settings;
         this.handler = handler;
         this.payloads = payloads;
         this.clock = clock;
         outputs = new KanbanOutputs(settings);
-        receipts = new ReceiptSender(sender.sender(), settings, gatherReceipts);
+        this.receipts = new ReceiptSender(sender.sender(), settings, receipts);
         progress = new ProgressSender(sender.sender(), settings);
         marks = new CrashMarks(settings.marks());
         // Dead kanban get their own sender: a full queue "dead" must not block the outputs.
@@ -102,10 +102,17 @@ public final class KanbanReceiver implements AutoCloseable {
             Payloads payloads,
             Clock clock) {
         return open(
-                connection, OutputSender.persistent(sender), queue, settings, handler, payloads, clock, Duration.ZERO);
+                connection,
+                OutputSender.persistent(sender),
+                queue,
+                settings,
+                handler,
+                payloads,
+                clock,
+                Receipts.after(Duration.ZERO));
     }
 
-    /** The same for an instance with a short cycle: a receipt waits up to {@code gatherReceipts} for more kanban. */
+    /** The same for an instance with a short cycle, or one that stores for many kanban at once. */
     public static KanbanReceiver open(
             BrokerConnection connection,
             OutputSender sender,
@@ -114,8 +121,8 @@ public final class KanbanReceiver implements AutoCloseable {
             Handler handler,
             Payloads payloads,
             Clock clock,
-            Duration gatherReceipts) {
-        return new KanbanReceiver(connection, sender, queue, settings, handler, payloads, clock, gatherReceipts);
+            Receipts receipts) {
+        return new KanbanReceiver(connection, sender, queue, settings, handler, payloads, clock, receipts);
     }
 
     /** Its reader's counters. */

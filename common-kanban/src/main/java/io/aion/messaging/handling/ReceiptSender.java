@@ -9,7 +9,6 @@ import io.aion.messaging.message.Target;
 import io.aion.messaging.receiving.QueueDelivery;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.topology.Names;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +33,7 @@ final class ReceiptSender {
     private final Target target;
     private final ReceiverSettings settings;
     private final long gatherNanos;
+    private final Receipts.Commit commit;
     /** So many kanban end the wait of a receipt; 1 if it does not wait. */
     private final int enough;
 
@@ -41,12 +41,13 @@ final class ReceiptSender {
     private List<Handled> waiting = new ArrayList<>();
     private boolean underway;
 
-    ReceiptSender(KanbanSender sender, ReceiverSettings settings, Duration gather) {
+    ReceiptSender(KanbanSender sender, ReceiverSettings settings, Receipts receipts) {
         this.sender = sender;
         this.settings = settings;
-        gatherNanos = gather.toNanos();
+        gatherNanos = receipts.gather().toNanos();
+        commit = receipts.commit();
         // The rest of the prefetch keeps kanban coming until the receipt is confirmed.
-        enough = gather.isPositive() ? Math.max(1, settings.reader().maxPrefetch() / 4) : 1;
+        enough = gatherNanos > 0 ? Math.max(1, settings.reader().maxPrefetch() / 4) : 1;
         target = new Target(settings.exchange(), Names.receiptKey(settings.number()));
     }
 
@@ -108,6 +109,7 @@ final class ReceiptSender {
         }
         CompletableFuture<Void> confirm;
         try {
+            commit.run();
             byte[] body = Receipt.write(all.stream().map(Handled::trail).toList());
             confirm = sender.sendNotice(target, settings.service(), settings.number(), Receipt.CONTENT_TYPE, body);
         } catch (InterruptedException | RuntimeException | Error e) {

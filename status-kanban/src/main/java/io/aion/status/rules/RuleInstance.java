@@ -11,6 +11,7 @@ import io.aion.messaging.ReceiverSettings;
 import io.aion.messaging.SenderSettings;
 import io.aion.messaging.Work;
 import io.aion.messaging.handling.KanbanReceiver;
+import io.aion.messaging.handling.Receipts;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.messaging.sending.OutputSender;
 import io.aion.rules.Output;
@@ -81,6 +82,7 @@ final class RuleInstance implements AutoCloseable {
                 .withRemembered(definition.hasState() ? 0 : RuleJournal.REMEMBERED)
                 .withStopWait(STOP_WAIT);
         boolean inMemory = definition.inMemory().applies();
+        Duration gather = inMemory ? OutputSender.GATHER : GATHER_RECEIPTS;
         receiver = KanbanReceiver.open(
                 connections.receiving,
                 outputs,
@@ -89,7 +91,7 @@ final class RuleInstance implements AutoCloseable {
                 this::handle,
                 payloads,
                 clock,
-                inMemory ? OutputSender.GATHER : GATHER_RECEIPTS);
+                stateful == null ? Receipts.after(gather) : new Receipts(gather, stateful::commit));
         if (stateful != null) {
             stateful.start(receiver::isReading);
         }

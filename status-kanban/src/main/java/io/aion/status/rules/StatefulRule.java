@@ -18,6 +18,7 @@ import io.aion.status.rules.journal.UnsentOutput;
 import io.aion.topology.Names;
 import io.aion.topology.Names.Instance;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -63,8 +64,11 @@ final class StatefulRule implements AutoCloseable {
     private final Semaphore wakeUp = new Semaphore(0);
     private final ReentrantLock lock = new ReentrantLock();
 
+    /** The kanban since the last commit. If that fails, a new journal gets them again, in their order. */
+    private final List<Change> uncommitted = new ArrayList<>();
+
     private volatile @Nullable RuleJournal journal;
-    /** Whether the journal is what Redis has. */
+    /** Whether the journal builds on what Redis has. */
     private boolean stored;
     /** Up to this {@link System#nanoTime()}, time has been added to the rule's clock. */
     private long counted;
@@ -96,7 +100,7 @@ final class StatefulRule implements AutoCloseable {
     }
 
     /**
-     * Returns when the kanban's effect is stored.
+     * Stores the kanban's effect at once if it has outputs. Otherwise {@link #commit} must come before it is acknowledged.
      *
      * @throws Refusal if it belongs in {@code dead}
      */
@@ -111,7 +115,14 @@ final class StatefulRule implements AutoCloseable {
             }
             current.receive(kept, trail, time, entered);
         };
-        while (!change(handle)) {
+        while (!change(handle, true)) {
+            Thread.sleep(RETRY);
+        }
+    }
+
+    /** Returns when the effects of all received kanban are stored. */
+    void commit() throws InterruptedException {
+        while (!change(_ -> {}, false)) {
             Thread.sleep(RETRY);
         }
     }
@@ -160,7 +171,7 @@ final class StatefulRule implements AutoCloseable {
 
     /** Returns the milliseconds until the next tick. */
     private long tick(boolean reading) throws InterruptedException {
-        RuleJournal current = change(one -> passTime(one, reading)) ? journal : null;
+        RuleJournal current = change(one -> passTime(one, reading), false) ? journal : null;
         if (current == null || !reading) {
             return SLACK;
         }
@@ -172,7 +183,7 @@ final class StatefulRule implements AutoCloseable {
         if (!scheduled && !nothingWaits(until - next)) {
             return RETRY;
         }
-        return change(one -> wake(one, until)) ? 0 : SLACK;
+        return change(one -> wake(one, until), false) ? 0 : SLACK;
     }
 
     /** Its own queue comes last, where a kanban from one of the others would be by then. */
@@ -200,7 +211,7 @@ final class StatefulRule implements AutoCloseable {
     }
 
     /** Makes a change and stores it. Returns false if Redis does not answer; the change may or may not be stored then. */
-    private boolean change(Change change) throws InterruptedException {
+    private boolean change(Change change, boolean mayWait) throws InterruptedException {
         lock.lockInterruptibly();
         try {
             if (closed) {
@@ -208,7 +219,12 @@ final class StatefulRule implements AutoCloseable {
             }
             RuleJournal current = stored && journal != null ? journal : read();
             change.apply(current);
-            save(current);
+            if (mayWait && !current.hasOutputs()) {
+                uncommitted.add(change);
+            } else {
+                save(current);
+                uncommitted.clear();
+            }
             report("");
             return true;
         } catch (JedisException e) {
@@ -234,6 +250,13 @@ final class StatefulRule implements AutoCloseable {
         confirmed.clear();
         journal = fresh;
         stored = true;
+        for (Change change : uncommitted) {
+            try {
+                change.apply(fresh);
+            } catch (Refusal e) {
+                LOG.error("{} leaves out a kanban that it took before Redis failed: {}", name(), e.reason());
+            }
+        }
         save(fresh);
         return fresh;
     }

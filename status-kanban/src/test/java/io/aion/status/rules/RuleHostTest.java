@@ -115,6 +115,32 @@ class RuleHostTest {
     }
 
     @Test
+    void kanbanThatWaitForTheirCommitOutliveAnOutageOfRedis() throws Exception {
+        try (Wires wires = new Wires("sum");
+                TestRedis redis = TestRedis.own();
+                Running host = new Running(wires, redis)) {
+            String rows = wires.tap("sum", "default.1");
+            String notices = wires.tap("sum", Names.progressKey(1));
+            String receipts = wires.tap("sum", Names.receiptKey(1));
+            host.follow("  sum: {readyMade: {window: {every: 1h, fields: {n: [sum, last]}}}}\n");
+            put(wires, "sum", 0, Map.of("n", 0));
+            take(wires, receipts, 1);
+
+            redis.kill();
+            for (int n = 1; n <= 10; n++) {
+                put(wires, "sum", n, Map.of("n", n));
+            }
+            take(wires, notices, 1);
+            assertThat(wires.take(receipts)).isEmpty();
+            redis.restart();
+            put(wires, "sum", Duration.ofHours(2).toMillis(), Map.of("n", 0));
+
+            assertThat(take(wires, rows, 1).getFirst().kanban().metadata())
+                    .containsEntry("n", Map.of("sum", 55L, "last", 10L));
+        }
+    }
+
+    @Test
     void aBacklogBeforeAnEarlierMicroserviceIsNoSilence() throws Exception {
         try (Wires wires = new Wires("slow", "silent", "control");
                 Running host = new Running(wires, TestRedis.get())) {

@@ -170,6 +170,11 @@ public final class RuleJournal {
         removed.add(OUTPUT + sequence);
     }
 
+    /** Whether the next commit has outputs. */
+    public synchronized boolean hasOutputs() {
+        return !outputs.isEmpty();
+    }
+
     /** All changes since the last commit; empty if there are none. */
     public synchronized Optional<Commit> commit() {
         if (written.isEmpty() && removed.isEmpty()) {
