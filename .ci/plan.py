@@ -25,6 +25,7 @@ class Suite:
 class Times:
     """The table `times` of suites.toml, in seconds."""
 
+    for_one_module: int
     for_changes: int
     for_turns: int
     whole_run: int
@@ -54,11 +55,13 @@ def plan(suites: Sequence[Suite], times: Times, recent: Collection[str], earlier
     `recent` has the files that this submission changes. `earlier` has those that it may change, because they were committed shortly
     before. `turn` differs from one submission to the next, and says which of the other suites comes first.
     """
+    modules = {file.split("/")[0] for file in recent if any(suite.concerns([file]) for suite in suites)}
+    for_changes = times.for_changes if len(modules) > 1 else times.for_one_module
     first = turn % len(suites)
     in_turn = [*suites[first:], *suites[:first]]
     candidates = [
         *((suite, None, "always") for suite in suites if suite.always),
-        *((suite, times.for_changes, "its paths have changed") for suite in suites if suite.concerns(recent)),
+        *((suite, for_changes, "its paths have changed") for suite in suites if suite.concerns(recent)),
         *((suite, times.for_turns, "its paths changed shortly before") for suite in in_turn if suite.concerns(earlier)),
         *((suite, times.for_turns, "its paths have not changed") for suite in in_turn),
     ]

@@ -11,7 +11,7 @@ from pathlib import Path
 from plan import Suite, Times, plan
 
 HERE = Path(__file__).resolve().parent
-TIMES = Times(for_changes=100, for_turns=80, whole_run=250, slack=5)
+TIMES = Times(for_one_module=80, for_changes=100, for_turns=80, whole_run=250, slack=5)
 SUITES = [
     Suite("unit", "", 40, always=True),
     Suite("go", "", 30, paths=["go/*"]),
@@ -32,14 +32,19 @@ class Plan(unittest.TestCase):
     def test_changed_suites_get_the_time_in_the_order_of_the_table(self):
         self.assertEqual(running(["run", "page/a", "go/a"], turn=2), ["unit", "go", "package"])
 
+    def test_a_change_to_one_module_gets_less_time(self):
+        suites = [*SUITES, Suite("go-more", "", 25, paths=["go/*", "other/*"])]
+        self.assertEqual(running(["go/a", "go/b", "docs/go.md"], suites=suites), ["unit", "go"])
+        self.assertEqual(running(["go/a", "other/a"], suites=suites), ["unit", "go", "go-more"])
+
     def test_the_others_take_turns(self):
         self.assertEqual({name for turn in range(len(SUITES)) for name in running(turn=turn)}, {suite.name for suite in SUITES})
 
     def test_earlier_changes_come_after_recent_ones_and_before_turns(self):
-        self.assertEqual(running(["run"], ["page/a"], turn=1, times=Times(100, 100, 250, 5)), ["unit", "package", "page"])
+        self.assertEqual(running(["run"], ["page/a"], turn=1, times=Times(100, 100, 100, 250, 5)), ["unit", "package", "page"])
 
     def test_a_suite_of_every_run_needs_no_time_left(self):
-        self.assertEqual(running(times=Times(1, 1, 1, 1)), ["unit"])
+        self.assertEqual(running(times=Times(1, 1, 1, 1, 1)), ["unit"])
         self.assertEqual([TIMES.may_start(suite, 200) for suite in SUITES], [True, False, False, True])
 
 
@@ -47,21 +52,28 @@ class Table(unittest.TestCase):
     def setUp(self):
         table = tomllib.loads((HERE / "suites.toml").read_text("utf-8"))
         self.times, self.suites = Times(**table["times"]), [Suite(name, **fields) for name, fields in table["suites"].items()]
+        self.files = subprocess.check_output(["git", "ls-files"], cwd=HERE.parent, text=True).splitlines()
 
     def test_each_path_names_a_file(self):
-        files = subprocess.check_output(["git", "ls-files"], cwd=HERE.parent, text=True).splitlines()
         paths = {path for suite in self.suites for path in suite.paths}
-        self.assertEqual([path for path in paths if not Suite("", "", 0, paths=[path]).concerns(files)], [])
+        self.assertEqual([path for path in paths if not Suite("", "", 0, paths=[path]).concerns(self.files)], [])
 
     def test_a_change_alone_gets_its_suite(self):
         for file, name in {
             "clients/go/client.go": "clients",
+            "clients/node/src/index.ts": "conformance",
+            "status-kanban/src/main/java/A.java": "more",
+            "scripts/lint": "scripts",
             "avis-frontend/src/main.tsx": "web-page",
             "package/debian/postinst": "package",
             "microservices/sql/main.py": "ready-mades",
             "k8s/base/kustomization.yaml": "cluster",
         }.items():
             self.assertIn(name, running([file], suites=self.suites, times=self.times))
+
+    def test_a_change_to_everything_tests_the_clients_the_ready_mades_and_whole_devices(self):
+        chosen = running(self.files, suites=self.suites, times=self.times)
+        self.assertLessEqual({"clients", "conformance", "ready-mades", "more"}, set(chosen))
 
 
 class Run(unittest.TestCase):
@@ -72,7 +84,7 @@ class Run(unittest.TestCase):
         shutil.copytree(HERE, project / ".ci")
         (project / ".ci/install").write_text('#!/bin/sh\n[ "$*" != gpu ] || exit 3\n')
         (project / ".ci/suites.toml").write_text(f"""
-            times = {{for_changes = 1, for_turns = 0, whole_run = 600, slack = 2}}
+            times = {{for_one_module = 1, for_changes = 1, for_turns = 0, whole_run = 600, slack = 2}}
             suites.go = {{seconds = 1, paths = ["go"], {go}}}
             suites.page = {{seconds = 1, paths = ["page"], {page}}}""")
         for day, file in enumerate(["go", "page"], 1):
