@@ -19,7 +19,7 @@ run: ## the example pipeline, live; FOR=20s ends it with a summary, SERVICES=my/
 lint: ## the usual linters on new code in every language, and its types; FIX=yes corrects what they can correct
 	@scripts/lint $(if $(FIX),--fix)
 
-test: ## what shows a fault soonest: the tests of every part, on servers that it starts
+test: ## what shows a fault soonest: the tests of every module, on servers that it starts
 	@scripts/verify
 
 test-more: ## the rest: an older RabbitMQ, devices that are killed or full, new services in each language, the ready-mades

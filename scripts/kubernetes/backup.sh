@@ -5,10 +5,10 @@
 # The file is a compressed tar: `about` (lines NAME=VALUE), `objects.yml`, then the folder, named as its namespace. Beside it is
 # FILE.sha256, as sha256sum writes it. RabbitMQ and MongoDB are stopped meanwhile: no other copy of a quorum queue is one.
 
-# What was made once, or by a person. aion-microservices the broker makes again from services.yml and the folder.
+# What was made once, or by a person. aion-microservices the service broker makes again from services.yml and the folder.
 kept_objects=(secret/aion-rabbitmq secret/aion-redis secret/aion-mysql secret/aion-mongo-express secret/aion-rabbitmq-tls secret/aion-authority
   secret/dockerhub configmap/fluentd-outputs configmap/aion-settings secret/aion-settings configmap/aion-services secret/aion-avis secret/aion-datasweeper)
-faults=() part='' stopped=no
+faults=() partial='' stopped=no
 
 fault() { faults+=("$@"); }
 no_faults() { [ ${#faults[@]} -eq 0 ] || fail "Nothing was done:" "${faults[@]/#/  }"; }
@@ -42,16 +42,16 @@ backup() {
     fi
   fi
   no_faults
-  part=$(mktemp -d "$folder/.aion-backup.XXXXXX")
-  about "$size" >"$part/about"
-  kept >"$part/objects.yml"
+  partial=$(mktemp -d "$folder/.aion-backup.XXXXXX")
+  about "$size" >"$partial/about"
+  kept >"$partial/objects.yml"
   runs=$(what_runs) || fail "Kubernetes does not say what runs in namespace $namespace. No backup was written."
   [ -z "$runs" ] || { stopped=yes && stop all; }
-  step "Copy the data of namespace $namespace, up to $(megabytes "$size")" "$part/log" take || fail "The data on node $node could not be read. No backup was written."
+  step "Copy the data of namespace $namespace, up to $(megabytes "$size")" "$partial/log" take || fail "The data on node $node could not be read. No backup was written."
   started
-  { tar -tzf "$part/all" | grep -x "$namespace/" >/dev/null; } 2>/dev/null || fail "The data arrived incomplete. No backup was written."
-  (cd "$part" && mv all "$(basename "$to")" && sha256sum "$(basename "$to")" >"$(basename "$to").sha256")
-  mv "$part/$(basename "$to").sha256" "$part/$(basename "$to")" "$folder/"
+  { tar -tzf "$partial/all" | grep -x "$namespace/" >/dev/null; } 2>/dev/null || fail "The data arrived incomplete. No backup was written."
+  (cd "$partial" && mv all "$(basename "$to")" && sha256sum "$(basename "$to")" >"$(basename "$to").sha256")
+  mv "$partial/$(basename "$to").sha256" "$partial/$(basename "$to")" "$folder/"
   good "Backup of namespace $namespace on node $node: $to, $(megabytes $(($(wc -c <"$to") / 1024)))"
   say "  It holds passwords and kanban, not encrypted: protect it and $(basename "$to").sha256 as you protect the device."
 }
@@ -100,8 +100,8 @@ metadata: {name: {{.metadata.name}}}
 
 # take: without the key by which the data-sweeper finds people that were erased: it stays on the node.
 take() {
-  tar -C "$part" -cf - about objects.yml |
-    into_helper sh -ec "cd /tmp && tar -xf - && exec tar --numeric-owner --acls --exclude='$namespace/Data/.sweeper/erasures.key' -czf - about objects.yml -C /aion '$namespace'" >"$part/all"
+  tar -C "$partial" -cf - about objects.yml |
+    into_helper sh -ec "cd /tmp && tar -xf - && exec tar --numeric-owner --acls --exclude='$namespace/Data/.sweeper/erasures.key' -czf - about objects.yml -C /aion '$namespace'" >"$partial/all"
 }
 
 started() {
@@ -122,5 +122,5 @@ end_backup() {
   end_step
   [ -z "$helper" ] || in_helper rm -rf "/aion/.$helper" >/dev/null 2>&1 || true
   started
-  [ -z "$part" ] || rm -rf "$part"
+  [ -z "$partial" ] || rm -rf "$partial"
 }

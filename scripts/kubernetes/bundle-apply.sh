@@ -15,8 +15,8 @@ apply_bundle() {
   version=$(sed -n 's/^AION //p' "$work/bundle/bundle")
   found=$(sed -n 's/^with=//p' "$work/bundle/bundle")
   [ "$with_given" = yes ] || with=$found
-  for part in $with; do
-    [[ " $found " == *" $part "* ]] || fail "This bundle was made without the part '$part'. Nothing was done." "It has: ${found:-none}"
+  for component in $with; do
+    [[ " $found " == *" $component "* ]] || fail "This bundle was made without the component '$component'. Nothing was done." "It has: ${found:-none}"
   done
   load=${load:-$(loader)}
   find "$work/bundle/aionctl" \( -path '*/bin/*' -o -name jspawnhelper -o -name jexec \) -exec chmod +x {} +

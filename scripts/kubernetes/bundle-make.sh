@@ -13,8 +13,8 @@ make_bundle() {
   key=${key:-${XDG_CONFIG_HOME:-$HOME/.config}/aion/bundle.key}
   case $(uname -m) in aarch64 | arm64) own=linux/arm64 ;; *) own=linux/amd64 ;; esac
   platforms=${platforms:-$own}
-  for part in $with; do
-    [ -f "$project/k8s/components/$part/kustomization.yaml" ] || fail "There is no part '$part' (--with, WITH=)."
+  for component in $with; do
+    [ -f "$project/k8s/components/$component/kustomization.yaml" ] || fail "There is no component '$component' (--with, WITH=)."
   done
   [ -z "$services_file" ] || [ -f "$services_file" ] || fail "There is no file $services_file (--services, SERVICES=)."
   mkdir -p "$project/k8s/generated" "$(dirname "$key")"
@@ -116,15 +116,15 @@ own_images() {
   [ -z "$ready_made" ] || cp "$from/aion-ready-made.tar" "$1/k8s/generated/images/$2/"
 }
 
-# other_images: of the overlays' servers and of the parts, one instead of another where a part says so.
+# other_images: of the overlays' servers and of the components, one instead of another where a component says so.
 other_images() {
-  local kubectl=${KUBECTL:-kubectl} folder=$work/rendered part
+  local kubectl=${KUBECTL:-kubectl} folder=$work/rendered component
   command -v "$kubectl" >/dev/null || fail "kubectl is needed to list the images of the manifests, but it is not on the PATH."
   mkdir -p "$folder"
   {
     echo "resources: [$(realpath --relative-to="$folder" "$project/k8s/overlays/prj")]"
     echo "components:"
-    for part in $with; do echo "  - $(realpath --relative-to="$folder" "$project/k8s/components/$part")"; done
+    for component in $with; do echo "  - $(realpath --relative-to="$folder" "$project/k8s/components/$component")"; done
     echo "labels: [{pairs: {app.kubernetes.io/part-of: aion}}]"
   } >"$folder/kustomization.yaml"
   "$kubectl" kustomize "$folder" >"$folder/all.yml" || fail "kubectl can't render $folder."

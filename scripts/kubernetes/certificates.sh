@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# RabbitMQ's certificate for the part `tls`: made at the first apply, renewed by `make certificates`. Sourced by scripts/k8s.
+# RabbitMQ's certificate for the component `tls`: made at the first apply, renewed by `make certificates`. Sourced by scripts/k8s.
 # The authority that signs it is this AION's own; its key is in the Secret aion-authority, which no pod is given.
 
 # An authority that ends within `certificate_days` is followed by another. A certificate is valid as long as its authority, unless

@@ -52,7 +52,7 @@ kernel_runs_mongo_8() {
   kernel=$("$kubectl" get node "$node" -o 'jsonpath={.status.nodeInfo.kernelVersion}')
   [[ $kernel =~ ^(6\.19|7\.0\.([0-9]|1[0-3]))([^0-9]|$) ]] || return 0
   fail "Node $node has Linux $kernel. MongoDB 8.0 does not run on Linux 6.19 to 7.0.13. Nothing was applied." \
-    "  For a new AION, add the part mongo-7.0 and apply again:  make build-... WITH=mongo-7.0" \
+    "  For a new AION, add the component mongo-7.0 and apply again:  make build-... WITH=mongo-7.0" \
     "  MongoDB 7.0 can't read what 8.0 has stored. To keep that log, start the node with another kernel."
 }
 

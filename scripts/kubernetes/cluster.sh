@@ -4,7 +4,7 @@
 kubectl=${KUBECTL:-kubectl}
 aion=app.kubernetes.io/part-of=aion
 kinds=deployments,statefulsets,services,configmaps,networkpolicies,poddisruptionbudgets,serviceaccounts,roles,rolebindings,leases
-# What the broker has made.
+# What the service broker has made.
 managed=app.kubernetes.io/managed-by=aion
 ready_limit=${AION_READY_LIMIT:-300}
 
@@ -59,7 +59,7 @@ end_master_name() { "$kubectl" -n master delete services -l "aion.io/leads-to=$n
 end_cluster_wide() { "$kubectl" delete clusterrolebinding,clusterrole "aion-servicebroker-nodes-$namespace" --ignore-not-found >&2; }
 
 # with_addresses: the manifest, with the MongoDB that this node's processor can run, and with the addresses of its services in each pod's /etc/hosts: the cluster's DNS is on the master, and
-# the parts of a node must find one another while it is away.
+# the pods of a node must find one another while it is away.
 with_addresses() {
   local folder=$generated/$name/addressed aliases
   aliases=$("$kubectl" -n "$namespace" get services -l "$aion" -o 'jsonpath={range .items[*]}{"{ip: "}{.spec.clusterIP}{", hostnames: ["}{.metadata.name}{"]}, "}{end}')
@@ -127,7 +127,7 @@ delete() {
   say "  Its data stay in /var/lib/aion/$namespace on the node. Namespace and passwords stay too; to delete both:  kubectl delete namespace $namespace"
 }
 
-# end_microservices KINDS: of what the broker has made; when it is gone itself, since it would make them anew.
+# end_microservices KINDS: of what the service broker has made; when it is gone itself, since it would make them anew.
 end_microservices() {
   "$kubectl" -n "$namespace" delete "$1" -l "$managed" --ignore-not-found >&2
   "$kubectl" -n "$namespace" wait --for=delete pod -l "$managed" --timeout="${ready_limit}s" >/dev/null 2>&1 ||

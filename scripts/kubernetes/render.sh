@@ -3,12 +3,12 @@
 
 # can_render: before images are built, which takes minutes.
 can_render() {
-  local part
+  local component
   need_kubectl
-  for part in $with; do
-    [ -f "$project/k8s/components/$part/kustomization.yaml" ] && [ "$part" != pods ] || fail "There is no part '$part' (WITH=)." \
-      "There are: $(parts)"
-    [ "$part $overlay" != "original-tools worker" ] || fail "The part original-tools is for the master, or for single mode."
+  for component in $with; do
+    [ -f "$project/k8s/components/$component/kustomization.yaml" ] && [ "$component" != pods ] || fail "There is no component '$component' (WITH=)." \
+      "There are: $(components)"
+    [ "$component $overlay" != "original-tools worker" ] || fail "The component original-tools is for the master, or for single mode."
   done
 }
 
@@ -33,12 +33,12 @@ render() {
 # chooses others for workers.
 without_taken_ports() { if [ "$overlay" = worker ]; then sed '/^ *nodePort: /d'; else cat; fi; }
 
-# master_name: what the part original-tools has outside of AION's namespace.
+# master_name: what the component original-tools has outside of AION's namespace.
 master_name() {
   [[ " $with " != *" original-tools "* ]] || sed "1s/.*/---/; s/NAMESPACE/$namespace/" "$project/k8s/components/original-tools/master.yaml"
 }
 
-parts() { (cd "$project/k8s/components" && for part in */; do [ "$part" = pods/ ] || printf '%s ' "${part%/}"; done); }
+components() { (cd "$project/k8s/components" && for component in */; do [ "$component" = pods/ ] || printf '%s ' "${component%/}"; done); }
 shorter() { echo "${1#"$PWD"/}"; }
 
 # built_images: a line for each of AION's own images in the overlay: its name there, its name as built, and a sum over what was
@@ -63,9 +63,9 @@ kustomization() {
   echo "namespace: $namespace"
   if [ -n "$with" ]; then
     echo "components:"
-    for part in $with; do echo "  - $(relative "components/$part")"; done
+    for component in $with; do echo "  - $(relative "components/$component")"; done
   fi
-  # Also what the parts bring: by this label it is applied, and found again.
+  # Also what the components bring: by this label it is applied, and found again.
   echo "labels: [{pairs: {app.kubernetes.io/part-of: aion}, includeTemplates: true}]"
   echo "transformers: [$(relative places)]"
   echo "images:"

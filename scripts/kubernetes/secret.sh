@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Users and passwords: made at the first apply of the part that needs them, kept in a Secret and nowhere else. Sourced by
+# Users and passwords: made at the first apply of the component that needs them, kept in a Secret and nowhere else. Sourced by
 # scripts/k8s.
 
 # secrets_are_there: those that the manifest names.
@@ -61,7 +61,7 @@ secret_of_aion_redis() {
 T
 }
 
-# tls_addresses PASSWORD: for the part `tls`.
+# tls_addresses PASSWORD: for the component `tls`.
 tls_addresses() {
   echo "  url-tls: amqps://aion:$1@rabbitmq:5671/$namespace?cacertfile=/etc/aion-tls/ca.crt"
   echo "  management-url-tls: https://aion:$1@rabbitmq:15671?cacertfile=/etc/aion-tls/ca.crt"

@@ -18,7 +18,7 @@ fi
 # shellcheck disable=SC2034
 servers_by_file=(env -u AION_RABBITMQ_URL -u AION_RABBITMQ_MANAGEMENT_URL -u AION_REDIS_URL -u AION_MONGODB_URL)
 
-# up_within LIMIT: whether AION is up after at most so many seconds; needs `actuator`, its port. All its parts are ready then. Without
+# up_within LIMIT: whether AION is up after at most so many seconds; needs `actuator`, its port. All its services are ready then. Without
 # servers that others keep it is enough that AION has started: it asks them again, and does meanwhile what it can do without. The same
 # holds with `patient=yes` where they refuse AION; without it somebody is there to correct that.
 up_within() {

@@ -117,7 +117,7 @@ test_bundle_says_what_is_missing() {
   refused bundle apply "$own/a.bundle" --public-key "$own/key" single
   has "$output" "is not a public key"
   refused apply_it "$own/a.bundle" --with mysql
-  has "$output" "without the part 'mysql'"
+  has "$output" "without the component 'mysql'"
   mkdir "$own/at/aion-1.0"
   refused apply_it "$own/a.bundle"
   has "$output" "is not an earlier bundle"

@@ -1,4 +1,4 @@
-# What the broker may in its own namespace, and why. It finds what it has made by the label app.kubernetes.io/managed-by=aion,
+# What the service broker may in its own namespace, and why. It finds what it has made by the label app.kubernetes.io/managed-by=aion,
 # which no rule can say: it touches nothing else.
 apiVersion: v1
 kind: ServiceAccount
@@ -27,7 +27,7 @@ rules:
   - apiGroups: [""]
     resources: [services]
     verbs: [get, list, watch, create, patch, delete]
-  # How they are: up, or why not. get, patch: the label by which the Service finds the broker that acts (the library reads what it
+  # How they are: up, or why not. get, patch: the label by which the Service finds the service broker that acts (the library reads what it
   # patches); names of pods are not known before, so that no rule can say which. Who may make Deployments could do as much.
   - apiGroups: [""]
     resources: [pods]
@@ -48,7 +48,7 @@ rules:
   - apiGroups: [""]
     resources: [secrets]
     verbs: [create]
-  # Which of several brokers acts: this one Lease. get: whose it is; patch: to take, renew and give it back.
+  # Which of several service brokers acts: this one Lease. get: whose it is; patch: to take, renew and give it back.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     resourceNames: [aion-servicebroker]

@@ -4,7 +4,7 @@
   value: false
 - op: add
   path: /spec/template/spec/automountServiceAccountToken
-  # They do not talk to Kubernetes, so that they have no right and no token; the broker does, see broker.yaml.
+  # They do not talk to Kubernetes, so that they have no right and no token; the service broker does, see broker.yaml.
   value: false
 - op: add
   path: /spec/template/spec/securityContext

@@ -1,4 +1,4 @@
-# A second broker on the same node, which acts within seconds when the first one ends or hangs, and stands by until then. Both
+# A second service broker on the same node, which acts within seconds when the first one ends or hangs, and stands by until then. Both
 # read and keep the same folder of the node. No disruption budget goes with it: what drains the node takes both.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component

@@ -133,20 +133,20 @@ pods_keep_every_rule_but_folders_of_the_node() {
 }
 
 # All of them as one, and each of those that take another's place; those whose images are not at hand can't be more than read.
-every_part_is_what_kubernetes_takes() {
+every_component_is_what_kubernetes_takes() {
   local with
   for with in "mysql mongo-express fluentd tls envoy" "mongo-4.4 tls" "ferretdb mysql fluentd"; do
-    AION_GENERATED=$work/parts quietly aion build-master HOST=master WITH="$with"
-    k apply --dry-run=server --validate=strict -f "$work/parts/master.yml" >"$work/said" 2>&1 || bad "$with:" "$(cat "$work/said")"
+    AION_GENERATED=$work/components quietly aion build-master HOST=master WITH="$with"
+    k apply --dry-run=server --validate=strict -f "$work/components/master.yml" >"$work/said" 2>&1 || bad "$with:" "$(cat "$work/said")"
     lacks "$(cat "$work/said")" "unknown field"
     # Beside folders of the node they keep every rule of the level "restricted".
-    sed '/- hostPath:/,/type:/c\      - emptyDir: {}' "$work/parts/master.yml" >"$work/without.yml"
+    sed '/- hostPath:/,/type:/c\      - emptyDir: {}' "$work/components/master.yml" >"$work/without.yml"
     k apply --dry-run=server -f "$work/without.yml" >"$work/said" 2>&1 || bad "$with:" "$(cat "$work/said")"
     lacks "$(cat "$work/said")" "would violate"
   done
 }
 
-parts_come_and_go_and_aion_speaks_tls() {
+components_come_and_go_and_aion_speaks_tls() {
   local password first
   quietly aion build-master HOST=master WITH="ferretdb envoy mysql tls"
   quietly aion apply-master

@@ -50,14 +50,22 @@ class PortsTest {
         TreeMap<String, TreeSet<String>> calls = new TreeMap<>();
         for (JavaClass type : OwnClasses.ALL) {
             if (type.isAnnotatedWith(WEB + "RestController")) {
-                String service = type.getPackageName().split("\\.")[2];
-                calls.computeIfAbsent(service, key -> new TreeSet<>()).addAll(calls(type));
+                calls.computeIfAbsent(serviceOf(type), key -> new TreeSet<>()).addAll(calls(type));
             }
         }
         StringBuilder table = new StringBuilder("| service | call |\n|---|---|\n");
         calls.forEach((service, lines) -> lines.forEach(line ->
                 table.append("| ").append(service).append(" | `").append(line).append("` |\n")));
         Generated.part(DOC, "calls", table.toString());
+    }
+
+    private static String serviceOf(JavaClass controller) {
+        String prefix = "io.aion." + controller.getPackageName().split("\\.")[2] + ".";
+        return AionService.all().stream()
+                .filter(service -> service.configuration().startsWith(prefix))
+                .findFirst()
+                .orElseThrow()
+                .name();
     }
 
     /** Read from the class files by name: a test dependency on Spring's annotations would take them out of the jar. */

@@ -35,7 +35,7 @@ class ElsewhereTest {
 
     private static final String SESSION = "/api/session";
     private static final String PASSWORD = "correct horse";
-    private static final Pattern CALL = Pattern.compile("\\| \\w+ \\| `([A-Z]+) (/api/\\S*)` \\|");
+    private static final Pattern CALL = Pattern.compile("\\| [\\w-]+ \\| `([A-Z]+) (/api/\\S*)` \\|");
 
     @TempDir
     static Path home;

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 
-/** Two microservices on AION's own client, wired by a services.yml that the broker has carried out. */
+/** Two microservices on AION's own client, wired by a services.yml that the service broker has carried out. */
 final class AionPair implements Pair {
 
     private final MicroserviceClient sender;

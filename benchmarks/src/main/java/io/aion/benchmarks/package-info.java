@@ -1,4 +1,4 @@
-/** Measures AION against the bare parts it stands on, in one run on one machine. */
+/** Measures AION against the bare libraries and servers it stands on, in one run on one machine. */
 @NullMarked
 package io.aion.benchmarks;
 

@@ -96,7 +96,7 @@ public final class MicroserviceClient implements AutoCloseable {
     /**
      * Connects as the environment says, and closes by the rules when the process is asked to end (SIGTERM, Ctrl-C); a second
      * request ends it at once.
-     * Returns at once; a broker that is not there is waited for.
+     * Returns at once; a RabbitMQ that is not there is waited for.
      *
      * @throws IllegalArgumentException if a variable is missing or wrong, naming it
      */

@@ -11,7 +11,7 @@ import java.util.List;
  * @param parents ids of the kanban it was made from, at most {@link #MAX_PARENTS}; the first decides the flow
  * @param service the microservice that made it; empty where it is not known
  * @param number the instance of that microservice, from 1; 0 where it is not known
- * @param sent when it was first handed to the broker
+ * @param sent when it was first handed to RabbitMQ
  * @param entered when the handler that made it was entered with its parent; 0 for a first kanban
  * @param left when that handler was done; 0 for a first kanban
  * @param traceparent W3C trace context; empty where there is none
@@ -43,7 +43,7 @@ public record Trail(
         return new Trail(id, id, List.of(), service, number, sent, 0, 0, "");
     }
 
-    /** The same trail, handed to the broker at this time. */
+    /** The same trail, handed to RabbitMQ at this time. */
     public Trail withSent(long micros) {
         return new Trail(id, flow, parents, service, number, micros, entered, left, traceparent);
     }

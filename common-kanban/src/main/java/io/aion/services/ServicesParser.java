@@ -83,7 +83,8 @@ public final class ServicesParser {
         } catch (WrongYaml e) {
             faults.error(e.at(), String.valueOf(e.getMessage()), e.hint());
         } catch (StackOverflowError e) {
-            // Not known to happen within the limits on depth; a file must not be able to stop the broker all the same.
+            // Not known to happen within the limits on depth; a file must not be able to stop the service broker all
+            // the same.
             faults.error(At.START, "the file is nested too deeply to be read");
         }
         return new Parsed(faults.errors() == 0 ? file : Optional.empty(), faults.inOrder());

@@ -118,7 +118,7 @@ public enum AionMeter {
             "One comparison with services.yml and the resulting changes (part topology: RabbitMQ; part instances:"
                     + " processes and queues)",
             Tag.PART),
-    REACHABLE("aion.broker.rabbitmq.reachable", Kind.GAUGE, "", "1 while RabbitMQ answers the broker, else 0"),
+    REACHABLE("aion.broker.rabbitmq.reachable", Kind.GAUGE, "", "1 while RabbitMQ answers the service broker, else 0"),
     REFUSED("aion.broker.refused", Kind.GAUGE, "", "Changes of the topology that are impossible; the log says why"),
 
     QUEUE_WAITING(

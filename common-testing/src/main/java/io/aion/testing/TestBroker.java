@@ -152,7 +152,7 @@ public final class TestBroker implements AutoCloseable {
         return host;
     }
 
-    /** The management API as the broker's administrator. */
+    /** The management API as RabbitMQ's administrator. */
     public Management api() {
         return new Management(node.management());
     }

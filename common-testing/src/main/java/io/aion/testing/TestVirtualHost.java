@@ -58,7 +58,7 @@ public record TestVirtualHost(TestBroker broker, String name, String amqp, Strin
                         Map.of("pattern", pattern, "definition", definition, "apply-to", "queues", "priority", 10));
     }
 
-    /** Closes every connection in this virtual host from the broker's side. */
+    /** Closes every connection in this virtual host from RabbitMQ's side. */
     public void closeConnections() {
         Management root = broker.api();
         root.delete("/connections/username/" + Management.segment(name));

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Hands a fresh {@link TestVirtualHost} of the shared broker to each parameter of that type, and deletes it after the
+ * Hands a fresh {@link TestVirtualHost} of the shared RabbitMQ to each parameter of that type, and deletes it after the
  * test (of a constructor or {@code @BeforeAll}: after the class): {@code @ExtendWith(VirtualHosts.class)}.
  */
 public final class VirtualHosts implements ParameterResolver {

@@ -10,7 +10,7 @@ import io.aion.broker.runtime.InstanceRuntime;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Begins to act when everything else of this process is up and it is this broker's turn; lets go of everything before it goes
+ * Begins to act when everything else of this process is up and it is this service broker's turn; lets go of everything before it goes
  * down, and only then gives its turn to another one.
  */
 final class ActingLifecycle implements SmartLifecycle {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Instances and looks of the broker as meters. */
+/** Instances and looks of the service broker as meters. */
 final class BrokerMeters implements MeterSource {
 
     private static final List<String> STATES =

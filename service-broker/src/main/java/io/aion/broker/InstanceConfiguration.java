@@ -47,7 +47,7 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class InstanceConfiguration {
 
-    /** First of all: on one machine, whoever has the home's lock is the one broker of it. */
+    /** First of all: on one machine, whoever has the home's lock is the one service broker of it. */
     @Bean
     InstanceRuntime instanceRuntime(
             ServiceBrokerProperties properties,

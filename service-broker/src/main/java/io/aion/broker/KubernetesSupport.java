@@ -11,7 +11,7 @@ import java.time.Clock;
 import java.util.ServiceLoader;
 
 /**
- * What the broker needs of Kubernetes. The module {@code service-broker-kubernetes} implements it. Only the images contain that
+ * What the service broker needs of Kubernetes. The module {@code service-broker-kubernetes} implements it. Only the images contain that
  * module, so a laptop or a device with the package carries no client of Kubernetes.
  */
 public interface KubernetesSupport extends AutoCloseable {
@@ -33,7 +33,7 @@ public interface KubernetesSupport extends AutoCloseable {
                 .open(properties, clock);
     }
 
-    /** Runs instances as pods, while this broker is the active one. */
+    /** Runs instances as pods, while this service broker is the active one. */
     InstanceRuntime runtime(Leadership leadership) throws IOException;
 
     /** Compiles microservices into pods for the result of {@link #runtime}. */
@@ -42,7 +42,7 @@ public interface KubernetesSupport extends AutoCloseable {
     /** Asks the cluster why a pod of {@link #runtime} does not run. */
     CauseSource causes(InstanceRuntime runtime);
 
-    /** Elects the active broker by a Lease. */
+    /** Elects the active service broker by a Lease. */
     Leadership leadership();
 
     /** Reads {@code services.yml} from the ConfigMap of that name. */

@@ -11,7 +11,7 @@ import java.net.InetSocketAddress;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** What the original's aionctl and workers need of the broker. */
+/** What the original's aionctl and workers need of the service broker. */
 @Configuration(proxyBeanMethods = false)
 class OriginalToolsConfiguration {
 

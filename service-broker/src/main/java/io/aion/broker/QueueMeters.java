@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Queues that the file names, as meters of the broker that acts. */
+/** Queues that the file names, as meters of the service broker that acts. */
 final class QueueMeters implements MeterSource {
 
     private final NamedQueuesOwner owner;

@@ -250,7 +250,7 @@ public class ServiceBrokerConfiguration {
                 topology, topology.mover(), service -> AwaitedRestart.of(instances, service, clock), clock);
     }
 
-    /** Part of readiness, never of liveness: kanban flow on without the broker, and it waits for RabbitMQ by itself. */
+    /** Part of readiness, never of liveness: kanban flow on without the service broker, and it waits for RabbitMQ by itself. */
     @Bean
     HealthIndicator serviceBrokerHealthIndicator(TopologyOwner topology, Leadership leadership) {
         return new BrokerHealth(topology, leadership);

@@ -11,17 +11,17 @@ import org.springframework.util.unit.DataSize;
 /**
  * Settings of the service broker, {@code aion.service-broker.*}.
  *
- * @param resync how often the broker compares RabbitMQ and the instances with services.yml, even without an event. 2
+ * @param resync how often the service broker compares RabbitMQ and the instances with services.yml, even without an event. 2
  *     s: it notices a missed event that soon, and one comparison takes far less, even with 1,000 services
- * @param drainQuiet how long a removed queue must be empty and without a consumer before the broker deletes it. 10 s:
+ * @param drainQuiet how long a removed queue must be empty and without a consumer before the service broker deletes it. 10 s:
  *     twice as long as RabbitMQ needs to update its counts
- * @param newQueuePause how long the broker sends nothing to a new quorum queue; 0 turns the pause off. 2 s: if
+ * @param newQueuePause how long the service broker sends nothing to a new quorum queue; 0 turns the pause off. 2 s: if
  *     RabbitMQ 4.3 is killed within about one second of a queue's declaration, the queue can come back empty, and
  *     confirmed kanban are lost
  * @param hintFor how long an instance that a kanban started must run before further kanban cause no more hints for
- *     the broker. 10 s: each hint is one more copy in RabbitMQ, and a shorter run would end before the broker has
+ *     the service broker. 10 s: each hint is one more copy in RabbitMQ, and a shorter run would end before the service broker has
  *     unbound its hint
- * @param namedQueuesResync how often the broker checks the virtual hosts, users and queues that services.yml names in
+ * @param namedQueuesResync how often the service broker checks the virtual hosts, users and queues that services.yml names in
  *     {@code env}. 30 s: a check takes some ten requests, and only finds something if somebody deleted an object by
  *     hand
  * @param fileLimit largest services.yml. 1 MiB is about 5,000 microservices
@@ -38,13 +38,13 @@ import org.springframework.util.unit.DataSize;
  * @param requestTimeout longest wait for an answer from RabbitMQ. 10 s: RabbitMQ's own operations give up after 5 s
  * @param deadHeld most parked kanban of a queue that the API shows at once. 1,000: more than a person looks through
  * @param deadHeldBytes most memory for the parked kanban of all queues that the API shows. Each queue may
- *     show an equal share, and one kanban, whatever the others hold. 16 MB: a sixth of the smallest heap that the broker runs with
+ *     show an equal share, and one kanban, whatever the others hold. 16 MB: a sixth of the smallest heap that the service broker runs with
  * @param kanbanAddr address of the gRPC gateway for microservices, {@code KANBAN_ADDR}
  * @param kanbanUrl HTTP address of status-kanban for microservices, {@code AION_KANBAN_URL}; they need it for static
- *     kanban. The broker asks there which instances are stuck; not if it is empty
- * @param amqpAddr {@code host:port} where microservices reach RabbitMQ without TLS, for a broker that itself uses
- *     {@code amqps://}: microservices have no certificates. Empty: microservices connect like the broker
- * @param stopInstances whether the instances stop with the broker. No: they keep running, and the next broker takes
+ *     kanban. The service broker asks there which instances are stuck; not if it is empty
+ * @param amqpAddr {@code host:port} where microservices reach RabbitMQ without TLS, for a service broker that itself uses
+ *     {@code amqps://}: microservices have no certificates. Empty: microservices connect like the service broker
+ * @param stopInstances whether the instances stop with the service broker. No: they keep running, and the next service broker takes
  *     them over
  * @param servicesConfigMap ConfigMap in this namespace that contains the file, under the key {@code services.yml} or
  *     {@code project.yml}. You change it there, not with {@code aionctl apply}. Empty: the file is in AION's folder
@@ -56,7 +56,7 @@ import org.springframework.util.unit.DataSize;
  *     this process ({@code kubernetes})
  * @param original the port for the original's aionctl and workers
  * @param kubernetes microservices as pods
- * @param leaderElection which of several brokers in a namespace is active
+ * @param leaderElection which of several service brokers in a namespace is active
  */
 @ConfigurationProperties("aion.service-broker")
 public record ServiceBrokerProperties(
@@ -150,8 +150,8 @@ public record ServiceBrokerProperties(
      *     previous definition. 5 min: an image of 1 GB at 30 Mbit/s
      * @param requestTimeout longest wait for an answer from Kubernetes. 10 s: it answers within milliseconds or not
      *     at all
-     * @param firstPause pause before the broker repeats a failed request. 200 ms: a restarted server is back at once
-     * @param longestPause longest pause before the broker repeats a failed request; it doubles each time. 10 s:
+     * @param firstPause pause before the service broker repeats a failed request. 200 ms: a restarted server is back at once
+     * @param longestPause longest pause before the service broker repeats a failed request; it doubles each time. 10 s:
      *     the longest delay after a server is back
      * @param seenWithin how long an accepted object may stay invisible before it counts as deleted. 30 s: events are
      *     milliseconds late, and a lost connection is noticed later
@@ -190,20 +190,20 @@ public record ServiceBrokerProperties(
     }
 
     /**
-     * Which of several brokers of a namespace acts, {@code aion.service-broker.leader-election.*}.
+     * Which of several service brokers of a namespace acts, {@code aion.service-broker.leader-election.*}.
      *
-     * @param enabled whether there may be other brokers, so that this one is active only while it holds the Lease.
+     * @param enabled whether there may be other service brokers, so that this one is active only while it holds the Lease.
      *     No: it is alone
      * @param lease name of the Lease ({@code coordination.k8s.io/v1}) in the namespace
-     * @param name name of this broker and of its pod, which has the label {@code aion.io/acts} while the broker is
+     * @param name name of this service broker and of its pod, which has the label {@code aion.io/acts} while the service broker is
      *     active. Empty: the host name, which is the name of the pod
-     * @param leaseDuration how long the Lease must be unchanged before another broker takes it. It matters when the
+     * @param leaseDuration how long the Lease must be unchanged before another service broker takes it. It matters when the
      *     active one crashes. 15 s, as in Kubernetes itself: longer than a machine pauses
-     * @param renewDeadline how long a broker stays active after its last renewal. 10 s: it must be shorter than the
+     * @param renewDeadline how long a service broker stays active after its last renewal. 10 s: it must be shorter than the
      *     lease duration by the time that a running request takes
      * @param renewEvery pause between renewals. 2 s: four in a row may fail
-     * @param lookEvery how often a standby broker checks the Lease, with a random factor of up to 2.2. 800 ms: after
-     *     an orderly stop another broker takes over within about 2 s
+     * @param lookEvery how often a standby service broker checks the Lease, with a random factor of up to 2.2. 800 ms: after
+     *     an orderly stop another service broker takes over within about 2 s
      * @param requestTimeout longest wait for an answer about the Lease. 3 s: after a lost answer there is time for
      *     another try
      */

@@ -2,7 +2,6 @@ package io.aion.avis.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.spring.AionService;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,8 +12,8 @@ import org.junit.jupiter.api.Test;
 
 class RoutesTest {
 
-    /** A line of the table that the controllers make: {@code | broker | `GET /api/dead` |}. */
-    private static final Pattern CALL = Pattern.compile("\\| (\\w+) \\| `[A-Z]+ (/api/\\S*)` \\|");
+    /** A line of the table that the controllers make: {@code | service-broker | `GET /api/dead` |}. */
+    private static final Pattern CALL = Pattern.compile("\\| ([\\w-]+) \\| `[A-Z]+ (/api/\\S*)` \\|");
 
     /** A new call of a service needs a line in {@link Routes}, unless the path above it has one. */
     @Test
@@ -24,7 +23,7 @@ class RoutesTest {
                 .toList();
         assertThat(calls).hasSizeGreaterThan(20);
         for (MatchResult call : calls) {
-            String service = service(call.group(1));
+            String service = call.group(1);
             String path = call.group(2).replaceAll("\\{\\w+}", "x");
             if (!service.equals("avis-backend")) {
                 assertThat(Routes.service(path)).as(call.group()).contains(service);
@@ -37,14 +36,5 @@ class RoutesTest {
         for (String path : List.of("/api", "/api/", "/api/boards", "/api/page/codes", "/api/nothing")) {
             assertThat(Routes.service(path)).as(path).isEmpty();
         }
-    }
-
-    /** The docs name a service by its package. */
-    private static String service(String word) {
-        return AionService.all().stream()
-                .filter(service -> service.configuration().startsWith("io.aion." + word + "."))
-                .map(AionService::name)
-                .findFirst()
-                .orElseThrow();
     }
 }

@@ -68,7 +68,7 @@ public final class BrokerConnection implements AutoCloseable {
     }
 
     /**
-     * Begins to connect and returns at once; a broker that is not there is waited for.
+     * Begins to connect and returns at once; a RabbitMQ that is not there is waited for.
      *
      * @param name how the connection is called in RabbitMQ's management, such as {@code load-watch-001 send}
      */

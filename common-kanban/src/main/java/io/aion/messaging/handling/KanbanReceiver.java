@@ -130,7 +130,7 @@ public final class KanbanReceiver implements AutoCloseable {
         return reader.stats();
     }
 
-    /** Whether it reads its queue now, rather than waiting for the broker or the queue. */
+    /** Whether it reads its queue now, rather than waiting for RabbitMQ or the queue. */
     public boolean isReading() {
         return reader.isReading();
     }

@@ -7,10 +7,10 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
 
-/** The label on the pod of the broker that acts: by it the Service leads callers there. */
+/** The label on the pod of the service broker that acts: by it the Service leads callers there. */
 final class ActingLabel {
 
-    /** What the Service of the broker selects, with the value {@code yes}. */
+    /** What the Service of the service broker selects, with the value {@code yes}. */
     static final String LABEL = "aion.io/acts";
 
     private final KubernetesClient client;

@@ -70,8 +70,8 @@ final class Cluster implements AutoCloseable {
 
     private static <T extends HasMetadata> SharedIndexInformer<T> informer(
             Informable<T> ours, KubernetesSettings settings, Runnable changed) {
-        // With a limit the first list is a consistent one: from a server's cache it might not yet tell what the broker
-        // before us has made.
+        // With a limit the first list is a consistent one: from a server's cache it might not yet tell what the service
+        // broker before us has made.
         SharedIndexInformer<T> informer = ours.withLimit((long) settings.page()).runnableInformer(0);
         informer.addEventHandler(new ChangeListener<>(changed));
         informer.exceptionHandler((started, problem) -> true);

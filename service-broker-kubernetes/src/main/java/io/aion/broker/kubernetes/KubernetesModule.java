@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 
-/** The entry of this module: builds its parts on one client of Kubernetes. */
+/** The entry of this module: builds its runtime and its election on one client of Kubernetes. */
 public final class KubernetesModule implements KubernetesSupport {
 
     /** A person waits, and aionctl gives up after 10 s: an answer of several requests has to come before. */

@@ -16,7 +16,7 @@ final class NewJobs {
 
     private final Cluster cluster;
     private final String namespace;
-    /** Tells the orders of this broker from those of others, and of its earlier starts. */
+    /** Tells the orders of this service broker from those of others, and of its earlier starts. */
     private final String broker = UUID.randomUUID().toString();
     /** Run that an order asks for, from its first attempt to its last; by epoch. */
     private final Map<Long, Integer> attempted = new ConcurrentHashMap<>();
@@ -28,7 +28,7 @@ final class NewJobs {
 
     /**
      * The same name at each attempt: an answer that was lost may have been a yes. Where one of that name is there, that was ours,
-     * or another broker's who wanted the same; it is the run, and no second one is made. But if it has ended and was made by another
+     * or another service broker's who wanted the same; it is the run, and no second one is made. But if it has ended and was made by another
      * order, it is an earlier run that Kubernetes has not reported yet: the next number is tried.
      */
     Job make(PendingRequest order, PodLaunch launch) {

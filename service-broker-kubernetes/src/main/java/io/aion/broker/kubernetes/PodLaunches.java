@@ -39,7 +39,7 @@ public final class PodLaunches implements LaunchResolver {
     }
 
     /**
-     * Resolver with these settings. The key of its fingerprints is kept in AION's home, so that the next broker knows again
+     * Resolver with these settings. The key of its fingerprints is kept in AION's home, so that the next service broker knows again
      * what this one has made.
      *
      * @param notYet why nothing can be started now; empty where it can

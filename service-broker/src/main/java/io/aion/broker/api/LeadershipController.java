@@ -4,7 +4,7 @@ import io.aion.broker.leadership.Leadership;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Which broker acts. */
+/** Which service broker acts. */
 @RestController
 @AlsoStandingBy
 public final class LeadershipController {
@@ -21,7 +21,7 @@ public final class LeadershipController {
     }
 
     /**
-     * How a broker sees it.
+     * How a service broker sees it.
      *
      * @param name the one that was asked
      * @param acts whether it acts

@@ -9,7 +9,7 @@ import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** While another broker acts, this one answers what it knows as well, and else says who does act. */
+/** While another service broker acts, this one answers what it knows as well, and else says who does act. */
 public final class StandingBy implements WebMvcConfigurer, HandlerInterceptor {
 
     private static final String OURS = StandingBy.class.getPackageName();

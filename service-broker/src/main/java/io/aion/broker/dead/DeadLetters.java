@@ -177,7 +177,7 @@ public final class DeadLetters implements AutoCloseable {
         }
     }
 
-    /** Gives back what is held, so that another broker can show it. */
+    /** Gives back what is held, so that another service broker can show it. */
     public void release() {
         lock.lock();
         try {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * One queue of parked kanban, held on a channel of its own. On 3.10 <em>every</em> way of giving a message back raises
  * its delivery count (nack, close, recover, the management API: tried), so what was taken to be looked at is not given
  * back: it stays unacknowledged here, in order, and is acknowledged when it is sent again or dropped. RabbitMQ counts it
- * as in the queue all the while, and has it back when this channel ends, at the latest with the broker.
+ * as in the queue all the while, and has it back when this channel ends, at the latest with the service broker.
  */
 final class HeldQueue {
 

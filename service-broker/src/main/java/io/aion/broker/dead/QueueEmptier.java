@@ -84,7 +84,7 @@ public final class QueueEmptier {
         return true;
     }
 
-    /** Empty if nobody has emptied its queues since this broker started. */
+    /** Empty if nobody has emptied its queues since this service broker started. */
     public Optional<Emptying> state(String service) {
         return Optional.ofNullable(last.get(service));
     }

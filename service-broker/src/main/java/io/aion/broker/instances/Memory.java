@@ -14,7 +14,7 @@ public final class Memory {
         this.numbers = Map.copyOf(numbers);
     }
 
-    /** Nothing is remembered: the broker has just started. */
+    /** Nothing is remembered: the service broker has just started. */
     public static Memory empty() {
         return EMPTY;
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What has to be remembered of one number from one plan to the next. Losing it (a restart of the broker) costs no
+ * What has to be remembered of one number from one plan to the next. Losing it (a restart of the service broker) costs no
  * instance: pauses start again at the first, and what runs tells the rest.
  *
  * @param trouble failures that still count

@@ -55,7 +55,7 @@ final class NumberPlan {
                 judging);
     }
 
-    /** What runs, or ran, tells what the memory lacks after a restart of the broker. */
+    /** What runs, or ran, tells what the memory lacks after a restart of the service broker. */
     private void recognise() {
         memory.emptySince = Optional.empty();
         if (backlog instanceof Backlog.Known known && known.consumers() > 0) {

@@ -3,7 +3,7 @@ package io.aion.broker.leadership;
 import java.time.Duration;
 
 /**
- * What a broker knows of its hold on the lease. It may act for the deadline after it <em>asked</em> for the renewal that was
+ * What a service broker knows of its hold on the lease. It may act for the deadline after it <em>asked</em> for the renewal that was
  * granted; another one may take the lease only when it has seen it unchanged for the lease's duration, which is longer. So it has
  * stopped before another begins, however long an answer, a pause of this process or a change of the clock took.
  *

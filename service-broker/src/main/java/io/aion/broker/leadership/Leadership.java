@@ -1,32 +1,32 @@
 package io.aion.broker.leadership;
 
 /**
- * Which of several brokers of one namespace acts: changes RabbitMQ, runs instances and takes changes. The others stand by.
+ * Which of several service brokers of one namespace acts: changes RabbitMQ, runs instances and takes changes. The others stand by.
  * Instances and kanban need none of them.
  */
 public interface Leadership extends AutoCloseable {
 
-    /** No term: this broker stands by. */
+    /** No term: this service broker stands by. */
     long NONE = 0;
 
     /**
-     * The present term of this broker, a higher number each time it begins to act; {@link #NONE} while it may not. Asked
+     * The present term of this service broker, a higher number each time it begins to act; {@link #NONE} while it may not. Asked
      * before each action, because a term also ends by time alone. Never blocks.
      */
     long term();
 
-    /** Whether this broker may act now. */
+    /** Whether this service broker may act now. */
     default boolean acts() {
         return term() != NONE;
     }
 
-    /** Name of this broker. */
+    /** Name of this service broker. */
     String name();
 
     /** Name of the one that acts, as was last heard; empty while that is not known. */
     String leader();
 
-    /** Whether callers find this broker, where they are led to the one that acts. */
+    /** Whether callers find this service broker, where they are led to the one that acts. */
     boolean found();
 
     /**
@@ -36,11 +36,11 @@ public interface Leadership extends AutoCloseable {
      */
     void start(Runnable changed);
 
-    /** Lets another broker act at once. Whoever acted here has stopped before. */
+    /** Lets another service broker act at once. Whoever acted here has stopped before. */
     @Override
     void close();
 
-    /** Of the one broker that there is. */
+    /** Of the one service broker that there is. */
     static Leadership always() {
         return new Always();
     }

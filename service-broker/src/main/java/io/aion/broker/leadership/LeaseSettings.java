@@ -6,7 +6,7 @@ import java.time.Duration;
  * The lease and its times.
  *
  * @param lease its name
- * @param name of this broker; a pod's own name, so that a container that starts again has its lease at once
+ * @param name of this service broker; a pod's own name, so that a container that starts again has its lease at once
  * @param duration how long it must be seen unchanged until another one may take it
  * @param deadline how long after its last renewal the holder acts
  * @param renewEvery pause between renewals

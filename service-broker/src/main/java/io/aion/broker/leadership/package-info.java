@@ -1,4 +1,4 @@
-/** Which of several brokers of one namespace acts. Decisions only; the lease itself is Kubernetes'. */
+/** Which of several service brokers of one namespace acts. Decisions only; the lease itself is Kubernetes'. */
 @NullMarked
 package io.aion.broker.leadership;
 

@@ -101,7 +101,7 @@ final class HostPlan {
         }
     }
 
-    /** What the file names here, without what the broker makes of services in AION's own virtual host. */
+    /** What the file names here, without what the service broker makes of services in AION's own virtual host. */
     private SortedSet<String> wanted() {
         SortedSet<String> wanted = new TreeSet<>();
         desired.queues().keySet().stream()

@@ -23,7 +23,7 @@ final class MicroserviceUser {
     private final Path passwordFile;
     private final String amqpAddr;
 
-    /** @param amqpAddr {@code host:port} at which microservices reach RabbitMQ; empty: as the broker does */
+    /** @param amqpAddr {@code host:port} at which microservices reach RabbitMQ; empty: as the service broker does */
     MicroserviceUser(ManagementApi api, VirtualHostAddress address, Path passwordFile, String amqpAddr) {
         this.api = api;
         this.address = address;

@@ -81,7 +81,7 @@ public final class NamedQueuesOwner implements AutoCloseable {
      * Opens an owner that does nothing until it is given a file.
      *
      * @param environments of a file: what number n of a microservice gets
-     * @param leading the present term of this broker; 0 while it may not act
+     * @param leading the present term of this service broker; 0 while it may not act
      */
     public static NamedQueuesOwner open(
             BrokerAddress address,
@@ -133,7 +133,7 @@ public final class NamedQueuesOwner implements AutoCloseable {
         thread.wake();
     }
 
-    /** This broker may have begun or ceased to act. Returns at once. */
+    /** This service broker may have begun or ceased to act. Returns at once. */
     public void wake() {
         thread.wake();
     }
@@ -155,7 +155,7 @@ public final class NamedQueuesOwner implements AutoCloseable {
         return last.queues();
     }
 
-    /** Queues on this RabbitMQ that the file names, and bridges; none while this broker does not act. Asks nobody. */
+    /** Queues on this RabbitMQ that the file names, and bridges; none while this service broker does not act. Asks nobody. */
     public List<QueueId> named() {
         ServicesFile current = file;
         if (current == null || leading.getAsLong() == 0) {

@@ -82,7 +82,7 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
     /**
      * Opens an owner that does nothing until it is given a file.
      *
-     * @param leading the present term of this broker, another one each time it begins to act; 0 while it may not
+     * @param leading the present term of this service broker, another one each time it begins to act; 0 while it may not
      */
     public static TopologyOwner open(
             BrokerAddress address, TopologySettings settings, LongSupplier leading, Clock clock) {
@@ -110,7 +110,7 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
         }
     }
 
-    /** This broker may have begun or ceased to act. Returns at once. */
+    /** This service broker may have begun or ceased to act. Returns at once. */
     public void wake() {
         thread.wake();
     }
@@ -245,7 +245,7 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
         return more || wanted != state.desired();
     }
 
-    /** As after a start: another broker may have acted since the last look, or acts now. */
+    /** As after a start: another service broker may have acted since the last look, or acts now. */
     private void standBy() {
         virtualHost.forget();
         observer.forget();

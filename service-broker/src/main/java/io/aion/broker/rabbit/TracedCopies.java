@@ -8,7 +8,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings copies of what traced microservices sent in other virtual hosts into AION's log, for as long as this broker acts.
+ * Brings copies of what traced microservices sent in other virtual hosts into AION's log, for as long as this service broker acts.
  * One line for each virtual host, so that one that does not answer holds up no other.
  */
 final class TracedCopies implements AutoCloseable {

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 /**
  * The parts of an AMQP address, decoded.
  *
- * @param user of the broker
+ * @param user of the service broker
  * @param virtualHost the namespace
  * @param uri the whole, encoded
  */

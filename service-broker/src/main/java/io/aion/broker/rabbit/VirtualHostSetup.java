@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/** What must be there before a topology can be: the virtual host, and the broker's right to it. */
+/** What must be there before a topology can be: the virtual host, and the service broker's right to it. */
 final class VirtualHostSetup {
 
     private static final Map<String, String> EVERYTHING = Map.of("configure", ".*", "write", ".*", "read", ".*");
@@ -21,7 +21,7 @@ final class VirtualHostSetup {
         this.address = address;
     }
 
-    /** Makes the virtual host if it is missing, and gives the broker's own user its rights there if it has none. */
+    /** Makes the virtual host if it is missing, and gives the service broker's own user its rights there if it has none. */
     boolean ensureVirtualHost() throws IOException, InterruptedException {
         String host = "/vhosts/" + ManagementApi.segment(address.virtualHost());
         boolean made = !api.exists(host);

@@ -86,7 +86,7 @@ public final class InstanceReconciler implements AutoCloseable {
      * Owner of everything in that runtime; nothing happens before {@link #start}.
      *
      * @param desired the last good file; while there is none, what runs is left alone
-     * @param leading the present term of this broker, another one each time it begins to act; 0 while it may not
+     * @param leading the present term of this service broker, another one each time it begins to act; 0 while it may not
      */
     public InstanceReconciler(
             Supplier<Optional<ServicesFile>> desired,
@@ -274,7 +274,7 @@ public final class InstanceReconciler implements AutoCloseable {
         return !closed && leading.getAsLong() == term;
     }
 
-    /** As after a start: another broker may have acted since the last look, or acts now. */
+    /** As after a start: another service broker may have acted since the last look, or acts now. */
     private void standBy() {
         queues.standBy();
         runtime.standBy();

@@ -28,7 +28,7 @@ public interface QueueWatch extends AutoCloseable {
     /** The next hint of that service may come. */
     void release(String service);
 
-    /** Gives back what it holds: another broker listens. */
+    /** Gives back what it holds: another service broker listens. */
     default void standBy() {}
 
     @Override

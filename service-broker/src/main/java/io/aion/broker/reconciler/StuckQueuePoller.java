@@ -56,7 +56,7 @@ public final class StuckQueuePoller implements AutoCloseable {
             failures = 0;
             return reports;
         } catch (IOException | RuntimeException e) {
-            // After a minute: status-kanban may start later than the broker.
+            // After a minute: status-kanban may start later than the service broker.
             if (++failures == 60_000 / EVERY_MILLIS) {
                 LOG.warn(
                         "status-kanban does not say which instances are stuck ({}). Does it run, and is"

@@ -57,7 +57,7 @@ public interface InstanceRuntime extends AutoCloseable {
     /** Calls that whenever a run may have ended, from any thread; it must return at once. */
     void whenChanged(Runnable listener);
 
-    /** Forgets what it was told and has not done yet: another broker acts, or may have. Runs stay as they are. */
+    /** Forgets what it was told and has not done yet: another service broker acts, or may have. Runs stay as they are. */
     default void standBy() {}
 
     /** Ends every run and waits for it; used when all of AION is to end, not only this process. */

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The folder of one instance in {@code <home>/run}: {@code record} (what was started), {@code pid} (number and start time
  * of its process), {@code exit} (its exit code), {@code stopping} (it was asked to end), its output, and {@code secrets}
- * (what of it nobody may see; for its owner alone, as the folder is). Everything that a broker needs to know a run again
+ * (what of it nobody may see; for its owner alone, as the folder is). Everything that a service broker needs to know a run again
  * that it did not start.
  */
 final class RunFolder {

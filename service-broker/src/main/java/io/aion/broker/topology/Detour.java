@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where kanban have to be moved: from the queues of a service that was renamed, and around a queue whose type changes.
  * RabbitMQ can't change a queue's type, so a second queue takes what comes until the first one has run empty and was made
- * anew; then it gives back what it holds. Which of these steps is next is read off what is there, so that a broker that
+ * anew; then it gives back what it holds. Which of these steps is next is read off what is there, so that a service broker that
  * is killed between two of them goes on.
  *
  * @param topology what is to be there now: the second queue instead of the first one where that is of the wrong type

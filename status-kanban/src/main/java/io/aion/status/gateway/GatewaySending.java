@@ -17,7 +17,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** What becomes of a kanban that a microservice sends: on its way, to the broker, or parked where a person sees it. */
+/** What becomes of a kanban that a microservice sends: on its way, to the service broker, or parked where a person sees it. */
 public final class GatewaySending {
 
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);

@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 /** What a microservice sends that is about to end. */
 final class Terminate {
 
-    /** The connection key by which it speaks to the broker instead of a next service. */
+    /** The connection key by which it speaks to the service broker instead of a next service. */
     static final String KEY = "service-broker";
 
     private static final String TYPE = "terminate";
 
     private Terminate() {}
 
-    /** Whether a kanban is for the broker and not for a next service. */
+    /** Whether a kanban is for the service broker and not for a next service. */
     static boolean isForBroker(Kanban kanban) {
         return kanban.connectionKey().equals(KEY);
     }

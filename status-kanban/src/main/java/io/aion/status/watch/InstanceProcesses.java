@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Samples what holds up the local processes of instances. It knows them by the variables that the broker gave them. */
+/** Samples what holds up the local processes of instances. It knows them by the variables that the service broker gave them. */
 public final class InstanceProcesses {
 
     /** Samples between two searches for processes. A search reads a file of each process on the machine. */

@@ -7,7 +7,7 @@ import io.aion.ctl.command.DeviceAnswers;
 import io.aion.ctl.json.Json;
 import java.util.List;
 
-/** Adds the board's cycles to the broker's answer about a microservice. */
+/** Adds the board's cycles to the service broker's answer about a microservice. */
 final class InstanceCycles {
 
     private final List<Json> cycles;

@@ -30,7 +30,7 @@ public final class OutputFeed implements AutoCloseable {
 
     private static final String CALL = "/api/output/lines";
     private static final Duration CONNECT_WITHIN = Duration.ofSeconds(2);
-    /** The broker says something every 10 s. */
+    /** The service broker says something every 10 s. */
     private static final Duration SILENCE = Duration.ofSeconds(30);
 
     private final BrokerLocation broker;
@@ -39,7 +39,7 @@ public final class OutputFeed implements AutoCloseable {
     private final JsonMapper json;
     private final Clock clock;
     private final Map<String, String> reached = new HashMap<>();
-    /** Without a warning: the broker ends and starts as people want it to. */
+    /** Without a warning: the service broker ends and starts as people want it to. */
     private final Intake intake = new Intake(
             "the service broker does not tell what microservices print",
             false,

@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 public final class Labels {
 
-    /** The label by which everything is found that the broker has made. */
+    /** The label by which everything is found that the service broker has made. */
     public static final String MANAGED_BY = "app.kubernetes.io/managed-by";
 
     /** Its value. */

@@ -61,7 +61,7 @@ public final class Workloads {
     /**
      * One run, which Kubernetes never repeats: whether and when it is tried again is decided from its queue.
      *
-     * @param run its number among the runs; two brokers that start the same run can't both make it
+     * @param run its number among the runs; two service brokers that start the same run can't both make it
      */
     public static Job job(PodLaunch launch, InstanceId id, int run, OptionalInt waiting, String namespace) {
         return new JobBuilder()

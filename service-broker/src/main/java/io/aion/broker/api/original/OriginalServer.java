@@ -82,7 +82,7 @@ public final class OriginalServer implements AutoCloseable {
      * Begins to listen.
      *
      * @param instances those of this device
-     * @param acts whether this broker is the active one; another one refuses all calls
+     * @param acts whether this service broker is the active one; another one refuses all calls
      * @throws IllegalStateException if the port can't be opened
      */
     public OriginalServer(
