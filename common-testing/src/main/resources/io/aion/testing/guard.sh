@@ -9,14 +9,16 @@ exec 3<&0
 setsid "$@" </dev/null 3<&- &
 child=$!
 (
-  if IFS= read -r _ <&3; then asked=yes; else asked=no; fi
+  # A signal to the JVM's whole group must leave this one, which ends the command.
   trap '' TERM
+  if IFS= read -r _ <&3; then asked=yes; else asked=no; fi
+  trap '' USR1
   kill -KILL "-$child" 2>/dev/null
   [ "$asked" = yes ] || rm -rf "$folder"
 ) >/dev/null 2>&1 &
 reader=$!
 wait "$child"
 status=$?
-kill -TERM "$reader" 2>/dev/null
+kill -USR1 "$reader" 2>/dev/null
 wait "$reader" 2>/dev/null
 exit "$status"
