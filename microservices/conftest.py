@@ -19,7 +19,7 @@ import pika
 import pytest
 from aion import ids
 
-pytest.register_assert_rewrite("tests.contract")
+pytest.register_assert_rewrite("tests.contract", "tests.machine_contract")
 
 PATIENCE = 180.0  # seconds for what has to come; a machine may be busy
 # Above the ports of the Java tests, which run at the same time, and below those that the system gives to outgoing connections. Each is
@@ -53,6 +53,15 @@ def installed(name, package, *folders):
     """The path of a program; the test is left out without it."""
     found = shutil.which(name, path=os.pathsep.join([*map(str, folders), os.environ["PATH"], "/usr/sbin"]))
     return found or pytest.skip(f"left out: there is no {name} (sudo apt-get install {package})")
+
+
+def npm_package(package):
+    """The folder `node_modules` with this NAME@VERSION, which is installed once. The test is left out if npm can't."""
+    folder = Path(os.environ["AION_READY_MADE_HOME"]) / "tests" / package
+    install = [installed("npm", "npm"), "install", "--silent", "--ignore-scripts", "--no-audit", "--prefix", folder, package]
+    if not (folder / "package-lock.json").exists() and subprocess.run(install, check=False).returncode:
+        pytest.skip(f"left out: npm can't install {package}")
+    return folder / "node_modules"
 
 
 @contextlib.contextmanager

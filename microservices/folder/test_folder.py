@@ -5,7 +5,9 @@ import os
 import sqlite3
 from pathlib import Path
 
+import pytest
 from conftest import until
+from tests.contract import SourceContract
 
 
 def write(file, content=b"x", modified=None):
@@ -16,6 +18,13 @@ def write(file, content=b"x", modified=None):
     if modified:
         os.utime(unfinished, (modified, modified))
     unfinished.rename(file)
+
+
+class TestSourceContract(SourceContract):
+    @pytest.fixture
+    def offer(self, device, tmp_path):
+        device.start("folder", {"path": str(tmp_path / "inbox"), "settle": 100, "format": "jsonl"})
+        return lambda messages: write(tmp_path / "inbox" / "readings", b"\n".join(messages))
 
 
 def test_each_file_begins_one_flow_oldest_first_also_across_a_restart(device, tmp_path):

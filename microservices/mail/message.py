@@ -12,6 +12,7 @@ from options import Options
 from readymade import template
 
 ADDRESS = re.compile(r"(?!.*=\?)[A-Za-z0-9.#$&'*+/=?^_`{|}~-]{1,64}@[A-Za-z0-9.-]{1,189}")
+BREAKS = re.compile(r"[\x00-\x1f\x7f-\x9f\u2028\u2029]")  # line ends and other controls
 MAX_SUBJECT = 500  # characters
 MAX_ATTACHED = 25 * 1024 * 1024  # bytes of all files of a mail; few servers take more
 # Headers are written as they are set, and the body is encoded so that every server takes it.
@@ -51,13 +52,13 @@ def compose(settings: Options, work: aion.Work, to: list[str]) -> bytes:
 
 
 def printable(text: str) -> str:
-    """The text in one line."""
+    """Without invisible characters, by which a file could seem to have another ending."""
     return "".join(sign if sign.isprintable() else " " for sign in text)
 
 
 def subject(text: str) -> str:
     """Encoded unless it is short and plain. A text that looks like an encoded word is encoded too, so that it is shown as it is."""
-    line = printable(text)[:MAX_SUBJECT]
+    line = BREAKS.sub(" ", text)[:MAX_SUBJECT]
     plain = line.isascii() and "=?" not in line and len(line) < 70
     return line if plain else Header(line, "utf-8", header_name="Subject").encode(linesep="\r\n")
 

@@ -77,6 +77,7 @@ class TestContract(Contract):
 
 def test_text_stays_text(device):
     subjects = ["a\r\nBcc: evil@example.com", "=?utf-8?q?a=0D=0ABcc:_evil@example.com?=", "プレス停止 " * 20 + "!"]
+    subjects.append("1号機\u3000180\xa0bar 👨\u200d🔧")
     text = "é\n.\nMAIL FROM:<a@b>\n" + "x" * 2000
     with smtp() as (mails, settings, _):
         device.start("mail", settings | {"subject": "{subject}", "text": "{text}", "to": ["shift@example.com", "{to?}"]})

@@ -1,11 +1,13 @@
 """Against the simulator, which is pymodbus's server. These tests also cover the rules that `s7` and `opcua` share with it."""
 
+import struct
 import time
 
 import pytest
 from aion import ids
 from conftest import PATIENCE, Proxy, simulator, until
 from pymodbus.client import ModbusTcpClient
+from tests.machine_contract import Machine, MachineContract
 
 
 @pytest.fixture(scope="module")
@@ -34,6 +36,17 @@ def start(device, proxy, **settings):
 
 def registers(plc, address, count):
     return plc.read_holding_registers(address, count=count).registers
+
+
+class TestContract(MachineContract):
+    @pytest.fixture
+    def machine(self, plc, proxy):
+        def stored():
+            whole, fraction, text = struct.unpack(">qd40s", struct.pack(">28H", *registers(plc, 10, 28)))
+            return {"text": text.rstrip(b"\0").decode("latin-1"), "whole": whole, "fraction": fraction}
+
+        addresses = {"text": "holding 18 STRING[40]", "whole": "holding 10 LINT", "fraction": "holding 14 LREAL"}
+        return Machine("modbus", {"host": "127.0.0.1", "port": proxy.port}, addresses, proxy, stored, only_latin_1=True)
 
 
 def test_each_form_of_address_and_type_is_read_in_few_requests(device, plc, proxy):

@@ -16,7 +16,7 @@ from paho.mqtt import client as paho
 from paho.mqtt.packettypes import PacketTypes
 from paho.mqtt.properties import Properties
 from paho.mqtt.publish import single
-from tests.contract import FIELDS, Contract, Counterpart
+from tests.contract import FIELDS, Contract, Counterpart, SourceContract
 
 
 @pytest.fixture
@@ -78,6 +78,13 @@ class TestContract(Contract):
 
         settings = {"url": broker.url, "version": request.param, "publish": "out/n", "json": FIELDS}
         return Counterpart("mqtt", settings, broker.proxy, lambda: [record(message) for message in broker.waiting()])
+
+
+class TestSourceContract(SourceContract):
+    @pytest.fixture
+    def offer(self, device, broker):
+        subscribed(device, broker)
+        return lambda messages: [broker.publish("in/n", one) for one in messages]
 
 
 def test_it_keeps_the_brokers_window_and_takes_answers_in_any_order(device):

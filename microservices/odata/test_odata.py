@@ -57,7 +57,7 @@ class TestContract(Contract):
         readings = sap.sets["Readings"] = EntitySet(["id"], dict.fromkeys(("id", *FIELDS), "String") | {"n": "Int32"})
         write = [{"entitySet": "Readings", "fields": FIELDS | {"id": "{$id}"}, "unique": ["id"]}]
         with Proxy(sap.server_port) as proxy:
-            yield Counterpart("odata", settings(sap, proxy.port, write=write), proxy, arrived, exactly_once=True)
+            yield Counterpart("odata", settings(sap, proxy.port, write=write), proxy, arrived, exactly_once=True, sends_json=False)
 
 
 def test_each_entity_of_all_pages_begins_one_flow_also_across_a_restart(device, sap):
@@ -163,7 +163,8 @@ def test_a_wrong_password_is_tried_once_and_loses_nothing(device, sap):
 
 TIMES = b"""<Edmx Version="1.0" xmlns="urn:x" xmlns:sap="http://www.sap.com/Protocols/SAPData"><Schema Namespace="N"><EntityType Name="J">
 <Property Name="Day" Type="Edm.DateTime" sap:display-format="Date"/><Property Name="Clock" Type="Edm.DateTime"/>
-<Property Name="At" Type="Edm.DateTimeOffset"/><Property Name="Long" Type="Edm.Int64"/><Property Name="Float" Type="Edm.Double"/></EntityType>
+<Property Name="At" Type="Edm.DateTimeOffset"/><Property Name="Long" Type="Edm.Int64"/><Property Name="Float" Type="Edm.Double"/>
+<Property Name="Short" Type="Edm.Single"/><Property Name="Amount" Type="Edm.Decimal" Scale="2"/></EntityType>
 </Schema></Edmx>"""
 
 
@@ -197,6 +198,22 @@ def test_long_numbers_keep_their_digits_or_are_refused():
     for fields, reason in (({"Float": 340123450000000017}, "'340123450000000017' does not fit"), ({"Day": ""}, "'' does not fit Day")):
         with pytest.raises(aion.GiveUp, match=reason):
             values.to_json(schema, job, fields)
+
+
+def test_a_number_is_never_rounded():
+    def sent(**fields):
+        schema = Schema(TIMES)
+        return values.to_json(schema, schema.structures["N.J"], fields)
+
+    for given, wanted in ((12.300000190734863, "12.30"), (0.1 + 0.2, "0.30"), ("1.500", "1.50"), (7, "7.00")):
+        assert sent(Amount=given) == {"Amount": wanted}
+    for given in (12.345, "0.001", 1 / 3, "12.300000190734863"):
+        with pytest.raises(aion.GiveUp, match=f"{given} does not fit Amount, which has 2 digits after the point"):
+            sent(Amount=given)
+    assert sent(Short=21.3) == {"Short": "21.3"}
+    for given in (16_777_217, 20.123456789, 1e39):
+        with pytest.raises(aion.GiveUp, match="does not fit Short"):
+            sent(Short=given)
 
 
 def create(sap, name, **more):

@@ -4,7 +4,7 @@ import re
 import uuid
 from collections.abc import Mapping
 from datetime import UTC, date, datetime, timedelta, tzinfo
-from decimal import ROUND_HALF_UP, Context, Decimal
+from decimal import Context, Decimal
 from typing import Any
 from urllib.parse import quote
 
@@ -116,7 +116,7 @@ def filled_filter(schema: Schema, structure: Structure, written: str, work: aion
             known = owner.properties.get(step)
             owner = schema.structures.get(known.type if known else "", Structure())
         guessed = Property("Boolean" if isinstance(value, bool) else "Decimal" if isinstance(value, int | float) else "String")
-        # A bound must not be rounded like a value that is stored.
+        # A bound may have more digits than a value that is stored.
         return (part["comparison"] or "") + literal(schema, part["path"] or "the filter", Property((known or guessed).type), value)
 
     return _FILTER_PART.sub(filled, written)
@@ -147,7 +147,7 @@ def standard_form(schema: Schema, name: str, known: Property, value: Any) -> str
     text, kind = template.as_text(value), known.type
     try:
         if kind in NUMBERS:
-            return _number(known, Decimal(text))
+            return _number(name, known, Decimal(text), isinstance(value, float))
         if kind == "Boolean":
             return str(BOOLEANS[text.lower()]).lower()
         if kind in MOMENTS:
@@ -165,17 +165,22 @@ def standard_form(schema: Schema, name: str, known: Property, value: Any) -> str
     return text
 
 
-def _number(known: Property, number: Decimal) -> str:
+def _number(name: str, known: Property, number: Decimal, was_float: bool) -> str:
     if not number.is_finite() or abs(number.adjusted()) > MAX_DIGITS or (known.type in WHOLE and number != int(number)):
         raise ValueError(number)
     if known.type in ("Double", "Single") and not numerals.same_digits(number, float(number)):
         raise ValueError(number)
+    if known.type == "Single" and numerals.as_single(number, was_float) is None:
+        raise ValueError(number)
     if known.type in WHOLE:
         return str(int(number))
-    if known.type == "Decimal" and known.scale is not None:
-        # A machine's 12.3 arrives as 12.300000190734863, which the service would refuse.
-        number = number.quantize(Decimal(1).scaleb(-known.scale), ROUND_HALF_UP, Context(MAX_DIGITS))
-    return f"{number:f}"
+    if known.type != "Decimal" or known.scale is None:
+        return f"{number:f}"
+    if (scaled := numerals.at_scale(number, known.scale, was_float)) is None:
+        raise aion.GiveUp(
+            f"{one_line(number)} does not fit {name}, which has {known.scale} digits after the point; round it before, as with 'compute'"
+        )
+    return f"{scaled:f}"
 
 
 def _on_service_clock(known: Property, moment: datetime, zone: tzinfo | None) -> datetime:

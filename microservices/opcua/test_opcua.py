@@ -10,9 +10,10 @@ from asyncua import sync, ua
 from asyncua.common import structures104
 from asyncua.common.utils import ServiceError
 from asyncua.crypto.permission_rules import User, UserRole
-from conftest import PATIENCE, Proxy, free_port, installed, listens, simulator, until
+from conftest import PATIENCE, Proxy, free_port, installed, listens, npm_package, simulator, until
 from conftest import server as started
 from namespaces import Namespaces
+from tests.machine_contract import Machine, MachineContract
 
 KINDS = ua.VariantType
 BEGIN = datetime(2026, 1, 1, tzinfo=UTC)
@@ -70,6 +71,17 @@ def plc(pems):
 
     with server:
         yield SimpleNamespace(server=server, port=port, url=f"opc.tcp://127.0.0.1:{port}", add=add, historized=historized)
+
+
+class TestContract(MachineContract):
+    @pytest.fixture
+    def machine(self, plc, request):
+        first = {"text": ("", KINDS.String), "whole": (0, KINDS.Int64), "fraction": (0.0, KINDS.Double)}
+        nodes = {name: plc.add(f"{request.node.name}_{name}", *value, writable=True) for name, value in first.items()}
+        addresses = {name: node.nodeid.to_string() for name, node in nodes.items()}
+        with Proxy(plc.port) as proxy:
+            settings = {"url": f"opc.tcp://127.0.0.1:{proxy.port}"}
+            yield Machine("opcua", settings, addresses, proxy, lambda: {name: node.read_value() for name, node in nodes.items()})
 
 
 def test_the_simulator_is_read_and_written(device):
@@ -268,11 +280,10 @@ def test_security(device, plc, pems, changed, sentence):
     assert b"sesame" not in b"".join(sent)
 
 
-def test_against_node_opcua(device, pems, tmp_path):
-    """A second implementation. Installing it takes longer than all these tests, so it runs only where it is installed."""
+def test_against_node_opcua(device, pems, tmp_path, monkeypatch):
+    """A second implementation."""
     node = installed("node", "nodejs")
-    if subprocess.run([node, "-e", "require.resolve('node-opcua')"], capture_output=True, check=False).returncode:
-        pytest.skip("left out: there is no node-opcua (npm install --prefix FOLDER node-opcua@2.182.2, and NODE_PATH=FOLDER/node_modules)")
+    monkeypatch.setenv("NODE_PATH", str(npm_package("node-opcua@2.182.2")))
     port = free_port()
     command, url = [node, Path(__file__).with_name("test_node_opcua.cjs"), str(port), tmp_path], f"opc.tcp://127.0.0.1:{port}"
     read = {"index": "ns=4;s=Temperature", "uri": "nsu=urn:press;s=Temperature"} | {name: f"nsu=urn:press;s={name}" for name in ("Level", "Scan")}

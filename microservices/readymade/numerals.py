@@ -1,11 +1,14 @@
-"""Numbers as people write them, and whether a float holds one exactly."""
+"""Numbers as people write them, and whether a type holds one exactly."""
 
+import math
 import re
-from decimal import Decimal
+import struct
+from decimal import Context, Decimal
 
 POINT, COMMA = ".", ","
 NO_VALUE = frozenset({"", "-", "nan", "na", "n/a", "#n/a", "null", "none"})
 """What stands for a missing number, in lower case."""
+_WIDE = Context(prec=20_000)  # digits; more than any column has
 
 
 def _pattern(mark: str, other: str) -> re.Pattern[str]:
@@ -39,3 +42,27 @@ def float_or_text(text: str) -> float | str:
     """A number in plain form as a float. It stays a text if it has more digits than a float holds."""
     nearest = float(text)
     return nearest if (len(text) <= 15 and "e" not in text.lower()) or same_digits(Decimal(text), nearest) else text
+
+
+def at_scale(number: Decimal, scale: int, was_float: bool) -> Decimal | None:
+    """The number with `scale` digits after the point. None if that would change it by more than a float's noise."""
+    rounded = number.quantize(Decimal(1).scaleb(-scale), context=_WIDE)
+    return rounded if rounded == number or (was_float and _is_noise(float(number), float(rounded))) else None
+
+
+def as_single(number: Decimal, was_float: bool) -> float | None:
+    """The number as a float of 32 bits. None if it has more digits than that holds."""
+    single = _single(float(number))
+    return single if same_digits(number, single) or (was_float and _is_noise(float(number), single)) else None
+
+
+def _is_noise(value: float, meant: float) -> bool:
+    """A machine's 12.3 arrives as 12.300000190734863, and 0.1 + 0.2 is 0.30000000000000004."""
+    return math.isclose(value, meant, rel_tol=1e-15) or (value == _single(meant) and len(repr(value)) > 15)
+
+
+def _single(value: float) -> float:
+    try:
+        return float(struct.unpack("f", struct.pack("f", value))[0])
+    except OverflowError:
+        return math.inf

@@ -13,6 +13,7 @@ from readymade import incoming
 
 PLACEHOLDER = re.compile(r'\{([^{}"\n?]+)(\??)\}')
 _UUID_7 = re.compile(r"([0-9a-f]{8})-([0-9a-f]{4})-7[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}")
+_SURROGATE = re.compile(r"[\ud800-\udfff]")
 _YEAR_9999 = 253_402_300_799  # seconds since the epoch, the last that a datetime holds
 
 
@@ -39,14 +40,25 @@ def json_body(fields: Mapping[str, str] | None, work: aion.Work) -> bytes:
 
 
 def as_text(field: Any) -> str:
-    """A text as it is, nothing as an empty text, a time in ISO 8601, all else as JSON."""
+    """A text as it is, nothing as an empty text, a time in ISO 8601, all else as JSON. Raises GiveUp for a text that UTF-8 can't hold."""
     if isinstance(field, datetime):
         return field.isoformat(timespec="milliseconds").replace("+00:00", "Z")
     if field is None:
         return ""
-    text = field if isinstance(field, str) else json.dumps(field, ensure_ascii=False, separators=(",", ":"), default=as_text)
-    # JSON can spell half of a surrogate pair, which UTF-8 can't.
-    return text.encode(errors="replace").decode()
+    if not isinstance(field, str):
+        # JSON spells half a character as Python does.
+        return json.dumps(field, ensure_ascii=False, separators=(",", ":"), default=as_text).encode(errors="backslashreplace").decode()
+    if fault := half_character(field):
+        raise aion.GiveUp(fault)
+    return field
+
+
+def half_character(text: str) -> str:
+    """A sentence if the text has half of a surrogate pair, as JavaScript's `slice` leaves it of an emoji. Else an empty text."""
+    if not (half := _SURROGATE.search(text)):
+        return ""
+    excerpt = text[max(half.start() - 20, 0) : half.end()]
+    return f"the text {excerpt!r} has half of a character, such as an emoji that was cut; its sender must cut between characters"
 
 
 def header_id(work: aion.Work) -> str:

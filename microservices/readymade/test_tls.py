@@ -27,6 +27,19 @@ def pem(tmp_path_factory):
     return {file.name: file.read_text() for file in folder.iterdir()}
 
 
+@pytest.fixture(autouse=True)
+def strict_as_python_3_13(monkeypatch):
+    """So the tests can fail on an older Python too."""
+    create = ssl.create_default_context
+
+    def strict(**options):
+        context = create(**options)
+        context.verify_flags |= ssl.VERIFY_X509_STRICT
+        return context
+
+    monkeypatch.setattr(ssl, "create_default_context", strict)
+
+
 def shake_hands(pem, ca, host="broker", saved=str):
     """`saved` is what an editor has made of each file."""
     server = tls.server_context({"certificate": saved(pem["server.pem"] + pem["middle.pem"]), "privateKey": saved(pem["server.key"])})

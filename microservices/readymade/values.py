@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, NamedTuple
 
-from readymade.template import as_text
+from readymade.template import as_text, half_character
 
 _LIMITS = re.compile(r"(.*?)(?: +(-?[0-9.]+?)\.\.(-?[0-9.]+))?")
 MAX_SHOWN = 40  # characters of a wrong value in a sentence
@@ -124,6 +124,8 @@ def fitted(value: object, code: str) -> Any:
     if code == "s":
         if not isinstance(value, str):
             raise ValueRefused(f"{shown(value)} is no text")
+        if fault := half_character(value):
+            raise ValueRefused(fault)
         return value
     if code == "?":
         if value not in (True, False):

@@ -1,8 +1,11 @@
 """Against the simulator, which is python-snap7's server. The tests of `modbus` cover the rules that both share."""
 
+import struct
+
 import pytest
 from conftest import Proxy, simulator
 from snap7 import Area, Client
+from tests.machine_contract import Machine, MachineContract
 
 
 @pytest.fixture(scope="module")
@@ -16,6 +19,19 @@ def plc(port):
     client = Client().connect("127.0.0.1", 0, 1, port)
     yield client
     client.disconnect()
+
+
+class TestContract(MachineContract):
+    @pytest.fixture
+    def machine(self, plc, port):
+        def stored():
+            whole, fraction, _, length, text = struct.unpack(">qdHH80s", plc.db_read(1, 400, 100))
+            return {"text": text[: 2 * length].decode("utf-16-be"), "whole": whole, "fraction": fraction}
+
+        plc.db_write(1, 400, bytearray(struct.pack(">qdHH80s", 0, 0, 40, 0, b"")))
+        addresses = {"text": "DB1.DBB416 WSTRING[40]", "whole": "DB1.DBB400 LINT", "fraction": "DB1.DBB408 LREAL"}
+        with Proxy(port) as proxy:
+            yield Machine("s7", {"host": "127.0.0.1", "port": proxy.port}, addresses, proxy, stored)
 
 
 def test_each_form_of_address_and_type_and_what_is_missing(device, plc, port):
@@ -54,16 +70,3 @@ def test_a_bit_is_written_alone_and_a_missing_block_refuses(device, plc, port):
     assert "refuses 'absent'" in device.dead()[1]
     device.handled(device.put({"on": True, "off": False, "speed": 1500, "name": "AB"}))
     assert plc.db_read(1, 200, 9) == bytes.fromhex("8800 05dc 0302414200")
-
-
-def test_it_reads_again_when_the_plc_is_back(device, plc, port):
-    with Proxy(port) as proxy:
-        device.start("s7", {"host": "127.0.0.1", "port": proxy.port, "every": 20, "onlyChanges": True, "read": {"n": "DB1.DBB300"}})
-        device.take()
-        proxy.away = True
-        proxy.cut()
-        device.logs("trying again with growing pauses")
-        plc.db_write(1, 300, bytearray([7]))
-        proxy.away = False
-        assert device.take()["metadata"]["n"] == 7
-        device.stop()

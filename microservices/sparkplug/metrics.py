@@ -37,9 +37,10 @@ class Metrics:
         for name, one in self._declared.items():
             try:
                 field = template.value(f"{{{self._fields[name]}}}", work)
-                metrics.append(Metric(name, one["type"], fitted(one["type"], field), timestamp))
             except aion.GiveUp:
-                pass  # the field is missing, so the metric keeps its value
+                continue  # the field is missing, so the metric keeps its value
+            try:
+                metrics.append(Metric(name, one["type"], fitted(one["type"], field), timestamp))
             except ValueError as wanted:
                 faults.append(f"its field '{self._fields[name]}' is not {wanted}")
         if faults:

@@ -1,16 +1,13 @@
 """Payloads against a second implementation: Eclipse Tahu's codec for JavaScript."""
 
 import json
-import os
 import subprocess
-from pathlib import Path
 
 import pytest
-from conftest import installed
+from conftest import npm_package
 from datatypes import commanded, fitted
 from payload import Metric, decode, encode
 
-CODEC = "sparkplug-payload@1.0.3"
 # JSON has texts for the integers of 64 bits.
 SCRIPT = """
 const tahu = require("sparkplug-payload").get("spBv1.0"), given = JSON.parse(process.argv[1]);
@@ -26,10 +23,7 @@ VALUES += [("UInt64", 2**53), ("Float", 0.5), ("Double", 0.1), ("Boolean", True)
 @pytest.fixture(scope="module")
 def tahu():
     """Decodes a payload in hex to its values, and encodes a list of metrics."""
-    folder = Path(os.environ["AION_READY_MADE_HOME"]) / "tests" / CODEC
-    install = [installed("npm", "npm"), "install", "--silent", "--ignore-scripts", "--no-audit", "--prefix", folder, CODEC]
-    if not (folder / "package-lock.json").exists() and subprocess.run(install, check=False).returncode:
-        pytest.skip(f"left out: npm can't install {CODEC}")
+    folder = npm_package("sparkplug-payload@1.0.3").parent
     return lambda given: json.loads(subprocess.run(["node", "-e", SCRIPT, json.dumps(given)], cwd=folder, capture_output=True, check=True).stdout)
 
 

@@ -142,7 +142,7 @@ class TestContract(Contract):
 
         metrics = [{"name": name, "type": type} for name, type in {"n": "Int32", "text": "String", "whole": "Int64", "fraction": "Double"}.items()]
         settings = {"url": f"mqtt://127.0.0.1:{host.proxy.port}", "group": "plant", "node": "line", "metrics": metrics}
-        return Counterpart("sparkplug", settings, host.proxy, arrived)
+        return Counterpart("sparkplug", settings, host.proxy, arrived, sends_json=False)
 
 
 def test_a_value_that_has_waited_keeps_its_time_also_in_a_birth(device, host, start):

@@ -1,10 +1,8 @@
 """A value in its column. Databases round numbers and drop offsets without a word, so this module decides first what fits."""
 
-import math
 import re
-import struct
 from datetime import UTC, datetime
-from decimal import Context, Decimal
+from decimal import Decimal
 from enum import Enum, auto
 from typing import NamedTuple
 
@@ -13,7 +11,6 @@ from readymade.retry import one_line
 
 EXACT_IN_DOUBLE = 2**53
 INT64 = range(-(2**63), 2**63)
-_WIDE = Context(prec=20_000)  # digits; more than any column has
 _NUMBER = re.compile(r"[-+]?(?:\d{1,999}\.?\d{0,999}|\.\d{1,999})(?:[eE][-+]?\d{1,3})?", re.ASCII)
 _ISO_TIME = re.compile(r"\d{4}-\d\d-\d\d[T ]\d")
 _OWN_TIME = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z")
@@ -103,8 +100,7 @@ def zoned(text: str) -> datetime | None:
 def _number(number: Decimal, was_float: bool, column: Column) -> int | float | Decimal | None:
     """None if the column has too few digits."""
     if column.scale is not None:
-        rounded = number.quantize(Decimal(1).scaleb(-column.scale), context=_WIDE)
-        if rounded != number and not (was_float and _is_noise(float(number), float(rounded))):
+        if (rounded := numerals.at_scale(number, column.scale, was_float)) is None:
             return None
         number = rounded
     whole, nearest = number == int(number), float(number)
@@ -113,18 +109,5 @@ def _number(number: Decimal, was_float: bool, column: Column) -> int | float | D
     if column.kind is Kind.INTEGER_OR_DOUBLE and whole and int(number) in INT64:
         return int(number)
     if column.kind is Kind.SINGLE:
-        single = _single(nearest)
-        return single if numerals.same_digits(number, single) or (was_float and _is_noise(nearest, single)) else None
+        return numerals.as_single(number, was_float)
     return nearest if was_float or (numerals.same_digits(number, nearest) and abs(number) <= EXACT_IN_DOUBLE) else None
-
-
-def _is_noise(value: float, meant: float) -> bool:
-    """A machine's 12.3 arrives as 12.300000190734863, and 0.1 + 0.2 is 0.30000000000000004."""
-    return math.isclose(value, meant, rel_tol=1e-15) or (value == _single(meant) and len(repr(value)) > 15)
-
-
-def _single(value: float) -> float:
-    try:
-        return float(struct.unpack("f", struct.pack("f", value))[0])
-    except OverflowError:
-        return math.inf

@@ -104,7 +104,7 @@ class TestContract(Contract):
 
         columns = "place SERIAL, kanban_id VARCHAR(99) UNIQUE, n INTEGER, text TEXT, whole BIGINT, fraction DOUBLE PRECISION"
         database.run(f"CREATE TABLE $TABLE ({columns})" + (" CHARSET utf8mb4" if database.kind == "mariadb" else ""))
-        return Counterpart("sql", database.settings | {"columns": FIELDS}, database.proxy, arrived, exactly_once=True)
+        return Counterpart("sql", database.settings | {"columns": FIELDS}, database.proxy, arrived, exactly_once=True, sends_json=False)
 
 
 @servers

@@ -5,7 +5,7 @@
         def counterpart(self, server):
             return Counterpart("name", settings, server.proxy, server.records)
 
-The machines do not join: they write at most once, and give up what is old.
+One that begins flows with messages from outside joins SourceContract in the same way. The machines have machine_contract.py.
 """
 
 import json
@@ -17,6 +17,7 @@ from conftest import Proxy, until
 FIELDS = {"n": "{n}", "text": "{text}", "whole": "{whole}", "fraction": "{fraction}"}
 """Of each kanban, as the settings `json` and `columns` name them."""
 TEXTS = ["'); DROP TABLE t; -- \\' %s ?", 'a\r\nBcc: "b"\r\n.\r\n', "{n} ${secret:a} $(HOME) %2F+&=#", "007", "true", " 温度 <b>😀 ", "\ufeffe\u0301"]
+HALF_EMOJI = "Kim \ud83d"  # what JavaScript makes of "Kim 😀".slice(0, 5)
 WHOLE = [0, 340123450000000017, 2**53 + 1, -(2**63), 2**63 - 1, -1, 2**31]
 FRACTIONS = [20.6, 0.1 + 0.2, 1e-7, -1234567.890625, 21.3, 1.7976931348623157e308, 0.5]
 LONG = 3_000  # bytes of a text by which a proxy knows the packets that carry kanban, in any protocol and under TLS
@@ -34,11 +35,17 @@ class Counterpart(NamedTuple):
     arrived: Callable[[], list[dict]]
     """All that it has got so far, in order and with repeats. Each has FIELDS, and `id` if the protocol carries the kanban's."""
     exactly_once: bool = False
+    sends_json: bool = True
+    """Only JSON can spell HALF_EMOJI."""
 
 
 def reading(n, text=""):
     """Each field differs from that of the reading before."""
     return {"n": n, "text": f"{n} {text}", "whole": n, "fraction": n + 0.5}
+
+
+def odd_readings():
+    return [dict(zip(FIELDS, (n, *values), strict=True)) for n, values in enumerate(zip(TEXTS, WHOLE, FRACTIONS, strict=True))]
 
 
 def await_last(counterpart, sent):
@@ -93,10 +100,25 @@ class Contract:
         assert len(set(warnings(device))) == 1 and device.count("dead") == 0
 
     def test_values_stay_what_they_were_and_a_bad_kanban_goes_to_dead_alone(self, device, counterpart):
-        readings = [dict(zip(FIELDS, (n, *values), strict=True)) for n, values in enumerate(zip(TEXTS, WHOLE, FRACTIONS, strict=True))]
-        sent, bad = put_all(device, readings[:4]), device.put({"none": "of the fields"})
+        readings, halved = odd_readings(), reading(99, HALF_EMOJI)
+        sent, bad = put_all(device, readings[:4]), {device.put({"none": "of the fields"}): "no field"}
+        if counterpart.sends_json:
+            sent |= put_all(device, [halved])
+        else:
+            bad[device.put(halved)] = "'99 Kim \\ud83d' has half of a character"
         sent |= put_all(device, readings[4:])
         device.start(counterpart.name, counterpart.settings)
         assert_delivered(counterpart, sent)
-        id, reason = device.dead()
-        assert id == bad and "no field" in reason and device.count("dead") == 0
+        reasons = dict(device.dead() for _ in bad)
+        assert all(words in reasons[id] for id, words in bad.items()) and device.count("dead") == 0
+
+
+class SourceContract:
+    """Its fixture `offer` has started the ready-made. It takes messages in JSON, and brings them to it in their order."""
+
+    def test_messages_keep_their_values_and_their_order(self, device, offer):
+        readings = [*odd_readings(), reading(99, HALF_EMOJI)]
+        offer([json.dumps(fields).encode() for fields in readings])
+        for fields in readings:
+            metadata = device.take()["metadata"]
+            assert {name: metadata[name] for name in FIELDS} == fields

@@ -20,7 +20,7 @@ import pytest
 from aion.testing import hand_over
 from conftest import PATIENCE, Proxy, free_port, installed, until
 from readymade import incoming, template
-from tests.contract import FIELDS, Contract, Counterpart
+from tests.contract import FIELDS, Contract, Counterpart, SourceContract
 
 
 @pytest.fixture
@@ -139,6 +139,13 @@ def listening(device, context=None, **settings):
             return response.status
 
     return post
+
+
+class TestSourceContract(SourceContract):
+    @pytest.fixture
+    def offer(self, device):
+        post = listening(device)
+        return lambda messages: [post(one, Content_Type="application/json") for one in messages]
 
 
 def test_each_accepted_request_is_in_rabbitmq(device):

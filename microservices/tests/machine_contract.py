@@ -1,0 +1,79 @@
+"""The contract for machines. They write at most once, so a cut sends a kanban to `dead` where the others would repeat it."""
+
+import re
+from collections.abc import Callable
+from typing import NamedTuple
+
+from conftest import Proxy
+
+from tests.contract import CUTS, FRACTIONS, HALF_EMOJI, TEXTS, WHOLE, warnings
+
+MARKED = re.compile(rb"ZZZ(.)\1ZZZ", re.DOTALL)  # a number of 64 bits that is the same in either byte order
+
+
+class Machine(NamedTuple):
+    """The adapter of one ready-made."""
+
+    name: str
+    settings: dict
+    """They reach the machine through `proxy`."""
+    addresses: dict[str, str]
+    """Of `text` with 40 characters, and of `whole` and `fraction` with 64 bits. They begin empty or with 0."""
+    proxy: Proxy
+    stored: Callable[[], dict]
+    """What these three have now, as the test's own connection reads them."""
+    only_latin_1: bool = False
+
+
+def start(device, machine, reads=True):
+    reading = {"read": machine.addresses, "every": 50, "onlyChanges": True} if reads else {}
+    device.start(machine.name, machine.settings | reading | {"write": machine.addresses, "maxAge": 3600})
+
+
+def marked(n):
+    return int.from_bytes(b"ZZZ" + bytes([n, n]) + b"ZZZ")
+
+
+class MachineContract:
+    def test_cuts_repeat_no_write_keep_the_order_and_lose_none_silently(self, device, machine):
+        proxy, seen = machine.proxy, []
+        # In turn, a write gets through, is lost on its way, and its answer is lost.
+        proxy.lose = lambda data: (found := MARKED.search(data)) and (seen.append(found[1][0]) or seen[-1] % 3 == 1)
+        proxy.cut_after = lambda data: MARKED.search(data) and seen[-1] % 3 == 2
+        sent = [device.put({"whole": marked(n)}) for n in range(CUTS + 1)]
+        start(device, machine, reads=False)
+        device.handled(sent[-1])
+        assert seen == list(range(len(sent))) and machine.stored()["whole"] == marked(CUTS)
+        for wanted in (id for n, id in enumerate(sent) if n % 3):
+            id, reason = device.dead()
+            assert id == wanted and "may have been written" in reason
+        assert device.count("dead") == 0
+
+    def test_an_outage_is_one_sentence_and_one_kanban_and_a_write_outlasts_it(self, device, machine, monkeypatch):
+        monkeypatch.setenv("AION_SEND_OFFLINE", "true")
+        device.channel.queue_bind("out", "after.a", "offline.1")
+        start(device, machine)
+        assert device.take()["metadata"]["whole"] == 0
+        with machine.proxy.refusing():
+            offline = device.take()
+            assert offline["connectionKey"] == "offline" and offline["metadata"]["whole"] is None
+            waiting = device.put({"whole": 7})
+            device.reports_outage("127.0.0.1")
+        device.handled(waiting)
+        assert device.take_where(lambda values: values["whole"] != 0)["whole"] == 7  # and not a second `offline`
+        device.logs("works again")
+        assert machine.stored()["whole"] == 7 and device.count("dead") == 0
+        assert len(warnings(device)) == len(set(warnings(device)))
+
+    def test_values_stay_what_they_were_in_both_directions_or_none_is_written(self, device, machine):
+        start(device, machine)
+        for text, whole, fraction in zip([*TEXTS, HALF_EMOJI], [*WHOLE, 1], [*FRACTIONS, 1], strict=True):
+            before, fields = machine.stored(), {"text": text, "whole": whole, "fraction": fraction}
+            sent = device.put(fields)
+            if text == HALF_EMOJI or (machine.only_latin_1 and max(text) > "\xff"):
+                id, reason = device.dead()
+                assert id == sent and "nothing was written" in reason and "'text'" in reason and machine.stored() == before
+            else:
+                device.handled(sent)
+                assert machine.stored() == fields
+                device.take_where(lambda values, fields=fields: fields.items() <= values.items())
