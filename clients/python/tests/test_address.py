@@ -1,4 +1,8 @@
+import contextlib
+import shutil
 import ssl
+import subprocess
+from pathlib import Path
 
 import pika
 import pytest
@@ -27,3 +31,28 @@ def test_what_is_none_is_shown_without_its_password(url: str) -> None:
     with pytest.raises(ValueError, match="must be like") as wrong:
         check(url)
     assert "secret" not in str(wrong.value)
+
+
+@pytest.mark.skipif(not shutil.which("openssl"), reason="left out: there is no openssl")
+def test_a_private_authority_without_key_usage_is_trusted(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    (tmp_path / "bare.cnf").write_text("[req]\ndistinguished_name = names\n[names]\n")
+    for name, options in {"ca": "basicConstraints=CA:TRUE", "h": "subjectAltName=DNS:h -CA ca.pem -CAkey ca.key"}.items():
+        request = f"req -config bare.cnf -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN={name} -out {name}.pem -keyout {name}.key"
+        subprocess.run(["openssl", *request.split(), "-addext", *options.split()], cwd=tmp_path, check=True, capture_output=True)
+    create = ssl.create_default_context
+
+    def as_python_3_13(cafile: str | None = None) -> ssl.SSLContext:
+        context = create(cafile=cafile)
+        context.verify_flags |= ssl.VERIFY_X509_STRICT
+        return context
+
+    monkeypatch.setattr(ssl, "create_default_context", as_python_3_13)
+    options_of_client = parameters(f"amqps://h/v?cacertfile={tmp_path}/ca.pem", "x").ssl_options
+    assert options_of_client is not None
+    server, up, down = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER), ssl.MemoryBIO(), ssl.MemoryBIO()
+    server.load_cert_chain(tmp_path / "h.pem", tmp_path / "h.key")
+    client = options_of_client.context.wrap_bio(down, up, server_hostname="h")
+    for side in (client, server.wrap_bio(up, down, server_side=True)):
+        with contextlib.suppress(ssl.SSLWantReadError):
+            side.do_handshake()
+    client.do_handshake()
