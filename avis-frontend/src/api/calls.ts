@@ -1,3 +1,4 @@
+import { parseExactly } from "../model/exactJson";
 import { storedLanguage, wordsOf } from "../words";
 import { addressOf, throughMaster } from "./address";
 import { askWho, proof, refused } from "./session";
@@ -79,6 +80,9 @@ export async function change(
 
 const part = encodeURIComponent;
 
+/** An answer that has the metadata of kanban, whose long numbers must keep their digits. */
+export const readKanban = async (path: string) => parseExactly(await (await call(path)).text());
+
 export const services = async () => (await (await call("api/services")).json()) as Service[];
 
 export const explain = async (service: string) =>
@@ -103,10 +107,10 @@ export const file = async () => (await call("api/file")).text();
 
 /** The newest ones that a service has finished. */
 export const finishedBy = async (service: string, limit: number) =>
-  ((await (await call(`api/kanban?service=${part(service)}&limit=${limit}`)).json()) as { kanban: LoggedKanban[] }).kanban;
+  ((await readKanban(`api/kanban?service=${part(service)}&limit=${limit}`)) as { kanban: LoggedKanban[] }).kanban;
 
 /** @param query conditions, and `next` of the page before */
-export const search = async (query: string) => (await (await call(`api/kanban?${query}`)).json()) as Found;
+export const search = async (query: string) => (await readKanban(`api/kanban?${query}`)) as Found;
 
 /** @param query conditions, and `page` with `next` of the page before */
 export const lines = async (query: string) => (await (await call(`api/logs?${query}`)).json()) as FoundLines;
@@ -127,7 +131,7 @@ export const writers = async () => (await (await call("api/logs/services")).json
  */
 export async function kanban(id: string, device?: string, flow?: string): Promise<KanbanDetail> {
   const path = `api/kanban/${part(id)}${flow ? `?flow=${part(flow)}` : ""}`;
-  const detail = (await (await call(addressOf(path, device))).json()) as KanbanDetail;
+  const detail = (await readKanban(addressOf(path, device))) as KanbanDetail;
   // Relative, so that they also hold below a path prefix.
   return { ...detail, files: detail.files.map(({ name, link }) => ({ name, link: addressOf(link.replace(/^\//, ""), device) })) };
 }
@@ -135,7 +139,7 @@ export async function kanban(id: string, device?: string, flow?: string): Promis
 /** Null where the log has nothing of the flow (yet). */
 export async function trace(flow: string): Promise<Trace | null> {
   try {
-    return (await (await call(`api/trace/${part(flow)}`)).json()) as Trace;
+    return (await readKanban(`api/trace/${part(flow)}`)) as Trace;
   } catch (failure) {
     if (await isMissing(failure)) return null;
     throw failure;
@@ -164,7 +168,7 @@ export async function send(service: string, number: number, key: string, metadat
   return (await change(`api/services/${part(service)}/${number}/kanban`, "POST", kanban)).json() as Promise<{ id: string; flow: string }>;
 }
 
-export const parked = async (queue: ParkedQueue) => (await (await call(`api/dead?queue=${queue}`)).json()) as Parked[];
+export const parked = async (queue: ParkedQueue) => (await readKanban(`api/dead?queue=${queue}`)) as Parked[];
 
 export const resend = (id: string): Promise<unknown> => change(`api/dead/${part(id)}/resend`, "POST");
 

@@ -1,4 +1,4 @@
-import { call, change } from "./calls";
+import { call, change, readKanban } from "./calls";
 import type { LoggedKanban } from "./records";
 
 /** What the log knows of the kanban that wait for a microservice. */
@@ -15,7 +15,7 @@ export interface Waiting {
 
 const part = encodeURIComponent;
 
-export const waiting = async (service: string, query: string) => (await (await call(`api/kanban/waiting/${part(service)}?${query}`)).json()) as Waiting;
+export const waiting = async (service: string, query: string) => (await readKanban(`api/kanban/waiting/${part(service)}?${query}`)) as Waiting;
 
 interface Emptying {
   running: boolean;

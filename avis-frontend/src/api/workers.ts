@@ -1,4 +1,4 @@
-import { call, CallFailed } from "./calls";
+import { call, CallFailed, readKanban } from "./calls";
 import type { Parked, Service, Trace } from "./records";
 
 /** How a worker says it is. `WorkerHealth` in common-spring says what each field means. */
@@ -36,7 +36,7 @@ export interface FleetTrace extends Trace {
 /** Null where no device has anything of the flow (yet). */
 export async function fleetTrace(flow: string): Promise<FleetTrace | null> {
   try {
-    return (await (await call(`api/workers/trace/${encodeURIComponent(flow)}`)).json()) as FleetTrace;
+    return (await readKanban(`api/workers/trace/${encodeURIComponent(flow)}`)) as FleetTrace;
   } catch (failure) {
     if (failure instanceof CallFailed && failure.status === 404) return null;
     throw failure;

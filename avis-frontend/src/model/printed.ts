@@ -1,3 +1,5 @@
+import { parseExactly } from "./exactJson";
+
 const MESSAGE = ["message", "msg"];
 const TIME = ["time", "timestamp", "@timestamp", "ts"];
 const LEVEL = ["level", "severity", "log.level"];
@@ -13,15 +15,12 @@ export interface Printed {
   text: string;
 }
 
-/** Keeps a number as it was written where the browser can, because JSON.parse rounds long ones. */
-const exactly = (_name: string, value: unknown, context?: { source?: string }) => (typeof value === "number" && !Number.isSafeInteger(value) && Number.isInteger(value) ? (context?.source ?? value) : value);
-
 /** Null for any other line, also for JSON without a message. */
 export function printedOf(line: string): Printed | null {
   if (!line.startsWith("{")) return null;
   let fields: Record<string, unknown>;
   try {
-    fields = JSON.parse(line, exactly) as Record<string, unknown>;
+    fields = parseExactly(line) as Record<string, unknown>;
   } catch {
     return null;
   }

@@ -6,7 +6,7 @@ import { shownValue, typedNumber } from "./screen";
 it("shows a value as it is, and rounds only decimals", () => {
   const shown = ["340123450000000017", "190.23750000000001", "123456.78", "0.000012", '"007"', "true", "null", "[1,2]"].map((json) => shownValue(json, undefined, en));
   expect(shown).toEqual(["340,123,450,000,000,017", "190.24", "123,457", "0.000012", "007", "on", null, "[1,2]"]);
-  expect([shownValue("190", 1, en), shownValue("190.26", 1, en)]).toEqual(["190.0", "190.3"]);
+  expect([shownValue("190", 1, en), shownValue("190.26", 1, en), shownValue("9007199254740993", 1, en)]).toEqual(["190.0", "190.3", "9,007,199,254,740,993.0"]);
 });
 
 it("takes a typed number only if it has one meaning and is within the limits", () => {

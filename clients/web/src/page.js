@@ -53,6 +53,13 @@ function safely(listener) {
   }
 }
 
+/** Like JSON.parse, but a whole number that it would round becomes a text with all its digits. @param {string} json */
+function parseExactly(json) {
+  /** @param {string} token */
+  const kept = (token) => (/^-?\d+$/.test(token) && !Number.isSafeInteger(Number(token)) ? `"${token}"` : token);
+  return JSON.parse(/\d{16}/.test(json) ? json.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, kept) : json);
+}
+
 /** Moves each time in an answer from AION's clock to this browser's. @template T @param {T} answer @param {number} now @returns {T} */
 function onOwnClock(answer, now) {
   const ahead = Date.now() - now;
@@ -135,7 +142,7 @@ function connect(options = {}) {
       later(lost, SILENCE);
       failures = 0;
       heard = Date.now();
-      for (const message of JSON.parse(event.data)) receive(message);
+      for (const message of parseExactly(event.data)) receive(message);
       if (status.online && !status.missed) current = Date.now();
     };
   }
@@ -218,7 +225,7 @@ function connect(options = {}) {
       clearTimeout(limit);
     }
     // A reverse proxy answers in HTML while AION is away.
-    const json = text && answer.headers.get("Content-Type")?.includes("json") ? JSON.parse(text) : {};
+    const json = text && answer.headers.get("Content-Type")?.includes("json") ? parseExactly(text) : {};
     if (answer.ok) return json;
     if (answer.status === 401) signIn();
     throw failure(CODES[answer.status] ?? "unavailable", json.detail ?? `status ${answer.status}`);

@@ -1,7 +1,7 @@
 /** Why something failed. `PageError.message` has a sentence for each. */
 export type Code = "offline" | "signIn" | "forbidden" | "busy" | "tooLarge" | "invalid" | "unavailable" | "timeout";
 
-/** JSON values by name. */
+/** JSON values by name. A whole number beyond `Number.MAX_SAFE_INTEGER` is a text with all its digits. */
 // eslint-disable-next-line @typescript-eslint/no-explicit-any -- only the page knows what its microservices send
 export type Metadata = Record<string, any>;
 

@@ -87,6 +87,14 @@ test("after a lost connection it says so, and goes on behind the last kanban", a
   assert.equal(page.age(), 0);
 });
 
+test("a long whole number keeps its digits", async (t) => {
+  const { page, wanted } = await scene(t);
+  const got = next((resolve) => page.follow("scanner", resolve));
+  const metadata = String.raw`{"code": 340123450000000017, "safe": -9007199254740991, "sum": 0.30000000000000004, "text": "\" 340123450000000017"}`;
+  (await wanted()).socket.send(`[{"type": "kanban", "age": 0, "kanban": {"service": "scanner", "metadata": ${metadata}}}]`);
+  assert.deepEqual((await got).metadata, { ...JSON.parse(metadata), code: "340123450000000017" });
+});
+
 test("each failure is a sentence with a code", async (t) => {
   const answer = (request) => (request.url.includes("static") ? [429, { detail: "maxRate" }] : [200, { flow: "f" }]);
   const { page, wanted, stop } = await scene(t, answer, { sentences: { busy: "Bitte warten." } });
