@@ -4,6 +4,7 @@ import io.aion.services.shape.Shape.Group;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Keys that people guess, and that would change where or when kanban go if AION had them. To pass over {@code when: bar > 180}
@@ -19,13 +20,13 @@ public final class GuessedKeys {
 
     private static final Guess CONDITION = new Guess(
             "put a rule before the microservice, as in: readyMade: {compute: {where: bar > 180}}; an 'alarm' sends once",
-            "when if unless condition conditions filter filters where match only onlyif threshold");
+            "when if unless condition conditions filter filters where match only threshold");
     private static final Guess SCHEDULE = new Guess(
             "let a rule send to it, as in: readyMade: {schedule: {cron: \"0 6 * * *\"}}; 'interval' starts a program again and again",
-            "schedule schedules cron crontab at timer period every");
+            "schedule schedules cron crontab at timer period every daily hourly");
     private static final Guess THINNING = new Guess(
             "put a rule before the microservice: 'window' makes one kanban of many, and 'alarm' waits with 'for'",
-            "delay wait throttle debounce ratelimit rate sample batch batchsize window");
+            "delay wait throttle debounce cooldown ratelimit maxrate rate sample batch batchsize window");
     private static final Guess SWITCH = new Guess(
             "remove the entry, or put '#' before its lines", "enabled enable disabled disable active paused suspend");
     private static final Guess EDGE = new Guess(
@@ -42,11 +43,24 @@ public final class GuessedKeys {
 
     private static final List<String> NOTES = List.of("description", "comment", "note", "label");
 
+    /** Words that say the same within a longer key, as in {@code runWhen} or {@code cron_expression}. */
+    private static final List<String> TELLING_WORDS = List.of(
+            "when", "if", "unless", "condition", "filter", "schedule", "cron", "throttle", "debounce", "trigger");
+
+    private static final Pattern BETWEEN_WORDS = Pattern.compile("[-_]|(?<=[a-z])(?=[A-Z])");
+
     private GuessedKeys() {}
 
     /** How AION does what this unknown key seems to ask for; empty where it does no harm to pass over the key. */
     public static Optional<String> advice(String written, Group group) {
-        String key = written.toLowerCase(Locale.ROOT).replaceAll("[-_]", "");
+        if (written.startsWith("x-")) {
+            return Optional.empty();
+        }
+        List<String> words = BETWEEN_WORDS
+                .splitAsStream(written)
+                .map(word -> word.toLowerCase(Locale.ROOT))
+                .toList();
+        String key = words.stream().filter(TELLING_WORDS::contains).findFirst().orElse(String.join("", words));
         if (group == ServicesKeys.FILE) {
             return advice(key, EDGE, SCHEDULE, RULES);
         }
@@ -55,7 +69,7 @@ public final class GuessedKeys {
                     .or(() -> Optional.of("write it below 'readyMade'")
                             .filter(_ -> ReadyMadeCatalog.names().contains(written)));
         }
-        if (group != ServicesKeys.NEXT || NOTES.contains(key) || written.startsWith("x-")) {
+        if (group != ServicesKeys.NEXT || NOTES.contains(key)) {
             return Optional.empty();
         }
         // All that an edge can say is about the way of kanban.

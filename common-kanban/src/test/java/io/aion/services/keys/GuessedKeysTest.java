@@ -34,6 +34,21 @@ class GuessedKeysTest {
     }
 
     @Test
+    void oneWordOfALongerKeyIsEnough() {
+        for (String entry :
+                List.of("runWhen: x > 1", "only_if: x > 1", "cron-expression: 0 6 * * *", "throttleMs: 9")) {
+            assertThat(ServicesParser.parse(file(entry), "services.yml").file())
+                    .as(entry)
+                    .isEmpty();
+        }
+        for (String entry : List.of("schedulerName: a", "x-schedule: daily", "notify: a")) {
+            assertThat(ServicesParser.parse(file(entry), "services.yml").file())
+                    .as(entry)
+                    .isPresent();
+        }
+    }
+
+    @Test
     void aNoteOnAnEdgeIsOnlyAWarning() {
         assertThat(ServicesParser.parse(file("nextService: {default: [{name: b, description: all}]}"), "services.yml")
                         .file())
