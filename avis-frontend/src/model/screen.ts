@@ -6,7 +6,7 @@ export const numberIn = (json: string) => (/^-?\d/.test(json) ? Number(json) : n
 
 /** A value for people, from its JSON text. Null stands for "no value". A whole number keeps all its digits. */
 export function shownValue(json: string, decimals: number | undefined, words: Words): string | null {
-  if (/^-?\d+$/.test(json)) return BigInt(json).toLocaleString(words.language, { minimumFractionDigits: decimals });
+  if (/^-?\d+$/.test(json)) return new Intl.NumberFormat(words.language, { minimumFractionDigits: decimals }).format(BigInt(json));
   const value: unknown = JSON.parse(json);
   if (typeof value === "number") {
     return decimals === undefined ? words.format.measure(value) : value.toLocaleString(words.language, { minimumFractionDigits: decimals, maximumFractionDigits: decimals });
