@@ -2,9 +2,15 @@
 
 import hmac
 from enum import IntEnum
-from urllib.parse import urlsplit
+from urllib.parse import parse_qs, urlsplit
 
+from aion.store import Seldom
+from readymade.retry import one_line
 from settings import BrowserSettings
+from websockets.asyncio.server import ServerConnection
+from websockets.http11 import Request
+
+MAX_BROWSERS = 32  # at a time; each costs a copy of every frame
 
 
 class Refusal(IntEnum):
@@ -16,10 +22,45 @@ class Refusal(IntEnum):
     FULL = 4429
 
 
-def refusal(settings: BrowserSettings, host: str, origin: str, token: str) -> Refusal | None:
+class Browsers:
+    """The pages and programs that are connected. A page with a WebSocket and WebRTC counts once."""
+
+    def __init__(self, settings: BrowserSettings) -> None:
+        self._settings = settings
+        self._refused = Seldom()
+        self.pages: dict[str, ServerConnection] = {}
+        """The WebSockets, by their ids."""
+        self.peers: set[str] = set()
+        """The WebRTC sessions that belong to no WebSocket."""
+
+    def are_full(self) -> bool:
+        """Whether the next one must wait."""
+        return len(self.pages) + len(self.peers) >= MAX_BROWSERS
+
+    def refusal(self, request: Request) -> Refusal | None:
+        """Why the token or the origin of this request does not do."""
+        scheme, _, bearer = header(request, "Authorization").partition(" ")
+        token, origin = bearer.strip() if scheme.lower() == "bearer" else parameter(request, "token"), header(request, "Origin")
+        refused = _refusal(self._settings, header(request, "Host"), origin, token)
+        if refused is Refusal.ORIGIN:
+            self._refused.warning("refused a page of %s; if it is yours, add that to 'origins'", one_line(origin))
+        return refused
+
+
+def header(request: Request, name: str) -> str:
+    """Its values, or an empty text."""
+    return ",".join(request.headers.get_all(name))
+
+
+def parameter(request: Request, name: str) -> str:
+    """Its value in the query, or an empty text."""
+    return parse_qs(request.path.partition("?")[2]).get(name, [""])[0]
+
+
+def _refusal(settings: BrowserSettings, host: str, origin: str, token: str) -> Refusal | None:
     """Why a caller with these headers and this token may not connect. `origin` is empty for a program."""
     if "token" in settings:
-        if not hmac.compare_digest(token.encode(), settings["token"].encode()):
+        if not hmac.compare_digest(token.encode(errors="replace"), settings["token"].encode()):
             return Refusal.TOKEN
     elif not _is_loopback(host):
         # A stranger's name that resolves to this machine would count as the own origin.

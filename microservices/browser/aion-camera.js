@@ -1,5 +1,5 @@
 // Sends this browser's camera and microphone to AION's ready-made microservice `browser`, or shows its live video. docs/guides/browser.md is the manual.
-// The syntax is that of 2017, so that an older browser gets as far as its sentence.
+// The syntax is that of 2017, so that an older browser gets as far as its sentence. It is one long file, because a page loads it with one tag.
 // @ts-check
 
 /**
@@ -10,9 +10,11 @@
  * @property {(metadata: object) => void} [onFrame]
  * @property {HTMLVideoElement} [video]
  *
- * @typedef {{camera: string, microphone: boolean, pixels: number, sampleRate: number}} Settings
+ * @typedef {{camera: string, microphone: boolean, pixels: number, framesPerSecond: number, sampleRate: number}} Settings
  * @typedef {{tracks: MediaStreamTrack[], audio?: AudioContext, close(): void}} Devices
  * @typedef {{label?: string, score?: number, box: number[]}} Box
+ * @typedef {{boxes?: Box[]}} Metadata
+ * @typedef {{prepare(peer: RTCPeerConnection): unknown, ended(): void}} PeerUse
  */
 (function () {
   "use strict";
@@ -39,10 +41,60 @@
   /** @type {Record<number, State>} */
   const CLOSE_CODES = { 4401: "token", 4403: "origin", 4404: "unwanted", 4429: "full" };
   const RETRY_MS = 2000;
+  const LONGEST_WEBRTC_PAUSE_MS = 600000;
+  const STALL_MS = 1500; // until a frame of live video must be on the screen
   const QUIET_MS = 8000; // four missed heartbeats
   const SILENT_MS = 5000; // without a frame
-  const MAX_UNSENT = 256 * 1024; // bytes; beyond it, sound is dropped
+  const MAX_UNSENT = 256 * 1024; // bytes; beyond it, sound and messages are dropped
   const scriptUrl = document.currentScript instanceof HTMLScriptElement ? document.currentScript.src : location.href;
+
+  /**
+   * Keeps trying WebRTC, with growing pauses. The WebSocket stays open, and does the work whenever WebRTC does not.
+   * @param {string} path @param {Options} options @param {PeerUse} use
+   */
+  function tryWebRtc(path, options, use) {
+    const url = new URL(path, options.url || scriptUrl);
+    url.protocol = url.protocol.replace("ws", "http");
+    const headers = { Authorization: "Bearer " + (options.token || ""), "Content-Type": "application/sdp" };
+    let /** @type {RTCPeerConnection | null} */ peer, /** @type {string | null} */ session, /** @type {number} */ timer;
+    let pause = RETRY_MS;
+    function close() {
+      clearTimeout(timer);
+      if (peer) peer.close();
+      peer = session = null;
+      use.ended();
+    }
+    /** @param {boolean} [told] whether the microservice knows it already */
+    function fail(told) {
+      if (!peer) return;
+      if (session && !told) fetch(new URL("." + session, url).href, { method: "DELETE", headers }).catch(() => {});
+      close();
+      timer = setTimeout(begin, pause);
+      pause = Math.min(2 * pause, LONGEST_WEBRTC_PAUSE_MS);
+    }
+    async function begin() {
+      // No iceServers, and no waiting for candidates: the microservice learns this address from the first packet.
+      const begun = (peer = new RTCPeerConnection({ bundlePolicy: "max-bundle" }));
+      begun.oniceconnectionstatechange = () => ["disconnected", "failed"].includes(begun.iceConnectionState) && fail();
+      try {
+        await use.prepare(begun);
+        const offer = await begun.createOffer();
+        await begun.setLocalDescription(offer);
+        const response = await fetch(url.href, { method: "POST", headers, body: offer.sdp });
+        const sdp = await response.text();
+        if (peer !== begun) return;
+        // No common codec, or a device without WebRTC: another attempt would fare no better.
+        if (!response.ok) return [422, 501].includes(response.status) ? close() : fail();
+        session = response.headers.get("Location");
+        await begun.setRemoteDescription({ type: "answer", sdp });
+      } catch (error) {
+        console.warn("AionCamera stays on the WebSocket:", error);
+        if (peer === begun) fail();
+      }
+    }
+    begin().catch(() => {}); // a browser without WebRTC
+    return { close, fail };
+  }
 
   /**
    * Keeps a WebSocket open.
@@ -55,6 +107,7 @@
     url.protocol = url.protocol.replace("http", "ws");
     url.search = "token=" + encodeURIComponent(options.token || "");
     let /** @type {WebSocket | null} */ socket, /** @type {number} */ timer, /** @type {State} */ state;
+    let /** @type {ReturnType<typeof tryWebRtc> | null} */ webRtc;
     const link = {
       /** @param {State} next */
       say(next) {
@@ -62,8 +115,13 @@
         state = next;
       },
       is: (/** @type {State} */ some) => state === some,
+      /** Tries WebRTC for as long as this WebSocket is open. @param {string} endpoint @param {string} id the WebSocket's @param {PeerUse} use */
+      addWebRtc: (endpoint, id, use) => (webRtc = tryWebRtc(`${endpoint}?socket=${id}`, options, use)),
+      failWebRtc: () => webRtc && webRtc.fail(),
       close() {
         clearTimeout(timer);
+        if (webRtc) webRtc.close();
+        webRtc = null;
         if (!socket) return;
         socket.onmessage = socket.onclose = null;
         socket.close();
@@ -87,6 +145,7 @@
       socket.onmessage = ({ data }) => {
         expectMessage();
         const message = typeof data === "string" ? JSON.parse(data) : { type: "picture", blob: data };
+        if (message.type === "ended" && webRtc) webRtc.fail(true);
         if (handlers[message.type]) handlers[message.type](message, opened);
       };
       expectMessage();
@@ -99,7 +158,7 @@
   /** @param {Options} options @param {State} why */
   function refuse(options, why) {
     if (options.onStatus) options.onStatus(SENTENCES[why], why);
-    return () => {};
+    return Object.assign(() => {}, { post: () => false });
   }
 
   /** A binary message: a letter for its kind, then the bytes. @param {string} letter @param {Uint8Array} bytes */
@@ -137,7 +196,7 @@
     const camera = settings.camera !== "none" && { facingMode, width: settings.pixels };
     // A model wants the sound as it is, not as it is cleaned for a call.
     const microphone = settings.microphone && { echoCancellation: false, noiseSuppression: false, autoGainControl: false };
-    const stream = await navigator.mediaDevices.getUserMedia({ video: camera, audio: microphone });
+    const stream = camera || microphone ? await navigator.mediaDevices.getUserMedia({ video: camera, audio: microphone }) : new MediaStream();
     /** @type {Devices} */
     const devices = {
       tracks: stream.getTracks(),
@@ -165,8 +224,18 @@
     return devices;
   }
 
+  /** @param {RTCPeerConnection} peer @param {MediaStreamTrack} track @param {Settings} settings */
+  function addTrack(peer, track, settings) {
+    if (track.kind === "audio") return peer.addTransceiver(track, { direction: "sendonly" });
+    const { width = 0, height = 0 } = track.getSettings();
+    const encoding = { maxFramerate: settings.framesPerSecond, scaleResolutionDownBy: Math.max(1, Math.max(width, height) / settings.pixels) };
+    const { sender } = peer.addTransceiver(track, { direction: "sendonly", sendEncodings: [encoding] });
+    // A slow network means fewer frames, not smaller ones, as on the WebSocket.
+    return sender.setParameters(Object.assign(sender.getParameters(), { degradationPreference: "maintain-resolution" }));
+  }
+
   /**
-   * Sends camera and microphone, as the microservice's settings say. Returns a function that stops it.
+   * Sends camera and microphone, as the microservice's settings say. Returns a function that stops it, and has the method `post`.
    * @param {Options} options url, token, onStatus, video
    */
   function send(options = {}) {
@@ -178,11 +247,18 @@
     // The devices stay open across connections, or some browsers would ask for permission each time.
     let /** @type {Promise<Devices>} */ opening, /** @type {Devices | null} */ devices, /** @type {Settings | null} */ settings;
     let /** @type {WebSocket} */ sender, /** @type {WakeLockSentinel} */ wakeLock;
+    let byWebRtc = false;
     const release = () => opening && opening.then((opened) => opened.close()).catch(() => {});
     const usable = () => devices && devices.tracks.every((track) => track.readyState === "live" && !track.muted);
     const resume = () => devices && devices.audio && devices.audio.state !== "closed" && devices.audio.resume();
-    /** @param {Uint8Array} bytes */
-    const sendSamples = (bytes) => sender && sender.readyState === WebSocket.OPEN && sender.bufferedAmount < MAX_UNSENT && sender.send(binary("S", bytes));
+    const sendSamples = (/** @type {Uint8Array} */ bytes) => byWebRtc || sendBinary("S", bytes);
+
+    /** Returns whether it is on its way. @param {string} letter @param {Uint8Array} bytes */
+    function sendBinary(letter, bytes) {
+      if (!sender || sender.readyState !== WebSocket.OPEN || sender.bufferedAmount + bytes.length > MAX_UNSENT) return false;
+      sender.send(binary(letter, bytes));
+      return true;
+    }
 
     function check() {
       if (!sender || sender.readyState !== WebSocket.OPEN) return;
@@ -212,10 +288,14 @@
         else if (socket.readyState === WebSocket.OPEN) socket.send("ready");
       },
       wait: () => link.say("waiting"),
-      start(_, socket) {
+      start({ socket: id }, socket) {
         sender = socket;
+        const [tracks, wanted] = [devices ? devices.tracks : [], /** @type {Settings} */ (settings)];
+        const prepare = (/** @type {RTCPeerConnection} */ peer) => Promise.all(tracks.map((track) => addTrack(peer, track, wanted)));
+        if (tracks.length) link.addWebRtc("whip", id, { prepare, ended: () => (byWebRtc = false) });
         check();
       },
+      webrtc: () => (byWebRtc = true),
       alive: check,
       frame(_, socket) {
         if (video.paused) video.play().catch(() => {});
@@ -224,18 +304,16 @@
       },
     });
     document.addEventListener("click", resume);
-    return () => {
+    function stop() {
       link.close();
       release();
       document.removeEventListener("click", resume);
       if (wakeLock) wakeLock.release();
-    };
+    }
+    return Object.assign(stop, { post: (/** @type {unknown} */ message) => sendBinary("M", new TextEncoder().encode(JSON.stringify(message))) });
   }
 
-  /**
-   * @param {CanvasRenderingContext2D} pen
-   * @param {Box[]} boxes each `box` is `[left, top, right, bottom]`, as fractions of the picture
-   */
+  /** @param {CanvasRenderingContext2D} pen @param {Box[]} boxes each `box` is `[left, top, right, bottom]`, as fractions of the picture */
   function drawBoxes(pen, boxes) {
     const { width, height } = pen.canvas;
     const size = Math.max(12, Math.round(width / 45));
@@ -259,24 +337,59 @@
    */
   function watch(canvas, options = {}) {
     if (!window.createImageBitmap) return refuse(options, "old");
-    let /** @type {{boxes?: Box[]}} */ metadata, /** @type {number} */ shownAt;
+    const video = Object.assign(document.createElement("video"), { muted: true, playsInline: true, autoplay: true });
+    let /** @type {Metadata} */ metadata, /** @type {number} */ shownAt, /** @type {WebSocket | null} */ unanswered;
+    let /** @type {{timestamp: number, metadata: Metadata}[]} */ announced = [];
+    let playedAt = 0; // while it is 0, the pictures come on the WebSocket
+
+    /** @param {CanvasImageSource} picture @param {number} width @param {number} height @param {Metadata} about */
+    function draw(picture, width, height, about) {
+      const pen = penOf(Object.assign(canvas, { width, height }));
+      pen.drawImage(picture, 0, 0);
+      if (Array.isArray(about.boxes)) drawBoxes(pen, about.boxes);
+      shownAt = performance.now();
+      link.say("live");
+      if (options.onFrame) options.onFrame(about);
+    }
+    /** @type {VideoFrameRequestCallback} */
+    function played(_, { rtpTimestamp }) {
+      video.requestVideoFrameCallback(played);
+      const frame = announced.find((one) => one.timestamp === rtpTimestamp) || announced[announced.length - 1];
+      if (!frame) return;
+      playedAt = performance.now();
+      draw(video, video.videoWidth, video.videoHeight, frame.metadata);
+    }
+    /** @type {PeerUse} */
+    const use = {
+      prepare: (peer) => (video.srcObject = new MediaStream([peer.addTransceiver("video", { direction: "recvonly" }).receiver.track])),
+      ended() {
+        if (unanswered && unanswered.readyState === WebSocket.OPEN) unanswered.send("next");
+        [playedAt, announced, unanswered, video.srcObject] = [0, [], null, null];
+      },
+    };
+    const canPlay = Boolean(video.requestVideoFrameCallback);
+    if (canPlay) video.requestVideoFrameCallback(played);
     const link = connect("watch", options, {
-      start: () => (shownAt = performance.now()),
+      start({ socket: id }) {
+        shownAt = performance.now();
+        if (canPlay) link.addWebRtc("whep", id, use);
+      },
       alive: () => performance.now() - shownAt > SILENT_MS && link.say("silent"),
       metadata: (message) => (metadata = message.metadata),
+      video(frame) {
+        announced = [...announced.slice(-30), frame];
+        if (video.paused) video.play().catch(() => {});
+        const earliest = Math.max(1, performance.now() - STALL_MS / 3); // a frame may overtake its metadata
+        setTimeout(() => playedAt < earliest && link.failWebRtc(), STALL_MS);
+      },
       async picture({ blob }, socket) {
+        if (playedAt) return (unanswered = socket);
         const picture = await createImageBitmap(blob).catch(() => null);
         if (socket.readyState !== WebSocket.OPEN) return;
         socket.send("next");
         if (!picture) return;
-        Object.assign(canvas, { width: picture.width, height: picture.height });
-        const pen = penOf(canvas);
-        pen.drawImage(picture, 0, 0);
+        draw(picture, picture.width, picture.height, metadata);
         picture.close();
-        if (Array.isArray(metadata.boxes)) drawBoxes(pen, metadata.boxes);
-        shownAt = performance.now();
-        link.say("live");
-        if (options.onFrame) options.onFrame(metadata);
       },
     });
     return link.close;

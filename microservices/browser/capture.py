@@ -1,97 +1,184 @@
-"""Takes frames and sound from one browser at a time, and begins a flow with each."""
+"""Takes frames, sound and messages from one browser at a time, and begins a flow with each."""
 
 import asyncio
+import contextlib
 import io
 import logging
 import time
 import wave
+from collections.abc import AsyncIterator, Awaitable, Callable
 from dataclasses import replace
+from http import HTTPStatus
+from typing import TYPE_CHECKING, Any
 
 import aion
 from aion.store import Seldom
-from readymade.incoming import first_kanban
+from readymade.incoming import first_kanban, from_message
 from readymade.service import Service
 from settings import BrowserSettings
-from web import first_of, tell
+from sockets import Refused, first_of, tell
 from websockets.asyncio.server import ServerConnection
 from window import PayloadWindow
 
-JPEG, SAMPLES = b"F\xff\xd8", b"S"  # how a binary message begins: a letter for its kind, then its data
+if TYPE_CHECKING:
+    from incoming import Incoming
+    from peer import Peer
+
+JPEG, SAMPLES, MESSAGE = b"F\xff\xd8", b"S", b"M"  # how a binary message begins: a letter for its kind, then its data
 SAMPLE_RATE = 16_000  # Hz, mono, 16 bits: what most models for speech and sounds take
 FRAMES_IN_PIPELINE = 3  # one waits, one is handled, and one is being deleted
 SOUNDS_IN_PIPELINE = 30  # more than a microphone gives within the window's patience, so only a flood is dropped
 FRAME_LIMIT = 5.0  # seconds for a browser to answer; a later frame would be old
 LOOK_AGAIN = 0.02  # seconds between two looks at a full window
+LOOK_AT_WEBRTC = 0.1  # seconds between two looks whether it delivers
 
 log = logging.getLogger("readymade")
 
 
 class Capture:
-    """Asks for each frame when the pipeline has room for it. So no frame waits in the browser, in the network or here."""
+    """Takes each frame when the pipeline has room for it. So no frame waits in the browser, in the network or here.
+
+    A page begins on its WebSocket. WebRTC takes over while it delivers.
+    """
 
     def __init__(self, service: Service, settings: BrowserSettings) -> None:
         self._service = service
         self._settings = settings
         self._turn = asyncio.Lock()
+        self._page: ServerConnection | None = None  # whose turn it is
+        self._camera = asyncio.Lock()  # the WebSocket holds it for one frame, WebRTC for as long as it delivers
+        self._by_webrtc = False
         self._frames = PayloadWindow(service.here, "frame", FRAMES_IN_PIPELINE)
         self._sounds = PayloadWindow(service.here, "sound", SOUNDS_IN_PIPELINE)
+        self._samples = bytearray()
         self._answer: asyncio.Future[bytes] | None = None
         self._due = 0.0
         self._unwritten = Seldom()
 
     async def serve(self, browser: ServerConnection) -> None:
         """Waits until this browser has its camera and no other one sends, then takes what it sends."""
-        wanted = self._settings
-        await tell(browser, "settings", sampleRate=SAMPLE_RATE, camera=wanted["camera"], pixels=wanted["pixels"], microphone=wanted["microphone"])
+        wanted = {name: value for name, value in self._settings.items() if name in ("camera", "pixels", "framesPerSecond", "microphone", "messages")}
+        await tell(browser, "settings", sampleRate=SAMPLE_RATE, **wanted)
         await browser.recv()
         if self._turn.locked():
             await tell(browser, "wait")
+        async with self._turn_of(f"the browser at {browser.remote_address[0]}", browser):
+            await tell(browser, "start", socket=str(browser.id))
+            await first_of(self._read(browser), *([self._ask_for_frames(browser)] if wanted["camera"] != "none" else []))
+
+    async def serve_peer(self, peer: "Peer", page: ServerConnection | None) -> None:
+        """Takes what a WebRTC peer sends. One without a page needs the turn for itself."""
+        from incoming import Incoming  # needs aiortc, which a device may lack
+
+        incoming = Incoming(peer, self._settings, SAMPLE_RATE)
+        if page is not self._page or (page is None and self._turn.locked()):
+            raise Refused(HTTPStatus.CONFLICT, "Another tab or device is sending: try again when it has stopped.")
+        async with contextlib.nullcontext() if page else self._turn_of(f"the WHIP client at {peer.address}", None):
+            await peer.answer()
+            await first_of(incoming.read(), self._take_over(incoming, page) if page else self._take(incoming))
+
+    @contextlib.asynccontextmanager
+    async def _turn_of(self, sender: str, page: ServerConnection | None) -> AsyncIterator[None]:
         async with self._turn:
-            log.info("the browser at %s sends", browser.remote_address[0])
+            log.info("%s sends", sender)
+            self._page, self._samples = page, bytearray()
             try:
-                await tell(browser, "start")
-                await first_of(self._read(browser), *([self._ask_for_frames(browser)] if wanted["camera"] != "none" else []))
+                yield
             finally:
-                log.info("the browser has stopped sending")
+                self._page = None
+                log.info("%s has stopped sending", sender)
+
+    async def _take_over(self, incoming: "Incoming", page: ServerConnection) -> None:
+        async def until(flowing: bool) -> None:
+            while incoming.is_flowing() != flowing:
+                await asyncio.sleep(LOOK_AT_WEBRTC)
+
+        await until(flowing=True)
+        while not incoming.samples.empty():  # the WebSocket has brought these
+            incoming.samples.get_nowait()
+        self._by_webrtc = True
+        log.info("the browser sends by WebRTC")
+        try:
+            await tell(page, "webrtc")
+            await first_of(self._take(incoming), until(flowing=False))
+        finally:
+            self._by_webrtc = False
+            if page.close_code is None:
+                log.info("WebRTC has stopped, and the WebSocket takes over")
+
+    async def _take(self, incoming: "Incoming") -> None:
+        async def frames() -> None:
+            async with self._camera:
+                while True:
+                    await self._wait_for_room()
+                    await self._add_frame(*await incoming.next_frame())
+
+        async def each(queue: asyncio.Queue[bytes], add: Callable[[bytes], Awaitable[None]]) -> None:
+            while True:
+                await add(await queue.get())
+
+        await first_of(frames(), each(incoming.samples, self._add_samples), each(incoming.messages, self._add_message))
 
     async def _ask_for_frames(self, browser: ServerConnection) -> None:
-        interval = 1 / self._settings["framesPerSecond"]
         while True:
-            await asyncio.sleep(self._due - time.monotonic())
-            while not await asyncio.to_thread(self._frames.has_room):
-                await asyncio.sleep(LOOK_AGAIN)
-            # The browser takes the frame when it is asked, so this is its time. A phone's own clock may be wrong.
-            kanban = self._kanban("", seconds_ago=0)
-            self._due = max(self._due, time.monotonic() - interval / 2) + interval
-            self._answer = asyncio.get_running_loop().create_future()
-            await tell(browser, "frame")
-            try:
-                async with asyncio.timeout(FRAME_LIMIT):
-                    frame = await self._answer
-            except TimeoutError:
-                log.warning("the browser has sent no frame within %d s; if its network is slow, lower 'pixels'", FRAME_LIMIT)
-                return
-            await self._begin(self._frames, kanban, frame)
+            async with self._camera:
+                await self._wait_for_room()
+                # The browser takes the frame when it is asked, so this is its time. A phone's own clock may be wrong.
+                asked = time.monotonic()
+                self._answer = asyncio.get_running_loop().create_future()
+                await tell(browser, "frame")
+                try:
+                    async with asyncio.timeout(FRAME_LIMIT):
+                        frame = await self._answer
+                except TimeoutError:
+                    log.warning("the browser has sent no frame within %d s; if its network is slow, lower 'pixels'", FRAME_LIMIT)
+                    return
+                await self._add_frame(frame, asked)
 
     async def _read(self, browser: ServerConnection) -> None:
-        length = self._settings["soundLength"]
-        size, samples = 2 * SAMPLE_RATE * length // 1000, bytearray()
         async for message in browser:
             if isinstance(message, str):
                 continue
             if message.startswith(JPEG) and self._answer and not self._answer.done():
                 self._answer.set_result(message[1:])
-            elif message.startswith(SAMPLES) and self._settings["microphone"]:
-                samples += message[1:]
-                while len(samples) >= size:
-                    if await asyncio.to_thread(self._sounds.has_room):
-                        await self._begin(self._sounds, self._kanban("sound", seconds_ago=len(samples) / 2 / SAMPLE_RATE), wav(samples[:size]))
-                    del samples[:size]
+            elif message.startswith(SAMPLES) and self._settings["microphone"] and not self._by_webrtc:
+                await self._add_samples(message[1:])
+            elif message.startswith(MESSAGE) and self._settings["messages"]:
+                await self._add_message(message[1:])
+
+    async def _wait_for_room(self) -> None:
+        await asyncio.sleep(self._due - time.monotonic())
+        while not await asyncio.to_thread(self._frames.has_room):
+            await asyncio.sleep(LOOK_AGAIN)
+
+    async def _add_frame(self, jpeg: bytes, taken: float) -> None:
+        interval = 1 / self._settings["framesPerSecond"]
+        # After a late frame, the next may come early: a camera's frames are not evenly spaced.
+        self._due = max(self._due, taken - 0.75 * interval) + interval
+        await self._begin(self._frames, self._kanban("", seconds_ago=time.monotonic() - taken), jpeg)
+
+    async def _add_samples(self, samples: bytes) -> None:
+        size = 2 * SAMPLE_RATE * self._settings["soundLength"] // 1000
+        self._samples += samples
+        while len(self._samples) >= size:
+            kanban = self._kanban("sound", seconds_ago=len(self._samples) / 2 / SAMPLE_RATE)
+            sound, self._samples = self._samples[:size], self._samples[size:]
+            if await asyncio.to_thread(self._sounds.has_room):
+                await self._begin(self._sounds, kanban, wav(sound))
+
+    async def _add_message(self, message: bytes) -> None:
+        try:
+            kanban = await asyncio.to_thread(from_message, self._service.here, message, {"browser": self._facts(seconds_ago=0)})
+        except OSError as error:
+            self._unwritten.warning("a large message is dropped, because the disk does not take it: %s", error)
+            return
+        await self._send(replace(kanban, connection_key="message"))
+
+    def _facts(self, seconds_ago: float) -> dict[str, Any]:
+        return {"camera": self._service.here.instance, "at": time.time() - seconds_ago, "clock": time.monotonic() - seconds_ago}
 
     def _kanban(self, key: str, seconds_ago: float) -> aion.Kanban:
-        here = self._service.here
-        facts = {"camera": here.instance, "at": time.time() - seconds_ago, "clock": time.monotonic() - seconds_ago}
-        return replace(first_kanban(here, facts), connection_key=key)
+        return replace(first_kanban(self._service.here, self._facts(seconds_ago)), connection_key=key)
 
     async def _begin(self, window: PayloadWindow, kanban: aion.Kanban, data: bytes) -> None:
         try:
@@ -99,6 +186,9 @@ class Capture:
         except OSError as error:
             self._unwritten.warning("frames and sound are dropped, because neither the cache nor the disk takes them: %s", error)
             return
+        await self._send(kanban)
+
+    async def _send(self, kanban: aion.Kanban) -> None:
         # A browser that leaves must not cancel the client's sending.
         await asyncio.shield(asyncio.wrap_future(self._service.begin(kanban)))
 

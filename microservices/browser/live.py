@@ -4,13 +4,17 @@ import asyncio
 import json
 import time
 import uuid
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import aion
 from aion.payloads import MEMBER
 from aion.store import Seldom
-from web import MAX_MESSAGE, tell
+from sockets import MAX_MESSAGE, first_of, tell
 from websockets.asyncio.server import ServerConnection
+
+if TYPE_CHECKING:
+    from outgoing import VideoFeed
+    from peer import Peer
 
 OLD = 10  # seconds after which the newest frame no longer counts as live
 UNWATCHED = 2.0  # seconds between two frames for AION's page while nobody watches there; Redis writes each to the disk
@@ -58,6 +62,7 @@ class LiveVideo:
         self._newest: Frame | None = None
         self._changed = asyncio.Event()
         self._skipped = Seldom()
+        self._feeds: dict[str, VideoFeed] = {}  # by codec
 
     def show(self, work: aion.Work) -> None:
         """Handles one kanban. One without a frame is not worth another attempt: the next frame says more."""
@@ -70,20 +75,40 @@ class LiveVideo:
             self._newest = Frame(picture, metadata, time.monotonic())
             # A loop that can't listen yet does not run, and would collect these calls.
             if self._loop.is_running():
-                self._loop.call_soon_threadsafe(self._changed.set)
+                self._loop.call_soon_threadsafe(self._announce)
             self._in_cache.put(self._newest)
         if self._hand_on:
             work.finish(work.kanban)
 
     async def serve(self, browser: ServerConnection) -> None:
         """Sends the newest frame at once, and a newer one after each message of the browser."""
-        await tell(browser, "start")
+        await tell(browser, "start", socket=str(browser.id))
         shown = None
         while True:
-            while (frame := self._newest) is None or frame is shown or time.monotonic() - frame.received > OLD:
+            while (frame := self._current()) is None or frame is shown:
                 self._changed.clear()
                 await self._changed.wait()
             await tell(browser, "metadata", metadata=frame.metadata)
             await browser.send(frame.picture)
             shown = frame
             await browser.recv()
+
+    async def serve_peer(self, peer: "Peer", page: ServerConnection | None) -> None:
+        """Sends the frames as video. A page gets the metadata of each on its WebSocket, and asks for no pictures there meanwhile."""
+        from outgoing import VideoFeed, Viewer  # needs aiortc, which a device may lack
+
+        viewer = Viewer(peer)
+        await peer.answer()
+        codec = peer.video_codec()
+        if codec not in self._feeds:
+            self._feeds[codec] = VideoFeed(codec, self._current)
+        await first_of(self._feeds[codec].serve(viewer), *([viewer.tell_metadata(page)] if page else []))
+
+    def _current(self) -> Frame | None:
+        frame = self._newest
+        return frame if frame and time.monotonic() - frame.received <= OLD else None
+
+    def _announce(self) -> None:
+        self._changed.set()
+        for feed in self._feeds.values():
+            feed.wake()

@@ -3,12 +3,14 @@
 import asyncio
 import os
 
+from access import Browsers
 from capture import Capture
 from live import LiveVideo
 from readymade.service import Service
 from readymade.settings import load
 from settings import BrowserSettings
 from web import WebServer
+from whip import Signalling
 
 PAYLOAD_KEEP = "300"  # seconds; with the usual 24 h, frames that nobody handles would push everything else out of the cache
 
@@ -18,10 +20,12 @@ def main() -> None:
     settings, service = load(__file__, BrowserSettings), Service()
     loop = asyncio.new_event_loop()
     live = LiveVideo(service.here, loop, settings["handOn"])
-    handlers = {"/watch": live.serve}
-    if settings["camera"] != "none" or settings["microphone"]:
-        handlers["/send"] = Capture(service, settings).serve
-    server = WebServer(settings, handlers)
+    sockets, peers = {"/watch": live.serve}, {"/whep": live.serve_peer}
+    if settings["camera"] != "none" or settings["microphone"] or settings["messages"]:
+        capture = Capture(service, settings)
+        sockets["/send"], peers["/whip"] = capture.serve, capture.serve_peer
+    browsers = Browsers(settings)
+    server = WebServer(settings, browsers, sockets, Signalling(browsers, peers))
     service.run(deliver=live.show, source=lambda: server.run(loop, service.stopping))
 
 

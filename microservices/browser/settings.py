@@ -10,6 +10,7 @@ class BrowserSettings(TypedDict):
     pixels: int
     microphone: bool
     soundLength: int
+    messages: bool
     handOn: bool
     address: str
     token: NotRequired[str]

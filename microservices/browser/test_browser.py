@@ -52,8 +52,8 @@ def heard(browser):
 
 
 @contextlib.contextmanager
-def sender(port, answer="start"):
-    with opened(port, "/send") as browser:
+def sender(port, query="", answer="start"):
+    with opened(port, "/send" + query) as browser:
         assert heard(browser) == "settings"
         browser.send("ready")
         assert heard(browser) == answer

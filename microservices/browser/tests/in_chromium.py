@@ -1,12 +1,15 @@
 """The page and the script in Chromium, with its fake camera and a microphone that hears a tone."""
 
 import array
+import contextlib
 import functools
-import itertools
 import math
 import os
+import re
 import signal
+import socket
 import threading
+import time
 import wave
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from types import SimpleNamespace
@@ -15,6 +18,7 @@ import pytest
 from conftest import PATIENCE, Proxy, installed, until
 from playwright.sync_api import expect, sync_playwright
 from test_browser import payload_file, put_frame, start
+from test_webrtc import ORANGE, bind, next_frame, next_pitch, picture
 
 TONE = 440  # Hz
 expect.set_options(timeout=PATIENCE * 1000)
@@ -27,6 +31,7 @@ def chromium(tmp_path_factory):
         file.setparams((1, 2, 48_000, 0, "NONE", ""))
         file.writeframes(array.array("h", (int(12_000 * math.sin(2 * math.pi * TONE * n / 48_000)) for n in range(48_000 * 10))))
     flags = ["--use-fake-device-for-media-stream", f"--use-file-for-fake-audio-capture={tone}", "--host-resolver-rules=MAP desk.test 127.0.0.1"]
+    flags.append("--disable-features=WebRtcHideLocalIpsWithMdns")  # it would announce names to the whole network
     with sync_playwright() as playwright:
         yield playwright.chromium.launch(executable_path=os.environ.get("CHROMIUM") or installed("chromium", "chromium"), args=flags)
 
@@ -43,6 +48,52 @@ def own_page(tmp_path):
         threading.Thread(target=site.serve_forever, args=(0.02,)).start()
         yield SimpleNamespace(port=site.server_port, file=tmp_path / "index.html")
         site.shutdown()
+
+
+class Firewall:
+    """Stands between the pages of a browser and the UDP port."""
+
+    def __init__(self, phone, port):
+        self.blocks = False
+        self._target = ("127.0.0.1", port)
+        self._socket = socket.socket(type=socket.SOCK_DGRAM)
+        self._socket.bind(("127.0.0.1", 0))
+        self._socket.settimeout(0.1)
+        own = self._socket.getsockname()[1]
+        phone.add_init_script(f"""const set = RTCPeerConnection.prototype.setRemoteDescription;
+            RTCPeerConnection.prototype.setRemoteDescription = function ({{ type, sdp }}) {{
+              return set.call(this, {{ type, sdp: sdp.replaceAll(" {port} typ", " {own} typ") }});
+            }};""")
+        threading.Thread(target=self._relay, daemon=True).start()
+
+    def close(self):
+        self._socket.close()
+
+    def _relay(self):
+        """For one session at a time. Only the address of its first check gets through, as if the browser had one network card."""
+        browser, sessions = None, set()
+        while self._socket.fileno() >= 0:
+            with contextlib.suppress(OSError):
+                data, source = self._socket.recvfrom(2048)
+                if self.blocks:
+                    continue
+                if source == self._target:
+                    self._socket.sendto(data, browser)
+                    continue
+                if data.startswith(b"\0\1") and (name := re.search(rb"\w{4}:[\w+/]{4}", data[20:])[0]) not in sessions:
+                    sessions.add(name)
+                    browser = source
+                if source == browser:
+                    self._socket.sendto(data, self._target)
+
+
+def own_script(phone, port, script):
+    """A page of the microservice's origin that has aion-camera.js, a canvas and a status."""
+    page = phone.new_page()
+    page.goto(f"http://127.0.0.1:{port}/none")
+    page.set_content(f"""<canvas></canvas><p role="status"></p><script src="/aion-camera.js"></script>
+        <script>const onStatus = (sentence) => (document.querySelector("p").textContent = sentence); {script}</script>""")
+    return page
 
 
 def visit(phone, url, sentence):
@@ -69,20 +120,86 @@ def test_a_frame_comes_back_as_live_video_with_its_boxes(device, phone):
 
 
 def test_a_page_of_another_origin_sends_a_tone_with_its_pitch(device, phone, own_page):
-    device.channel.queue_bind("out", "after.a", "sound.1")
+    bind(device, "sounds", "sound")
     port = start(device, microphone=True, soundLength=500, origins=[f"http://localhost:{own_page.port}"])
     own_page.file.write_text(f"""<p role="status"></p><script src="http://127.0.0.1:{port}/aion-camera.js"></script>
         <script>AionCamera.send({{onStatus: (sentence) => (document.querySelector("p").textContent = sentence)}})</script>""")
     visit(phone, f"http://127.0.0.1:{own_page.port}/", "'origins'")
     visit(phone, f"http://localhost:{own_page.port}/", "is sending")
-
-    def pitch():
-        with wave.open(str(payload_file(device, device.take(), "sound"))) as sound:
-            samples = array.array("h", sound.readframes(8_000))
-        return 2 * sum(before < 0 <= after for before, after in itertools.pairwise(samples))
-
+    device.logs("sends by WebRTC")
+    device.channel.queue_purge("sounds")
     # A busy machine leaves gaps in some.
-    until(lambda: abs(pitch() - TONE) <= 4, "the tone")
+    until(lambda: abs(next_pitch(device) - TONE) <= 4, "the tone")
+
+
+def test_frames_and_sound_are_the_same_with_udp_blocked_open_and_blocked_again(device, phone):
+    bind(device, "sounds", "sound")
+    port = start(device, camera="back", pixels=320, microphone=True, soundLength=500, token="sesame")
+
+    def arrives():
+        """What the next services get from now on."""
+        now = time.monotonic()
+        kanban, frame = until(lambda: (taken := next_frame(device))[0]["metadata"]["clock"] > now and taken)
+        device.channel.queue_purge("sounds")
+        until(lambda: abs(next_pitch(device) - TONE) <= 4, "the tone")
+        return kanban.keys(), kanban["metadata"].keys(), frame.width, frame.height
+
+    with contextlib.closing(Firewall(phone, port)) as firewall:
+        firewall.blocks = True
+        page = visit(phone, f"http://127.0.0.1:{port}/?token=sesame", "is sending")
+        by_socket = arrives()
+        assert by_socket[2] == 320 and "by WebRTC" not in device.log
+        firewall.blocks = False
+        until(lambda: next_frame(device) and "sends by WebRTC" in device.log, "WebRTC")
+        assert arrives() == by_socket
+        stops, firewall.blocks = device.log.count("WebSocket takes over"), True
+        until(lambda: device.log.count("WebSocket takes over") > stops or stops, "the WebSocket")
+        assert arrives() == by_socket
+        says(page, "is sending")
+    assert device.log.count("the browser at 127.0.0.1 sends") == 1 and "Traceback" not in device.log
+
+
+def test_live_video_has_each_frames_own_metadata_by_webrtc_and_goes_on_when_udp_is_blocked(device, phone):
+    port, shades = start(device), iter(range(10**6))
+    script = """const draw = CanvasRenderingContext2D.prototype.drawImage, shown = (window.shown = []);
+        let way, canvas = document.querySelector("canvas");
+        CanvasRenderingContext2D.prototype.drawImage = function (...given) { way = given[0].constructor.name; draw.apply(this, given); };
+        const onFrame = ({ red }) => shown.push([way, Math.abs(red - canvas.getContext("2d").getImageData(9, 9, 1, 1).data[0]) < 12]);
+        AionCamera.watch(canvas, { onStatus, onFrame });"""
+
+    def shows(way, frames):
+        """Whether that many in a row came this way, each with its own metadata. Bursts put several under way at once."""
+        for red in (20 + 30 * (next(shades) % 8) for _ in range(3)):
+            device.handled(put_frame(device, picture((red, *ORANGE[1:])), red=red)[0])
+        return page.evaluate("shown")[-frames:] == [[way, True]] * frames
+
+    with contextlib.closing(Firewall(phone, port)) as firewall:
+        page = own_script(phone, port, script)
+        until(lambda: shows("HTMLVideoElement", 15), "video")
+        firewall.blocks = True
+        until(lambda: shows("ImageBitmap", 5), "pictures")
+        firewall.blocks = False
+        until(lambda: shows("HTMLVideoElement", 5), "video again")
+
+
+def test_a_page_posts_messages_and_a_page_without_the_script_uses_a_data_channel(device, phone):
+    bind(device, "messages", "message")
+    port = start(device, messages=True)
+    page = own_script(phone, port, "window.sender = AionCamera.send({ onStatus }); window.early = sender.post(0);")
+    says(page, "is sending")
+    assert page.evaluate("[early, sender.post({ button: 'größer' }), sender.post('x'.repeat(300_000))]") == [False, True, False]
+    assert device.take("messages")["metadata"]["button"] == "größer"
+    page.evaluate("sender()")
+    device.logs("has stopped sending")
+    page.evaluate("""async () => {
+        const peer = (window.peer = new RTCPeerConnection());
+        const channel = peer.createDataChannel("buttons");
+        channel.onopen = () => channel.send(JSON.stringify({ button: "stop" }));
+        await peer.setLocalDescription();
+        const response = await fetch("/whip", { method: "POST", headers: { "Content-Type": "application/sdp" }, body: peer.localDescription.sdp });
+        await peer.setRemoteDescription({ type: "answer", sdp: await response.text() });
+    }""")
+    assert device.take("messages")["metadata"]["button"] == "stop"
 
 
 def test_it_goes_on_when_the_permission_is_given_and_when_the_other_tab_closes(device, phone):

@@ -1,0 +1,109 @@
+"""Turns what a WebRTC peer sends into what a page sends on its WebSocket: JPEGs, samples and messages."""
+
+import asyncio
+import contextlib
+import time
+from collections.abc import Awaitable, Callable
+from fractions import Fraction
+from http import HTTPStatus
+from typing import Any, cast
+
+import av
+from aion.store import Seldom
+from aiortc import MediaStreamTrack
+from aiortc.mediastreams import MediaStreamError
+from av.video.reformatter import ColorRange, Colorspace, VideoReformatter
+from peer import Peer
+from settings import BrowserSettings
+from sockets import Refused, first_of
+
+JPEG_QUANTIZER = 4  # about a browser's quality 0.8
+MAX_WAITING = 1500  # pieces of sound (30 s), or messages, that wait for RabbitMQ
+MAX_GAP = 2.0  # seconds of lost sound that become silence
+STALL = 1.0  # seconds that a frame or sound may be late
+
+
+class Incoming:
+    """Reads all tracks at once, whether or not the pipeline has room, and keeps a bounded part."""
+
+    def __init__(self, peer: Peer, settings: BrowserSettings, sample_rate: int) -> None:
+        """Raises Refused."""
+        self.samples: asyncio.Queue[bytes] = asyncio.Queue(MAX_WAITING)
+        self.messages: asyncio.Queue[bytes] = asyncio.Queue(MAX_WAITING)
+        self._settings = settings
+        self._sample_rate = sample_rate
+        wanted = {"video": settings["camera"] != "none", "audio": settings["microphone"]}
+        self._tracks = [track for kind in wanted if (track := peer.receive(kind, wanted[kind]))]
+        self._heard = {track.kind: 0.0 for track in self._tracks if wanted[track.kind]}
+        if not (settings["messages"] and peer.on_message(self._take_message)) and not self._heard:
+            names = [name for name, on in zip(("video", "audio", "a data channel"), (*wanted.values(), settings["messages"]), strict=True) if on]
+            raise Refused(HTTPStatus.UNPROCESSABLE_ENTITY, f"The offer has nothing that the settings ask for: send {' or '.join(names)}.")
+        self._next_frame: asyncio.Future[av.VideoFrame] | None = None
+        self._reformatter = VideoReformatter()
+        self._dropped = Seldom()
+
+    async def read(self) -> None:
+        """Runs until a track ends."""
+        readers: dict[str, Callable[[MediaStreamTrack], Awaitable[None]]] = {"video": self._read_video, "audio": self._read_audio}
+
+        async def read(track: MediaStreamTrack) -> None:
+            with contextlib.suppress(MediaStreamError):
+                await (readers[track.kind] if track.kind in self._heard else _discard)(track)
+
+        await first_of(*map(read, self._tracks), asyncio.Event().wait())
+
+    def is_flowing(self) -> bool:
+        """Whether each track that the settings ask for delivers."""
+        pauses = {"video": 1 / self._settings["framesPerSecond"], "audio": 0.0}
+        return all(time.monotonic() - heard < STALL + pauses[kind] for kind, heard in self._heard.items())
+
+    async def next_frame(self) -> tuple[bytes, float]:
+        """The next frame that arrives, as a JPEG, and when it came on the monotonic clock."""
+        self._next_frame = asyncio.get_running_loop().create_future()
+        frame, came = await self._next_frame, self._heard["video"]
+        return await asyncio.to_thread(self._jpeg, frame), came
+
+    async def _read_video(self, track: MediaStreamTrack) -> None:
+        while True:
+            frame = cast(av.VideoFrame, await track.recv())
+            self._heard["video"] = time.monotonic()
+            if self._next_frame and not self._next_frame.done():
+                self._next_frame.set_result(frame)
+
+    async def _read_audio(self, track: MediaStreamTrack) -> None:
+        resampler, form, end = None, None, None
+        while True:
+            frame = cast(av.AudioFrame, await track.recv())
+            self._heard["audio"] = time.monotonic()
+            if resampler is None or form != frame.sample_rate:  # a peer may change its codec
+                resampler, form = av.AudioResampler("s16", "mono", self._sample_rate), frame.sample_rate
+            begin = float(cast(int, frame.pts) * cast(Fraction, frame.time_base))
+            # Silence for lost packets, so that what follows keeps its time.
+            silence = bytes(2 * round(min(max(begin - end, 0), MAX_GAP) * self._sample_rate)) if end is not None else b""
+            end = begin + frame.samples / frame.sample_rate
+            self._keep(self.samples, silence + b"".join(bytes(part.planes[0])[: 2 * part.samples] for part in resampler.resample(frame)))
+
+    def _take_message(self, message: bytes | str) -> None:
+        self._keep(self.messages, message.encode() if isinstance(message, str) else message)
+
+    def _keep(self, queue: asyncio.Queue[bytes], data: bytes) -> None:
+        try:
+            queue.put_nowait(data)
+        except asyncio.QueueFull:
+            self._dropped.warning("sound or messages are dropped, because they come faster than RabbitMQ takes them")
+
+    def _jpeg(self, frame: av.VideoFrame) -> bytes:
+        scale = min(1, self._settings["pixels"] / max(frame.width, frame.height))
+        encoder = av.CodecContext.create("mjpeg", "w")
+        encoder.width, encoder.height = (max(1, round(side * scale)) for side in (frame.width, frame.height))
+        encoder.pix_fmt, encoder.color_range, encoder.time_base, encoder.thread_count = "yuv420p", ColorRange.JPEG, Fraction(1), 1
+        encoder.qmin = encoder.qmax = JPEG_QUANTIZER
+        colours: dict[str, Any] = {"src_color_range": frame.color_range, "dst_color_range": ColorRange.JPEG, "dst_colorspace": Colorspace.ITU601}
+        picture = self._reformatter.reformat(frame, encoder.width, encoder.height, "yuv420p", threads=1, **colours)
+        picture.pts = None
+        return b"".join(map(bytes, encoder.encode(picture)))
+
+
+async def _discard(track: MediaStreamTrack) -> None:
+    while True:
+        await track.recv()

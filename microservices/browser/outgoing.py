@@ -1,0 +1,185 @@
+"""Live video by WebRTC. Each frame is encoded once for each codec, however many watch."""
+
+import asyncio
+import time
+from collections import deque
+from collections.abc import Callable
+from fractions import Fraction
+from typing import Any, NamedTuple, cast
+
+import av
+from aion.store import Seldom
+from aiortc import MediaStreamTrack
+from av.video.frame import PictureType
+from av.video.reformatter import ColorRange, VideoReformatter
+from live import Frame
+from peer import Peer
+from sockets import tell
+from websockets.asyncio.server import ServerConnection
+
+CLOCK = 90_000  # Hz, of video in RTP
+MAX_SIDE = 1920  # pixels; a larger frame is scaled down
+MAX_PIXELS = 50_000_000  # of a frame that is decoded
+KEY_FRAME_PAUSE = 0.5  # seconds; a viewer with a bad link must not make every frame a key frame for all
+MAX_WAITING = 30  # frames for one viewer
+DECODERS = {b"\xff\xd8": "mjpeg", b"\x89P": "png"}
+# A fixed quality in place of a bit rate: frames come at any pace, and a still scene should cost almost nothing.
+ENCODERS = {
+    "VP8": (
+        "libvpx",
+        {"qmin": "20", "qmax": "20", "b": "20M", "deadline": "realtime", "cpu-used": "-8", "lag-in-frames": "0", "static-thresh": "100"},
+    ),
+    "H264": ("libx264", {"qp": "26", "preset": "veryfast", "tune": "zerolatency", "profile": "baseline", "forced-idr": "1"}),
+}
+
+
+class Encoded(NamedTuple):
+    """A frame for the viewers. It has no packet if its picture is in no format that is known here."""
+
+    metadata: dict[str, Any]
+    packet: av.Packet | None
+
+
+class Viewer(MediaStreamTrack):
+    """The track of one peer."""
+
+    kind = "video"
+
+    def __init__(self, peer: Peer) -> None:
+        """Raises Refused."""
+        super().__init__()
+        self.connected = asyncio.Event()
+        self.on_picture_loss: Callable[[], None] = lambda: None
+        self._peer = peer
+        self._packets: asyncio.Queue[av.Packet] = asyncio.Queue(MAX_WAITING)
+        self._notices: deque[dict[str, Any]] = deque(maxlen=MAX_WAITING)
+        self._noticed = asyncio.Event()
+        self._has_key_frame = False
+        self._last_pts: int | None = None
+        self._origin: int | None = None
+        peer.send(self, lambda: self.on_picture_loss())
+
+    def put(self, frame: Encoded) -> None:
+        """Never waits."""
+        timestamp = None
+        if packet := frame.packet:
+            self._has_key_frame = (self._has_key_frame or packet.is_keyframe) and not self._packets.full()
+            if not self._has_key_frame:
+                return self.on_picture_loss()
+            self._packets.put_nowait(packet)
+            timestamp = None if self._origin is None else (self._origin + (packet.pts or 0)) % 2**32
+        self._notices.append({"metadata": frame.metadata, "timestamp": timestamp})
+        self._noticed.set()
+
+    async def recv(self) -> av.Packet:
+        """aiortc calls this once it is connected, and again when it has sent the last packet."""
+        self.connected.set()
+        if self._last_pts is not None:
+            self._origin = self._peer.last_timestamp() - self._last_pts
+        packet = await self._packets.get()
+        self._last_pts = packet.pts
+        return packet
+
+    async def tell_metadata(self, page: ServerConnection) -> None:
+        """Tells the page of each frame. By the RTP timestamp, it draws the boxes on the frame that they belong to."""
+        while await self._noticed.wait():
+            self._noticed.clear()
+            while self._notices:
+                await tell(page, "video", **self._notices.popleft())
+
+
+class VideoFeed:
+    """Encodes the newest frame while somebody watches. It skips frames if the device is too slow."""
+
+    def __init__(self, codec: str, newest: Callable[[], Frame | None]) -> None:
+        """`codec` is `VP8` or `H264`."""
+        self._codec = codec
+        self._newest = newest
+        self._viewers: set[Viewer] = set()
+        self._woken = asyncio.Event()
+        self._key_frame_wanted = False
+        self._task: asyncio.Task[None] | None = None
+        self._unreadable = Seldom()
+
+    def wake(self) -> None:
+        """There is a newer frame."""
+        self._woken.set()
+
+    async def serve(self, viewer: Viewer) -> None:
+        """Feeds this viewer until it is cancelled."""
+        await viewer.connected.wait()
+        viewer.on_picture_loss = self._want_key_frame
+        self._viewers.add(viewer)
+        self._task = self._task or asyncio.create_task(self._run())
+        self._want_key_frame()
+        try:
+            await asyncio.shield(self._task)
+        finally:
+            self._viewers.remove(viewer)
+            if not self._viewers:
+                self._task.cancel()
+                self._task = None
+
+    def _want_key_frame(self) -> None:
+        if not self._key_frame_wanted:
+            self._key_frame_wanted = True
+            self._woken.set()
+
+    async def _run(self) -> None:
+        encoder, encoded, next_key_frame = Encoder(self._codec), None, 0.0
+        while True:
+            self._woken.clear()
+            key_frame = self._key_frame_wanted and time.monotonic() >= next_key_frame
+            if (frame := self._newest()) and (frame is not encoded or key_frame):
+                if key_frame:
+                    self._key_frame_wanted, next_key_frame = False, time.monotonic() + KEY_FRAME_PAUSE
+                    asyncio.get_running_loop().call_later(KEY_FRAME_PAUSE + 0.01, self.wake)
+                encoded, packet = frame, await asyncio.to_thread(encoder.encode, frame.picture, key_frame)
+                if packet is None:
+                    self._unreadable.warning("WebRTC shows only upright frames in JPEG or PNG; pages get the others on their WebSocket")
+                for viewer in self._viewers:
+                    viewer.put(Encoded(frame.metadata, packet))
+            await self._woken.wait()
+
+
+class Encoder:
+    """From pictures to the packets of one video."""
+
+    def __init__(self, codec: str) -> None:
+        self._name, self._options = ENCODERS[codec]
+        self._context: av.VideoCodecContext | None = None
+        self._reformatter = VideoReformatter()
+
+    def encode(self, picture: bytes, key_frame: bool) -> av.Packet | None:
+        """Blocks. The packet's time is now."""
+        if (frame := _decoded(picture)) is None:
+            return None
+        scale = min(1, MAX_SIDE / max(frame.width, frame.height))
+        width, height = (max(2, round(side * scale) // 2 * 2) for side in (frame.width, frame.height))  # H.264 needs even sides
+        if self._context is None or (self._context.width, self._context.height) != (width, height):
+            self._context = self._open(width, height)
+        frame = self._reformatter.reformat(
+            frame, width, height, "yuv420p", src_color_range=frame.color_range, dst_color_range=ColorRange.MPEG, threads=1
+        )
+        frame.pts, frame.time_base = round(time.monotonic() * CLOCK), Fraction(1, CLOCK)
+        frame.pict_type = PictureType.I if key_frame else PictureType.NONE
+        return next(iter(self._context.encode(frame)), None)
+
+    def _open(self, width: int, height: int) -> av.VideoCodecContext:
+        context = cast(av.VideoCodecContext, av.CodecContext.create(self._name, "w"))
+        context.width, context.height, context.pix_fmt, context.options = width, height, "yuv420p", dict(self._options)
+        context.time_base, context.framerate, context.thread_count = Fraction(1, CLOCK), Fraction(30), 1
+        context.gop_size = 300  # for players that never ask for a key frame
+        return context
+
+
+def _decoded(picture: bytes) -> av.VideoFrame | None:
+    if picture[:2] not in DECODERS:
+        return None
+    decoder = cast(av.VideoCodecContext, av.CodecContext.create(DECODERS[picture[:2]], "r"))
+    decoder.options, decoder.thread_count = {"max_pixels": str(MAX_PIXELS)}, 1
+    try:
+        # A browser turns a JPEG as its Exif data say, and video would not.
+        return next((frame for frame in decoder.decode(av.Packet(picture)) if not frame.rotation), None)
+    except av.FFmpegError:
+        return None

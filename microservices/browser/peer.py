@@ -1,0 +1,142 @@
+"""One WebRTC connection, from its offer to its end. This file and udp_port.py are the only ones that touch internals of aiortc."""
+
+import asyncio
+import logging
+import re
+import socket
+import time
+from collections.abc import Callable
+from http import HTTPStatus
+from typing import Any, cast
+from urllib.parse import urlsplit
+
+from aion.store import Seldom
+from aiortc import MediaStreamTrack, RTCBundlePolicy, RTCConfiguration, RTCDataChannel, RTCPeerConnection, RTCRtpTransceiver, RTCSessionDescription
+from aiortc.sdp import SessionDescription
+from readymade.retry import one_line
+from sockets import Refused
+from udp_port import Address, SessionTransport, UdpPort, host_candidate
+
+CODECS = {"video": "VP8, or H.264 with the Baseline profile and packetization-mode=1", "audio": "Opus, G.722, PCMU or PCMA"}
+GONE = 12.0  # seconds without a datagram; ICE asks the peer every 4 to 6 s whether it is still there
+MAX_UNDECODED = 150  # frames; aiortc would queue them without a limit
+LOOK_AGAIN = 0.25  # seconds between two looks at the connection
+LOOKUP_LIMIT = 0.5  # seconds for the address of the name that the peer has called
+CANDIDATES = re.compile(r"^a=(?:candidate:|end-of-candidates).*\n?", re.MULTILINE)
+
+log = logging.getLogger("readymade")
+logging.getLogger("aioice").setLevel(logging.WARNING)
+logging.getLogger("aiortc").setLevel(logging.ERROR)  # it warns of each frame that a lost packet has damaged
+unreached = Seldom()
+
+
+class Peer:
+    """A handler calls `receive` or `send` for what it wants, and then `answer`."""
+
+    def __init__(self, offer: str, local: Address, host: str, address: str) -> None:
+        """The offer came from `address` to the TCP socket `local`, with `host` in its header Host."""
+        self.offer = offer
+        self.address = address
+        self.answered: asyncio.Future[str] = asyncio.get_running_loop().create_future()
+        self._local = local
+        self._host = host
+        # Without the empty list, aiortc would ask Google's STUN server.
+        self._connection = RTCPeerConnection(RTCConfiguration(iceServers=[], bundlePolicy=RTCBundlePolicy.MAX_BUNDLE))
+        self._transport: SessionTransport | None = None
+
+    async def read_offer(self) -> None:
+        """Raises Refused."""
+        try:
+            media = SessionDescription.parse(self.offer).media
+            kinds = [one.kind for one in media]
+            if not kinds or len(set(kinds)) < len(kinds):
+                raise Refused(HTTPStatus.UNPROCESSABLE_ENTITY, "The offer must have video, audio or data channels, and at most one track of a kind.")
+            # Without its candidates, this device sends only to addresses from which a check with the password has come.
+            await self._connection.setRemoteDescription(RTCSessionDescription(CANDIDATES.sub("", self.offer), "offer"))
+        except Refused:
+            raise
+        except Exception as error:  # noqa: BLE001 - aiortc's parser raises whatever a bad line leads to
+            raise Refused(HTTPStatus.BAD_REQUEST, f"The offer is not the SDP of a WebRTC connection: {one_line(error)}.") from None
+
+    def receive(self, kind: str, wanted: bool) -> MediaStreamTrack | None:
+        """The peer's track of this kind. Read it, also if it is not wanted: aiortc keeps each frame until then. Raises Refused."""
+        transceiver = self._transceiver(kind, wanted)
+        return transceiver.receiver.track if transceiver else None
+
+    def on_message(self, take: Callable[[bytes | str], None]) -> bool:
+        """Calls `take` with each message of a data channel. Returns whether the offer has any."""
+
+        def opened(channel: RTCDataChannel) -> None:
+            channel.on("message", take)
+
+        self._connection.on("datachannel", opened)
+        return self._connection.sctp is not None
+
+    def send(self, video: MediaStreamTrack, on_picture_loss: Callable[[], None]) -> None:
+        """Sends the encoded packets of this track, once connected. Raises Refused."""
+        transceiver = self._transceiver("video", wanted=True)
+        if transceiver is None or transceiver._offerDirection not in ("sendonly", "sendrecv"):
+            raise Refused(HTTPStatus.UNPROCESSABLE_ENTITY, "The offer asks for no video: to send, call /whip.")
+        for other in self._connection.getTransceivers():
+            if not other.stopped:
+                other.direction = "sendonly" if other is transceiver else "inactive"
+        transceiver.sender.replaceTrack(video)
+        # aiortc tells only its own encoder that the peer needs a key frame.
+        cast(Any, transceiver.sender)._send_keyframe = on_picture_loss
+
+    def video_codec(self) -> str:
+        """`VP8` or `H264`, as the answer has chosen it."""
+        video = next(one for one in SessionDescription.parse(self.answered.result()).media if one.kind == "video")
+        return next(codec.name for codec in video.rtp.codecs if codec.name != "rtx")
+
+    def last_timestamp(self) -> int:
+        """The RTP timestamp of the last frame that was sent. aiortc adds a random number to the time of each packet."""
+        return int(cast(Any, self._transceiver("video", wanted=True)).sender._RTCRtpSender__rtp_timestamp)
+
+    async def answer(self) -> None:
+        """Makes the answer, and begins to connect. Raises Refused."""
+        try:
+            port = await UdpPort.at(self._local)
+        except OSError as error:
+            raise Refused(HTTPStatus.SERVICE_UNAVAILABLE, f"The UDP port {self._local[1]} can't be opened: {one_line(error)}.") from None
+        transports = {one.receiver.transport for one in self._connection.getTransceivers() if not one.stopped}
+        (bundle,) = transports | ({self._connection.sctp.transport} if self._connection.sctp else set())
+        ice = bundle.transport._connection
+        self._transport = SessionTransport(port, ice)
+        ice._local_candidates += [host_candidate(*called) for called in await self._called() - {self._local[:2]}]
+        await self._connection.setLocalDescription(await self._connection.createAnswer())
+        self.answered.set_result(self._connection.localDescription.sdp)
+
+    async def wait_ended(self) -> None:
+        """Returns when the peer has closed the connection, is gone, or sends more than this device can decode."""
+        while self._connection.connectionState not in ("closed", "failed"):
+            await asyncio.sleep(LOOK_AGAIN)
+            if self._transport and time.monotonic() - self._transport.heard > GONE:
+                if self._connection.connectionState != "connected":
+                    unreached.warning("WebRTC from %s does not arrive; open the UDP port %d in the firewall", self.address, self._local[1])
+                return
+            if any(cast(Any, one)._RTCRtpReceiver__decoder_queue.qsize() > MAX_UNDECODED for one in self._connection.getReceivers()):
+                log.warning("%s sends more than this device can decode; lower the size or the frame rate of its video", self.address)
+                return
+
+    async def close(self) -> None:
+        """Tells the peer, and frees everything."""
+        await self._connection.close()
+
+    def _transceiver(self, kind: str, wanted: bool) -> RTCRtpTransceiver | None:
+        transceiver = next((one for one in self._connection.getTransceivers() if one.kind == kind), None)
+        if transceiver is None or not transceiver.stopped:
+            return transceiver
+        if wanted:
+            raise Refused(HTTPStatus.UNPROCESSABLE_ENTITY, f"The offer has no {kind} codec that this device knows: offer {CODECS[kind]}.")
+        return None
+
+    async def _called(self) -> set[tuple[str, int]]:
+        """The addresses of the header Host. Behind a NodePort or a forwarded port, the peer can reach only these."""
+        try:
+            called = urlsplit(f"//{self._host}")
+            async with asyncio.timeout(LOOKUP_LIMIT):
+                found = await asyncio.get_running_loop().getaddrinfo(called.hostname, called.port or self._local[1], type=socket.SOCK_DGRAM)
+        except (OSError, ValueError):
+            return set()
+        return {(str(address[0]), int(address[1])) for *_, address in found}

@@ -1,0 +1,38 @@
+"""Lets the WebSocket server take the requests of WHIP and WHEP, which have a body."""
+
+import re
+
+from websockets.asyncio.server import ServerConnection
+
+MAX_HEAD = MAX_BODY = 64 * 1024  # bytes; a browser's offer has less than 10 KiB
+FRAMING = re.compile(rb"\r\n(content-length|transfer-encoding):[ \t]*([^\r\n]*)", re.IGNORECASE)
+
+
+class ConnectionWithBody(ServerConnection):
+    """The library refuses a request with a body. So it gets the request without one, when that has arrived whole."""
+
+    body: bytes | None = b""
+    """None if it is too long, or comes in chunks."""
+    _received = b""
+    _has_body: bool | None = None
+
+    def data_received(self, data: bytes) -> None:
+        if self._has_body is None:
+            self._received += data
+            self._pass_request()
+        elif not self._has_body:
+            super().data_received(data)
+
+    def _pass_request(self) -> None:
+        head, end, body = self._received.partition(b"\r\n\r\n")
+        if not end and len(head) < MAX_HEAD:
+            return
+        framing = FRAMING.findall(head)
+        if len(framing) == 1 and re.fullmatch(rb"\d{1,9}", digits := framing[0][1].strip()) and int(digits) <= MAX_BODY:
+            if len(body) < int(digits):
+                return
+            self.body = body[: int(digits)]
+        elif framing:
+            self.body = None
+        self._has_body, self._received = self.body != b"", b""
+        super().data_received(FRAMING.sub(b"", head) + end + (b"" if self._has_body else body))

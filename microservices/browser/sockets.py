@@ -1,0 +1,39 @@
+"""What the handlers of connections share."""
+
+import asyncio
+import contextlib
+import json
+from collections.abc import Coroutine
+from http import HTTPStatus
+from typing import Any
+
+from websockets.asyncio.server import ServerConnection
+from websockets.exceptions import ConnectionClosed
+
+MAX_MESSAGE = 4 * 1024 * 1024  # bytes; a JPEG of 1920 x 1920 pixels of noise is smaller
+
+
+class Refused(Exception):
+    """A call of WHIP or WHEP gets this status and this sentence."""
+
+    def __init__(self, status: HTTPStatus, sentence: str) -> None:
+        super().__init__(sentence)
+        self.status = status
+
+
+async def tell(browser: ServerConnection, type: str, **fields: Any) -> None:
+    """Sends a message to aion-camera.js."""
+    await browser.send(json.dumps({"type": type, **fields}))
+
+
+async def first_of(*coroutines: Coroutine[Any, Any, object]) -> None:
+    """Runs them until one ends or finds the connection closed, then cancels the others."""
+    tasks = [asyncio.create_task(one) for one in coroutines]
+    try:
+        await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+    finally:
+        for task in tasks:
+            task.cancel()
+        for task in tasks:
+            with contextlib.suppress(ConnectionClosed, asyncio.CancelledError):
+                await task

@@ -1,0 +1,299 @@
+"""WHIP and WHEP, against aiortc as a client and against GStreamer. tests/in_chromium.py has a browser."""
+
+import array
+import asyncio
+import contextlib
+import http.client
+import io
+import itertools
+import os
+import re
+import socket
+import subprocess
+import wave
+from pathlib import Path
+
+import aioice.ice
+import av
+import pytest
+from aiortc import AudioStreamTrack, RTCConfiguration, RTCPeerConnection, RTCRtpReceiver, RTCSessionDescription, VideoStreamTrack
+from conftest import PATIENCE, server, until
+from test_browser import heard, opened, payload_file, put_frame, sender, start
+
+ORANGE = (230, 120, 20)
+GSTREAMER = "python3-gi gir1.2-gst-plugins-bad-1.0 gstreamer1.0-nice gstreamer1.0-plugins-{good,bad,ugly}"
+
+
+@pytest.fixture(autouse=True)
+def only_loopback(monkeypatch):
+    monkeypatch.setattr(aioice.ice, "get_host_addresses", lambda **_: ["127.0.0.1"])
+
+
+def call(port, method, path, body=None, **headers):
+    """Status, headers and text of the answer."""
+    with contextlib.closing(http.client.HTTPConnection("127.0.0.1", port, timeout=PATIENCE)) as connection:
+        connection.request(method, path, body, {"Content-Type": "application/sdp"} | {name.replace("_", "-"): one for name, one in headers.items()})
+        response = connection.getresponse()
+        return response.status, response.headers, response.read().decode()
+
+
+def filled(colour, width=320, height=240):
+    frame = av.VideoFrame(width, height, "rgb24")
+    plane = frame.planes[0]
+    plane.update((bytes(colour) * width).ljust(plane.line_size, b"\0") * height)
+    return frame
+
+
+def picture(colour, codec="mjpeg", width=320, height=240):
+    encoder = av.CodecContext.create(codec, "w")
+    encoder.width, encoder.height, encoder.pix_fmt = width, height, "yuvj420p" if codec == "mjpeg" else "rgb24"
+    return bytes(encoder.encode(filled(colour, width, height))[0])
+
+
+def colour_of(frame):
+    return tuple(bytes(frame.reformat(format="rgb24").planes[0])[:3])
+
+
+def next_frame(device):
+    """Takes a frame out of the pipeline. Returns its kanban and its picture."""
+    kanban = device.take()
+    file = payload_file(device, kanban, "frame")
+    (frame,) = av.CodecContext.create("mjpeg", "r").decode(av.Packet(file.read_bytes()))
+    file.unlink()
+    return kanban, frame
+
+
+def next_pitch(device):
+    """Of the next sound, in Hz."""
+    file = payload_file(device, device.take("sounds"), "sound")
+    with wave.open(io.BytesIO(file.read_bytes())) as sound:
+        assert sound.getparams()[:4] == (1, 2, 16_000, 8_000)
+        samples = array.array("h", sound.readframes(8_000))
+    file.unlink()
+    return 2 * sum(before < 0 <= after for before, after in itertools.pairwise(samples))
+
+
+def bind(device, queue, key):
+    device.channel.queue_declare(queue, durable=True)
+    device.channel.queue_bind(queue, "after.a", f"{key}.1")
+
+
+class OrangeVideo(VideoStreamTrack):
+    async def recv(self):
+        frame = filled(ORANGE)
+        frame.pts, frame.time_base = await self.next_timestamp()
+        return frame
+
+
+@contextlib.asynccontextmanager
+async def client(*tracks, codec=None):
+    """A track is sent, and the name of a kind is asked for."""
+    peer = RTCPeerConnection(RTCConfiguration(iceServers=[]))
+    for track in tracks:
+        transceiver = peer.addTransceiver(track, "recvonly" if isinstance(track, str) else "sendonly")
+        if codec and transceiver.kind == "video":
+            transceiver.setCodecPreferences([one for one in RTCRtpReceiver.getCapabilities("video").codecs if one.name == codec])
+    try:
+        async with asyncio.timeout(PATIENCE):
+            yield peer
+    finally:
+        await peer.close()
+
+
+async def connect(peer, port, path):
+    """Returns the address of the session."""
+    await peer.setLocalDescription(await peer.createOffer())
+    status, headers, answer = await asyncio.to_thread(call, port, "POST", path, peer.localDescription.sdp)
+    assert status == 201, answer
+    await peer.setRemoteDescription(RTCSessionDescription(answer, "answer"))
+    return headers["Location"]
+
+
+def offer_of(*tracks):
+    async def made():
+        async with client(*tracks) as peer:
+            await peer.setLocalDescription(await peer.createOffer())
+            return peer.localDescription.sdp
+
+    return asyncio.run(made())
+
+
+def udp_sockets(device):
+    """The local addresses of its process, as /proc writes them."""
+    own = set()
+    for link in Path(f"/proc/{device.process.pid}/fd").iterdir():
+        with contextlib.suppress(FileNotFoundError):
+            own.add(os.readlink(link))
+    rows = [line.split() for table in ("udp", "udp6") for line in Path(f"/proc/net/{table}").read_text().splitlines()[1:]]
+    return [row[1] for row in rows if f"socket:[{row[9]}]" in own]
+
+
+def test_gstreamer_sends_h264_and_a_tone_that_become_the_same_kanban_as_a_pages(device):
+    if not any(Path("/usr/lib").glob("*/girepository-1.0/GstWebRTC-1.0.typelib")):
+        pytest.skip(f"left out: there is no GStreamer (sudo apt-get install {GSTREAMER})")
+    bind(device, "sounds", "sound")
+    port = start(device, camera="back", pixels=160, microphone=True, soundLength=500, token="sesame")
+    with sender(port, "?token=sesame") as page:
+        assert heard(page) == "frame"
+        page.send(b"F" + picture(ORANGE, width=160, height=120))
+        by_socket, _ = next_frame(device)
+    device.logs("has stopped sending")
+    command = ["/usr/bin/python3", Path(__file__).parent / "tests/gstreamer_whip.py", f"http://127.0.0.1:{port}/whip", "sesame"]
+    with server(command, lambda: "WHIP client" in device.log):
+        by_webrtc, frame = next_frame(device)
+        assert (frame.width, frame.height, colour_of(frame)) == (160, 120, pytest.approx(ORANGE, abs=6))
+        assert (by_webrtc.keys(), by_webrtc["metadata"].keys()) == (by_socket.keys(), by_socket["metadata"].keys())
+        until(lambda: abs(next_pitch(device) - 440) <= 4, "the tone")
+        # So it has asked no STUN server either.
+        assert udp_sockets(device) == [f"0100007F:{port:04X}"]
+        device.stop()
+    assert "Traceback" not in device.log
+
+
+def test_a_data_channel_and_the_websocket_give_the_same_kanban_and_a_sender_has_the_turn_until_its_delete(device):
+    bind(device, "messages", "message")
+    port, messages = start(device, camera="back", messages=True), ['{"button": "größer", "browser": 1}', "text", b"\xff\x00"]
+
+    async def send():
+        async with client(OrangeVideo()) as peer:
+            channel, is_open = peer.createDataChannel("any"), asyncio.Event()
+            channel.on("open", is_open.set)
+            session = await connect(peer, port, "/whip")
+            await is_open.wait()
+            for message in messages:
+                channel.send(message)
+            return await asyncio.to_thread(take_turns, session, peer.localDescription.sdp)
+
+    def take_turns(session, offer):
+        assert colour_of(next_frame(device)[1]) == pytest.approx(ORANGE, abs=6)
+        by_webrtc = [device.take("messages")["metadata"] for _ in messages]
+        assert call(port, "POST", "/whip", offer)[::2] == (409, "Another tab or device is sending: try again when it has stopped.\n")
+        with sender(port, answer="wait") as page:
+            assert [call(port, "DELETE", session)[0] for _ in range(2)] == [200, 404]
+            assert heard(page) == "start"
+            for message in messages:
+                page.send(b"M" + (message.encode() if isinstance(message, str) else message))
+            return by_webrtc, [device.take("messages")["metadata"] for _ in messages]
+
+    for way in asyncio.run(send()):
+        assert [one.pop("browser").keys() - {"original"} for one in way] == [{"camera", "at", "clock"}] * 3
+        assert way == [{"button": "größer"}, {"body": "text"}, {"bodyBase64": "/wA="}]
+
+
+@pytest.mark.parametrize("settings", [{"microphone": True}, {"camera": "back"}], ids=["video is not wanted", "the pipeline has no room"])
+def test_tracks_that_nobody_reads_take_no_memory(device, settings):
+    class Flood(VideoStreamTrack):
+        """Frames of 3 MB each, once decoded."""
+
+        sent = 0
+
+        def __init__(self):
+            super().__init__()
+            encoder = av.CodecContext.create("libvpx", "w")
+            encoder.width, encoder.height, encoder.pix_fmt = 1920, 1080, "yuv420p"
+            encoder.options = {"deadline": "realtime", "lag-in-frames": "0"}
+            self.key_frame = bytes(encoder.encode(filled(ORANGE, 1920, 1080))[0])
+
+        async def recv(self):
+            packet = av.Packet(self.key_frame)
+            packet.pts, packet.time_base = await self.next_timestamp()
+            self.sent += 1
+            return packet
+
+    async def growth(port):
+        async with client(video := Flood(), AudioStreamTrack(), codec="VP8") as peer:
+            await connect(peer, port, "/whip")
+            await asyncio.to_thread(until, lambda: video.sent > 15)
+            before = device.resident_mib
+            await asyncio.to_thread(until, lambda: video.sent > 75)
+            return device.resident_mib - before
+
+    assert asyncio.run(growth(start(device, **settings))) < 60
+
+
+def test_viewers_get_the_newest_frame_at_once_in_either_codec_and_bad_pictures_do_no_harm(device):
+    port = start(device)
+
+    async def sees(track, colour):
+        while colour_of(frame := await track.recv()) != pytest.approx(colour, abs=6):
+            pass
+        return frame.width, frame.height
+
+    async def watch():
+        async with client("video", codec="VP8") as first, client("audio", "video", codec="H264") as second, client("video", codec="VP8") as third:
+            tracks = []
+            for peer in (first, second, third):
+                put_frame(device, picture(ORANGE))
+                await connect(peer, port, "/whep")
+                tracks.append(peer.getReceivers()[-1].track)
+                assert await sees(tracks[-1], ORANGE) == (320, 240)
+            for bad in (b"no picture", b"\xff\xd8 nor this", b""):
+                put_frame(device, bad)
+            put_frame(device, picture((0, 90, 255), "png", 161, 99))
+            assert [await sees(track, (0, 90, 255)) for track in tracks] == [(160, 98)] * 3
+
+    asyncio.run(watch())
+    assert "Traceback" not in device.log
+
+
+def test_each_refusal_is_one_sentence_and_the_next_offer_works(device):
+    port = start(device, camera="back", token="sesame", origins=["https://desk.example"])
+    video, token = offer_of(OrangeVideo()), {"Authorization": "Bearer sesame"}
+    av1 = video.replace("VP8/", "AV1/").replace("H264/", "VP9/")
+    for path, body, headers, status, words in (
+        ("/whip", av1, token, 422, "no video codec that this device knows: offer VP8, or H.264"),
+        ("/whep", av1.replace("sendonly", "recvonly"), token, 422, "no video codec"),
+        ("/whip", video, {}, 401, "token is missing or wrong"),
+        ("/whep", video, {"Authorization": "Bearer sésame"}, 401, "token is missing or wrong"),
+        ("/whip", video, token | {"Origin": "https://other.example"}, 403, "'origins'"),
+        ("/whip", video, token | {"Content_Type": "text/plain"}, 415, "application/sdp"),
+        ("/whip", "hello", token, 422, "must have video"),
+        ("/whip", "v=0\r\nm=video x\r\n", token, 400, "not the SDP"),
+        ("/whip", re.sub("a=ice-pwd.*\n", "", video), token, 400, "password is missing"),
+        ("/whip", None, token | {"Content_Length": "70000"}, 400, "at most 65536 bytes"),
+        ("/whip", offer_of(OrangeVideo(), OrangeVideo()), token, 422, "at most one track"),
+        ("/whip", offer_of(AudioStreamTrack()), token, 422, "send video."),
+        ("/whip", offer_of("video"), token, 422, "send video."),
+        ("/whep", video, token, 422, "to send, call /whip"),
+        ("/whip?socket=closed", video, token, 409, "WebSocket of this page"),
+    ):
+        answer = call(port, "POST", path, body, **headers)
+        assert answer[0] == status and words in answer[2] and answer[2].count("\n") == 1, (path, words, answer[::2])
+    with socket.socket(type=socket.SOCK_DGRAM) as other_program:
+        other_program.bind(("127.0.0.1", port))
+        assert f"The UDP port {port} can't be opened" in call(port, "POST", "/whip", video, **token)[2]
+
+    # As through a NodePort.
+    status, headers, answer = call(port, "POST", "/whip", video, Host="127.0.0.7:30088", Origin="https://desk.example", **token)
+    assert (status, headers["Content-Type"], headers["Access-Control-Expose-Headers"]) == (201, "application/sdp", "Location")
+    assert re.findall(r"udp \d+ (.*) typ (\w+)", answer) == [(f"127.0.0.1 {port}", "host"), ("127.0.0.7 30088", "host")]
+    session, trickle = headers["Location"], token | {"Content_Type": "application/trickle-ice-sdpfrag"}
+    assert call(port, "PATCH", session, re.search("a=ice-ufrag.*\n", video)[0] + "a=end-of-candidates\r\n", **trickle)[0] == 204
+    assert call(port, "PATCH", session, "a=ice-ufrag:restart\r\n", **trickle)[0] == 422
+    assert [call(port, "OPTIONS", "/whip")[0], call(port, "GET", session, **token)[0], call(port, "PUT", session, **token)[0]] == [200, 204, 405]
+    assert [call(port, "DELETE", session)[0], call(port, "DELETE", session, **token)[0]] == [401, 200]
+
+    watch = offer_of("video")
+    sessions = [call(port, "POST", "/whep?token=sesame", watch)[1]["Location"] for _ in range(32)]
+    # A machine that stands still for long has ended the first ones by then.
+    assert call(port, "POST", "/whep?token=sesame", watch)[0] == 503 or "does not arrive" in device.log
+    call(port, "DELETE", sessions[-1])
+    with opened(port, "/watch?token=sesame") as page:
+        assert heard(page) == "start"
+    assert "no video codec" in device.log and "sesame" not in device.log and "Traceback" not in device.log
+
+
+def test_a_device_that_cannot_get_the_packages_of_webrtc_runs_with_the_websocket(device, tmp_path, monkeypatch):
+    home = tmp_path / "ready-made"
+    (home / "wheels").mkdir(parents=True)
+    # The environment of an earlier AION: the tests' own, without the mark of these packages, and without aiortc.
+    own = Path(os.environ["AION_READY_MADE_HOME"]) / "environment"
+    subprocess.run(["cp", "-as", own.resolve(), home / "environment"], check=True)
+    subprocess.run("rm -r installed/browser/optional-requirements.txt lib/*/site-packages/aiortc*", shell=True, cwd=home / "environment", check=True)
+    monkeypatch.setenv("AION_READY_MADE_HOME", str(home))
+    port = start(device, camera="back")
+    assert "lacks a package of browser" in device.log and "goes on without" in device.log
+    status, _, sentence = call(port, "POST", "/whip", offer_of(OrangeVideo()))
+    assert status == 501 and "only the WebSocket" in sentence
+    with sender(port) as page:
+        assert heard(page) == "frame"

@@ -1,0 +1,170 @@
+"""WHIP (RFC 9725) and WHEP: a POST with an offer begins a WebRTC session, and a DELETE of its address ends it."""
+
+import asyncio
+import contextlib
+import importlib
+import logging
+import re
+import secrets
+from collections.abc import Callable, Coroutine, Mapping
+from http import HTTPStatus
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from access import Browsers, Refusal, header, parameter
+from aion.store import Seldom
+from readymade.retry import one_line
+from request_body import MAX_BODY, ConnectionWithBody
+from sockets import Refused, first_of, tell
+from websockets.asyncio.server import ServerConnection
+from websockets.datastructures import Headers
+from websockets.exceptions import ConnectionClosed
+from websockets.http11 import Request, Response
+
+if TYPE_CHECKING:
+    from peer import Peer
+
+SDP, TRICKLE = "application/sdp", "application/trickle-ice-sdpfrag"
+# Any page may read the answers. Token and origin decide what they are.
+CORS = {
+    "Access-Control-Allow-Origin": "*",
+    "Access-Control-Allow-Methods": "POST, PATCH, DELETE",
+    "Access-Control-Allow-Headers": "Authorization, Content-Type, If-Match",
+    "Access-Control-Expose-Headers": "Location",
+}
+
+PeerHandler = Callable[["Peer", ServerConnection | None], Coroutine[Any, Any, None]]
+"""Gets the peer, and its WebSocket if it is a page with aion-camera.js. Raises Refused, or answers and runs until it is cancelled."""
+log = logging.getLogger("readymade")
+
+
+class Session(NamedTuple):
+    """A peer, the task that serves it, and its WebSocket if it has one."""
+
+    peer: "Peer"
+    task: asyncio.Task[None]
+    page: ServerConnection | None
+
+
+class Signalling:
+    """Answers the calls, and owns the sessions."""
+
+    def __init__(self, browsers: Browsers, handlers: Mapping[str, PeerHandler]) -> None:
+        self._browsers = browsers
+        self._handlers = handlers
+        self._sessions: dict[str, Session] = {}  # by the path of their address
+        self._refused = Seldom()
+
+    async def respond(self, caller: ConnectionWithBody, request: Request) -> Response:
+        """The answer to a request for /whip, /whep or one of their sessions."""
+        if request.method == "OPTIONS":  # a browser's preflight has no token
+            return _response(HTTPStatus.OK, {"Accept-Post": SDP})
+        path = request.path.partition("?")[0].removesuffix("/")
+        try:
+            self._admit(request, path)
+            if request.method in ("GET", "HEAD"):
+                return _response(HTTPStatus.NO_CONTENT)
+            match request.method, self._sessions.get(path):
+                case "POST", None:
+                    return await self._begin(path, _body(caller, request, SDP), caller, request)
+                case "PATCH", Session(peer):
+                    return _trickle(peer, _body(caller, request, TRICKLE))
+                case "DELETE", Session(_, task):
+                    await _end(task)
+                    return _response(HTTPStatus.OK)
+            raise Refused(HTTPStatus.METHOD_NOT_ALLOWED, "POST an offer to /whip or /whep, and DELETE the address in the answer's Location.")
+        except Refused as refused:
+            # Programs such as OBS show only the status.
+            if request.method == "POST" and refused.status != HTTPStatus.FORBIDDEN:
+                self._refused.warning("refused a WebRTC offer from %s: %s", caller.remote_address[0], refused)
+            challenge = {"WWW-Authenticate": "Bearer"} if refused.status == HTTPStatus.UNAUTHORIZED else {}
+            return _response(refused.status, {"Content-Type": "text/plain; charset=utf-8"} | challenge, f"{refused}\n")
+
+    async def close(self) -> None:
+        """Ends all sessions, so that their peers know at once."""
+        await asyncio.gather(*(_end(session.task) for session in self._sessions.values()))
+
+    def _admit(self, request: Request, path: str) -> None:
+        match self._browsers.refusal(request):
+            case Refusal.TOKEN:
+                raise Refused(HTTPStatus.UNAUTHORIZED, "The token is missing or wrong: send the setting 'token' as a bearer token.")
+            case Refusal.ORIGIN:
+                raise Refused(HTTPStatus.FORBIDDEN, "This page may not connect: its address is missing from the setting 'origins'.")
+        if path == "/whip" and path not in self._handlers:
+            raise Refused(HTTPStatus.NOT_FOUND, "Nothing is wanted here: the setting 'camera', 'microphone' or 'messages' is missing.")
+        if path not in self._handlers and path not in self._sessions:
+            raise Refused(HTTPStatus.NOT_FOUND, "There is no such session: POST an offer to /whip or /whep.")
+
+    async def _begin(self, endpoint: str, offer: str, caller: ServerConnection, request: Request) -> Response:
+        try:
+            # Only now: it takes a second and 50 MB, and a device may lack it.
+            await asyncio.to_thread(importlib.import_module, "peer")
+        except ImportError as error:
+            cure = "install the packages of optional-requirements.txt"
+            raise Refused(HTTPStatus.NOT_IMPLEMENTED, f"This device has only the WebSocket ({one_line(error)}): {cure}.") from None
+        from peer import Peer
+
+        page, path = self._page_of(request), f"{endpoint}/{secrets.token_urlsafe(16)}"
+        peer = Peer(offer, caller.local_address, header(request, "Host"), caller.remote_address[0])
+        if page is None:
+            self._browsers.peers.add(path)
+        self._sessions[path] = Session(peer, asyncio.create_task(self._run(path, peer, self._handlers[endpoint], page)), page)
+        answer = await asyncio.shield(peer.answered)
+        # A caller that can't set headers needs its token there again.
+        token = parameter(request, "token")
+        location = path + (f"?token={token}" if re.fullmatch(r"[\w-]+", token, re.ASCII) else "")
+        return _response(HTTPStatus.CREATED, {"Content-Type": SDP, "Location": location, "Accept-Patch": TRICKLE}, answer)
+
+    def _page_of(self, request: Request) -> ServerConnection | None:
+        if not (socket := parameter(request, "socket")):
+            if self._browsers.are_full():
+                raise Refused(HTTPStatus.SERVICE_UNAVAILABLE, "Too many screens are connected: try again when another has left.")
+            return None
+        page = self._browsers.pages.get(socket)
+        if page is None or any(session.page is page for session in self._sessions.values()):
+            raise Refused(HTTPStatus.CONFLICT, "The WebSocket of this page is closed, or has a session already.")
+        return page
+
+    async def _run(self, path: str, peer: "Peer", handler: PeerHandler, page: ServerConnection | None) -> None:
+        refused = Refused(HTTPStatus.SERVICE_UNAVAILABLE, "The session has ended before its answer: try again.")
+        try:
+            await peer.read_offer()
+            await first_of(handler(peer, page), peer.wait_ended(), *([page.wait_closed()] if page else []))
+        except Refused as reason:
+            refused = reason
+        except Exception:
+            log.exception("the WebRTC session of %s has failed", peer.address)
+        finally:
+            del self._sessions[path]
+            self._browsers.peers.discard(path)
+            await peer.close()
+            if not peer.answered.done():
+                peer.answered.set_exception(refused)
+            elif page:
+                with contextlib.suppress(ConnectionClosed):
+                    await tell(page, "ended")
+
+
+async def _end(task: asyncio.Task[None]) -> None:
+    task.cancel()
+    await asyncio.wait([task])
+
+
+def _trickle(peer: "Peer", fragment: str) -> Response:
+    """Further candidates are not needed: the peer's own checks show its address."""
+    if any(name not in peer.offer for name in re.findall(r"a=ice-ufrag:\S+", fragment)):
+        raise Refused(HTTPStatus.UNPROCESSABLE_ENTITY, "ICE restarts are not supported: begin a new session.")
+    return _response(HTTPStatus.NO_CONTENT)
+
+
+def _body(caller: ConnectionWithBody, request: Request, content_type: str) -> str:
+    if header(request, "Content-Type").partition(";")[0].strip().lower() != content_type:
+        raise Refused(HTTPStatus.UNSUPPORTED_MEDIA_TYPE, f"The Content-Type must be {content_type}.")
+    if caller.body is None:
+        raise Refused(HTTPStatus.BAD_REQUEST, f"The body needs a Content-Length of at most {MAX_BODY} bytes.")
+    return caller.body.decode(errors="replace")
+
+
+def _response(status: HTTPStatus, headers: Mapping[str, str] | None = None, text: str = "") -> Response:
+    body = text.encode()
+    length = {} if status == HTTPStatus.NO_CONTENT else {"Content-Length": str(len(body))}
+    return Response(status.value, status.phrase, Headers({**CORS, **(headers or {}), **length, "Connection": "close"}), body)
