@@ -1,5 +1,6 @@
 """The files of a model: which ones it needs, and their download from Hugging Face."""
 
+import contextlib
 import fcntl
 import json
 import logging
@@ -17,10 +18,15 @@ TASKS = {
     "ForImageClassification": "classifying pictures",
     "ForSequenceClassification": "classifying texts",
     "ForObjectDetection": "detecting",
+    "BertModel": "embedding texts",
+    "RobertaModel": "embedding texts",
+    "MPNetModel": "embedding texts",
 }
 # For each network of a model, the names that Hugging Face's exporter gives its file, the better one first.
 SINGLE = (("model.onnx",),)
 ENCODER_DECODER = (("encoder_model.onnx",), ("decoder_model_merged.onnx", "decoder_model.onnx"))
+POOLING = "1_Pooling/config.json"  # where Sentence Transformers says how the tokens of a text become one embedding
+EXPORTERS = ("Xenova", "onnx-community")  # Hugging Face's own ONNX exports are there, under the name of the original
 
 log = logging.getLogger("model")
 
@@ -105,6 +111,22 @@ def _download(name: str, folder: Path) -> None:
 
     if "config.json" in present:
         fetch("config.json")
-    large = with_weights(networks(task_of(config_of(folder)), present), present)
-    for path in [path for path in present if "/" not in path and path.endswith((".json", ".txt", ".model"))] + large:
+    task = task_of(config_of(folder))
+    try:
+        large = with_weights(networks(task, present), present)
+    except Unusable:
+        if export := _export_of(name, task, hub):
+            raise Unusable(f"has no ONNX files, but {export} is an export of it; set 'name' to that") from None
+        raise
+    for path in [path for path in present if path == POOLING or "/" not in path and path.endswith((".json", ".txt", ".model"))] + large:
         fetch(path)
+
+
+def _export_of(name: str, task: str, hub: Any) -> str | None:
+    """A model that says that it is made from this one, and has the networks. The user decides whether to trust it."""
+    for export in (f"{owner}/{name.partition('/')[2]}" for owner in EXPORTERS):
+        with contextlib.suppress(Exception):  # It is only a hint.
+            facts = hub.model_info(export, timeout=30)
+            if f"base_model:{name}" in facts.tags and networks(task, [file.rfilename for file in facts.siblings]):
+                return export
+    return None

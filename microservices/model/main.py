@@ -67,7 +67,7 @@ class Inference:
             work.finish({**metadata, **result}, success=True, files=file_list, data_path=work.kanban.data_path)
 
     def _results(self, work: aion.Work) -> Iterator[tuple[dict[str, Any], tuple[str, ...]]]:
-        if self.task == "classifying texts":
+        if self.task in ("classifying texts", "embedding texts"):
             yield self._run(template.fill(self._settings["text"], work)), tuple(work.kanban.file_list)
             return
         for data, file_list in inputs(work, self._settings.get("payload")):

@@ -9,7 +9,7 @@ from typing import Any
 import media
 import numpy as np
 import transformers
-from files import Unusable
+from files import POOLING, Unusable
 from network import Decoding, Network, sigmoid, softmax
 from PIL import Image
 from settings import ModelSettings
@@ -106,7 +106,7 @@ class TextReader(PictureTask):
         return {"text": self._tokenizer.decode(tokens, skip_special_tokens=True).strip()}
 
 
-class TextClassifier:
+class TextTask:
     """Reads as much of the text's beginning as the model takes."""
 
     def __init__(self, model: Model) -> None:
@@ -118,9 +118,32 @@ class TextClassifier:
     def trial(self) -> Any:
         return "a " * self._longest
 
-    def __call__(self, text: str) -> Result:
+    def _outputs(self, text: str) -> dict[str, np.ndarray]:
         inputs = self._tokenizer(text, truncation=True, max_length=self._longest, return_token_type_ids=True, return_tensors="np")
-        return self._model.labels(self._model.networks[0].run(inputs)["logits"][0])
+        return self._model.networks[0].run(inputs)
+
+
+class TextClassifier(TextTask):
+    def __call__(self, text: str) -> Result:
+        return self._model.labels(self._outputs(text)["logits"][0])
+
+
+class TextEmbedder(TextTask):
+    """The mean of the text's tokens, or the first one if the model says so."""
+
+    def __init__(self, model: Model) -> None:
+        super().__init__(model)
+        file = model.folder / POOLING
+        pooling = json.loads(file.read_bytes()) if file.exists() else {"pooling_mode_mean_tokens": True}
+        modes = [key for key, value in pooling.items() if key.startswith("pooling_mode") and value]
+        if modes not in (["pooling_mode_mean_tokens"], ["pooling_mode_cls_token"]):
+            raise Unusable(f"has {' and '.join(modes)} in {POOLING}; take a model that pools by the mean or by the first token")
+        self._tokens = slice(1) if modes == ["pooling_mode_cls_token"] else slice(None)
+
+    def __call__(self, text: str) -> Result:
+        outputs = self._outputs(text)
+        pooled = outputs["token_embeddings" if "token_embeddings" in outputs else "last_hidden_state"][0, self._tokens].mean(axis=0)
+        return {"embedding": [round(float(x), 6) for x in pooled / np.linalg.norm(pooled)]}
 
 
 class Transcriber:
@@ -163,5 +186,6 @@ BY_NAME: dict[str, Any] = {
     "reading text": TextReader,
     "classifying pictures": PictureClassifier,
     "classifying texts": TextClassifier,
+    "embedding texts": TextEmbedder,
     "detecting": Detector,
 }

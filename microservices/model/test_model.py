@@ -1,4 +1,4 @@
-"""Whisper from Hugging Face on synthetic speech, and tiny models of our own that go by the colour of a picture."""
+"""Whisper on synthetic speech and MiniLM, both from Hugging Face, and tiny models of our own that go by the colour of a picture."""
 
 import base64
 import io
@@ -10,6 +10,7 @@ import uuid
 import wave
 from pathlib import Path
 
+import numpy as np
 import onnx
 import pytest
 from conftest import free_port, installed, until
@@ -17,6 +18,7 @@ from PIL import Image
 
 PATIENCE = 300  # seconds; the first start compiles large libraries, on a machine that may be busy
 WHISPER = "Xenova/whisper-tiny"
+MINILM = "Xenova/all-MiniLM-L6-v2"
 PICTURES = {"do_resize": True, "size": {"height": 8, "width": 8}, "image_mean": [0, 0, 0], "image_std": [0.1, 0.1, 0.1]}
 COLOURS = "colours = ReduceMean <axes = [2, 3], keepdims = 0> (pixel_values)"
 
@@ -58,6 +60,21 @@ def ends_with(device, settings):
     device.start("model", settings)
     assert device.process.wait(PATIENCE) == 1
     return device.log.splitlines()[-1]
+
+
+def download(name, monkeypatch):
+    """Skips the test if Hugging Face can't be reached."""
+    # Kept between runs of the tests: each has about 100 MB.
+    monkeypatch.setenv("HF_HOME", str(Path(os.environ["AION_READY_MADE_HOME"], "models")))
+    program = f"import files, os, pathlib; files.downloaded('{name}', pathlib.Path(os.environ['HF_HOME']))"
+    try:
+        subprocess.run([sys.executable, "-c", program], cwd=Path(__file__).parent, capture_output=True, check=True, timeout=PATIENCE, text=True)
+    except subprocess.TimeoutExpired:
+        pytest.skip(f"left out: the download of {name} takes too long")
+    except subprocess.CalledProcessError as failure:
+        reason = failure.stderr.rpartition("Unusable: ")[2].strip()
+        assert reason.startswith(("can't be downloaded", "is not on Hugging Face"))
+        pytest.skip(f"left out: {name} {reason}")
 
 
 def test_it_classifies_each_file_and_gives_up_what_is_no_picture(device, tmp_path, monkeypatch):
@@ -121,17 +138,7 @@ def test_a_model_that_cannot_be_had_is_one_sentence(device, tmp_path, monkeypatc
 
 def test_it_downloads_whisper_once_and_writes_down_speech_without_internet(device, tmp_path, monkeypatch):
     speaker = installed("espeak-ng", "espeak-ng")
-    # Kept between runs of the tests: it has 150 MB.
-    monkeypatch.setenv("HF_HOME", str(Path(os.environ["AION_READY_MADE_HOME"], "models")))
-    download = f"import files, os, pathlib; files.downloaded('{WHISPER}', pathlib.Path(os.environ['HF_HOME']))"
-    try:
-        subprocess.run([sys.executable, "-c", download], cwd=Path(__file__).parent, capture_output=True, check=True, timeout=PATIENCE, text=True)
-    except subprocess.TimeoutExpired:
-        pytest.skip(f"left out: the download of {WHISPER} takes too long")
-    except subprocess.CalledProcessError as failure:
-        reason = failure.stderr.rpartition("Unusable: ")[2].strip()
-        assert reason.startswith(("can't be downloaded", "is not on Hugging Face"))
-        pytest.skip(f"left out: {WHISPER} {reason}")
+    download(WHISPER, monkeypatch)
     monkeypatch.setenv("HF_ENDPOINT", f"http://127.0.0.1:{free_port()}")
     device.start("model", {"name": WHISPER})
 
@@ -150,3 +157,27 @@ def test_it_downloads_whisper_once_and_writes_down_speech_without_internet(devic
     assert dead[0] == bad and "is not a whole recording" in dead[1]
     heard = device.take()["metadata"]
     assert "machine" in heard["text"].lower() and "manager" in heard["text"].lower() and heard["language"] == "en"
+
+
+def test_a_model_without_onnx_files_points_to_its_export(device, tmp_path, monkeypatch):
+    download(WHISPER, monkeypatch)
+    monkeypatch.setenv("HF_HOME", str(tmp_path / "models"))
+    said = ends_with(device, {"name": "openai/whisper-tiny"})
+    if "can't be downloaded" in said:
+        pytest.skip(f"left out: {said}")
+    assert said == f"the model openai/whisper-tiny has no ONNX files, but {WHISPER} is an export of it; set 'name' to that"
+
+
+def test_it_embeds_texts_as_the_model_card_shows(device, monkeypatch):
+    download(MINILM, monkeypatch)
+    device.start("model", {"name": MINILM, "text": "{note}"})
+
+    def embedding(note):
+        device.put({"note": note})
+        return np.array(device.take()["metadata"]["embedding"])
+
+    # The card's numbers are from the quantized network.
+    assert embedding("This is an example sentence")[:3] == pytest.approx([0.0459, 0.0733, 0.0540], abs=0.03)
+    stop, alike, other, long, empty = map(embedding, ("The press has stopped", "Machine is down", "Lunch is at noon", "word " * 5000, ""))
+    assert stop @ alike > stop @ other + 0.1
+    assert [(len(one), one @ one) for one in (stop, long, empty)] == [(384, pytest.approx(1, abs=1e-4))] * 3
