@@ -18,7 +18,7 @@ from readymade.memory import BlockReader
 from readymade.schema import schema_of
 from readymade.service import Service
 from readymade.settings import load
-from readymade.tags import with_tags
+from readymade.tags import addresses_to_read
 from readymade.values import Reading, ValueRefused, writables
 from tag_list import dialect
 
@@ -69,12 +69,14 @@ def devices_of(settings: ModbusSettings) -> dict[Unit, Device]:
         id, order = entry["unit"], entry.get("order", settings["order"])
         name = entry.get("name", str(id)) if several else ""
         called = f"unit {id}{f' ({name})' if 'name' in entry else ''} of " if several or "serial" in settings else ""
-        read = _to_read(entry) if "read" in entry or "tags" in entry else shared
+        read = _to_read(entry) if "read" in entry else shared
         unit = Unit(called + subject(settings), read, writables(entry.get("write", settings.get("write", {}))), name)
         reader = BlockReader({key: point(text, order) for key, text in unit.read.items()}, 2 * settings["blockSize"])
         devices[unit] = Device(id, reader, {key: point(one.address, order) for key, one in unit.write.items()})
     faults = [f"'units' has the name '{name}' more than once" for name, count in Counter(unit.name for unit in devices).items() if count > 1]
     faults += [f"{unit.subject} has neither 'read' nor 'write'" for unit in devices if not unit.read and not unit.write]
+    if any("countsFrom" in keys and not isinstance(keys.get("read"), str) for keys in (settings, *settings.get("units", ()))):
+        faults.append("'table' and 'countsFrom' have no effect unless the 'read' beside them names a tag list; remove them")
     if several and settings["unit"] != 1:
         faults.append("'unit' has no effect beside 'units'; make it an entry there")
     if speaks_rtu(settings) and any(device.id == 0 for device in devices.values()):
@@ -85,8 +87,7 @@ def devices_of(settings: ModbusSettings) -> dict[Unit, Device]:
 
 
 def _to_read(keys: ModbusSettings | UnitSettings) -> dict[str, str]:
-    read, tags = keys.get("read", {}), keys.get("tags")
-    return with_tags(read, tags["file"], schema_of(__file__), functools.partial(dialect, tags)) if tags else read
+    return addresses_to_read(keys.get("read", {}), schema_of(__file__), functools.partial(dialect, keys))
 
 
 def main() -> None:

@@ -5,22 +5,15 @@ from typing import NotRequired, TypedDict
 from readymade.machine import MachineSettings
 
 
-class Tags(TypedDict):
-    """A CSV file of values to read."""
-
-    file: str
-    table: NotRequired[str]
-    countsFrom: NotRequired[int]
-
-
 class UnitSettings(TypedDict):
     """An entry of `units`."""
 
     unit: int
     name: NotRequired[str]
     order: NotRequired[str]
-    read: NotRequired[dict[str, str]]
-    tags: NotRequired[Tags]
+    read: NotRequired[dict[str, str] | str]
+    table: NotRequired[str]
+    countsFrom: NotRequired[int]
     write: NotRequired[dict[str, str]]
 
 
@@ -37,7 +30,8 @@ class ModbusSettings(MachineSettings):
     unit: int
     units: NotRequired[list[UnitSettings]]
     order: str
-    tags: NotRequired[Tags]
+    table: NotRequired[str]
+    countsFrom: NotRequired[int]
     timeout: NotRequired[int]
     pause: int
     blockSize: int

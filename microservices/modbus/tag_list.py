@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 
 from addresses import TABLES
-from options import Tags
+from options import ModbusSettings, UnitSettings
 from readymade.encoding import Unreadable
 from readymade.layouts import NUMBERS, Number
 from readymade.tags import AddressOf, Row, scaling
@@ -23,24 +23,25 @@ SYNONYMS = {
 }
 SYNONYMS |= {f"{sign}{bits}": f"INT{bits}" for bits in (16, 32, 64) for sign in ("S", "I", "SINT")}
 SYNONYMS |= {spelling.format(bits): f"UINT{bits}" for bits in (16, 32, 64) for spelling in ("U{}", "INT{}U")}
+TEXTS = ("STRING", "STR", "ASCII")  # whose length stands in a column of its own
 _NUMBERED = re.compile(r"[0134]\d{4,5}")
 _MARKED_HEX = re.compile(r"0x([0-9a-f]+)|([0-9a-f]+)h")
 
 
-def dialect(tags: Tags, rows: Sequence[Row]) -> AddressOf:
+def dialect(keys: ModbusSettings | UnitSettings, rows: Sequence[Row]) -> AddressOf:
     """Raises Unreadable if the addresses could be counted in two ways."""
     suffix, places = scaling(rows), [_place(row).partition(".")[0] for row in rows]
     if unmarked := [one for one in places if re.fullmatch(r"(?=.*\d)(?=.*[a-f])[0-9a-f]{1,4}", one)]:
         raise Unreadable(f"the address {unmarked[0].upper()} is hexadecimal, so the others may be too; call that column Address hex")
-    if "countsFrom" not in tags and (plain := [one for one in places if _number(one) is not None and not _NUMBERED.fullmatch(one)]):
+    if "countsFrom" not in keys and (plain := [one for one in places if _number(one) is not None and not _NUMBERED.fullmatch(one)]):
         raise Unreadable(f"the address {plain[0]} does not say its table, and whether the list counts from 0 or 1; set 'table' and 'countsFrom'")
 
     def address_of(row: Row) -> str:
         place, dot, bit = _place(row).partition(".")
         if "address" in row and re.match(r"(?:[a-z]+ +)?\d\w* +[a-z*]", place):  # as in `read`, with its type
             return row["address"] + suffix(row)
-        if "countsFrom" in tags and (number := _number(place)) is not None:
-            place = f"{_table(row.get('table') or tags.get('table', ''))} {number - tags['countsFrom']}"
+        if "countsFrom" in keys and (number := _number(place)) is not None:
+            place = f"{_table(row.get('table') or keys.get('table', ''))} {number - keys['countsFrom']}"
         elif row.get("table") and _NUMBERED.fullmatch(place) and _table(row["table"]) != TABLES[place[0]]:
             raise ValueRefused(f"{place} is not in the table {_table(row['table'])}; set 'countsFrom' if it is a plain address")
         return " ".join(filter(None, (place + dot + bit, _type(row, bool(dot)), row.get("order", "").upper()))) + suffix(row)
@@ -73,6 +74,8 @@ def _type(row: Row, is_bit: bool) -> str:
     written = row.get("type", "").upper().replace(" ", "").removesuffix("_T")
     kind = SYNONYMS.get(written, written)
     length = row.get("length", "")
+    if kind in TEXTS and length.isdecimal():
+        return f"STRING[{2 * int(length)}]"
     if length.isdecimal() and not is_bit and (code := NUMBERS.get(kind or "UINT")) and int(length) != Number(code).size // 2:
         raise ValueRefused(f"it has a length of {length} registers, which does not fit the type {kind or 'UINT'}")
     return kind

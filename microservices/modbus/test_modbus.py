@@ -78,7 +78,7 @@ def test_each_form_of_address_and_type_is_read_in_few_requests(device, plc, prox
 def test_a_list_of_400_registers_is_read(device, plc, proxy, tmp_path):
     plc.write_registers(499, [213])
     (tmp_path / "meter.csv").write_text("Name;Register;Type;Factor\n" + "".join(f"v{n};{101 + n};S16;0,1\n" for n in range(400)))
-    start(device, proxy, tags={"file": str(tmp_path / "meter.csv"), "table": "holding", "countsFrom": 1})
+    start(device, proxy, read=str(tmp_path / "meter.csv"), table="holding", countsFrom=1)
     metadata = device.take()["metadata"]
     assert metadata.pop("machine")["faults"] == {}
     assert metadata == {f"v{n}": 21.3 if n == 399 else 0 for n in range(400)}

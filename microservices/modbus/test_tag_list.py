@@ -4,7 +4,7 @@ import functools
 
 import pytest
 from readymade.schema import schema_of
-from readymade.tags import with_tags
+from readymade.tags import addresses_to_read
 from tag_list import dialect
 
 
@@ -14,7 +14,7 @@ def tags(tmp_path, monkeypatch):
 
     def read(text, encoding="utf-8", **settings):
         (tmp_path / "list.csv").write_bytes(text.encode(encoding))
-        return with_tags({"own": "40100"}, "list.csv", schema_of(__file__), functools.partial(dialect, settings))
+        return addresses_to_read("list.csv", schema_of(__file__), functools.partial(dialect, settings))
 
     return read
 
@@ -38,11 +38,16 @@ def tags(tmp_path, monkeypatch):
             {"countsFrom": 1},
             {"T": "input 15 INT16 * 0.1 - 40", "E": "holding 9 UINT32 CDAB"},
         ),
+        (
+            "Name,Address,Type,Words\nModel,40001,ASCII,8\nRESERVED,40009,,4\nSpare 2,40013\nReserve power,40014",
+            {},
+            {"Model": "40001 STRING[16]", "Reserve power": "40014"},
+        ),
         ("名称,アドレス,データ型\n温度,40001,INT", {"encoding": "shift_jis"}, {"温度": "40001 INT"}),
     ],
 )
 def test_a_list_becomes_addresses(tags, text, settings, addresses):
-    assert tags(text, **settings) == {"own": "40100"} | addresses
+    assert tags(text, **settings) == addresses
 
 
 def test_a_row_that_cannot_be_used_gets_a_sentence_and_the_others_go_on(tags, caplog):
@@ -50,16 +55,16 @@ def test_a_row_that_cannot_be_used_gets_a_sentence_and_the_others_go_on(tags, ca
         "Name;Address;Type;Length;Factor",
         "U;40001;INT",
         "U;40002;INT",
-        "own;40003",
+        ";40003",
         "B;40004;BCD",
         "L;40005;INT;2",
         "F;40007;INT;1;1.000",
         "I;40008",
     ]
-    assert tags("\n".join(rows)) == {"own": "40100", "U": "40001 INT", "I": "40008"}
+    assert tags("\n".join(rows)) == {"U": "40001 INT", "I": "40008"}
     assert [message.partition("leaves out ")[2] for message in caplog.messages] == [
         "line 3, 'U': line 2 has that name already; rename one",
-        "line 4, 'own': 'read' has that name already; rename one",
+        "line 4, '': a name needs 1 to 63 characters",
         "line 5, 'B': '40004 BCD' is not a Modbus address with its type",
         "line 6, 'L': it has a length of 2 registers, which does not fit the type INT",
         "line 7, 'F': '1.000' is no plain number",
@@ -67,7 +72,7 @@ def test_a_row_that_cannot_be_used_gets_a_sentence_and_the_others_go_on(tags, ca
 
 
 def test_a_number_that_contradicts_its_table_is_left_out(tags, caplog):
-    assert tags("Name,Address,Function code\na,30775,3\nb,30001,4") == {"own": "40100", "b": "30001"}
+    assert tags("Name,Address,Function code\na,30775,3\nb,30001,4") == {"b": "30001"}
     assert "30775 is not in the table holding" in caplog.text
 
 

@@ -211,8 +211,8 @@ def test_a_write_goes_to_one_unit_or_to_none():
 
 
 def test_settings_that_cannot_work_are_named_at_once():
-    with pytest.raises(SystemExit, match="name '1' more than once.*unit 0 of .* has neither.*must not be 0"):
-        devices_of(DEFAULTS | {"serial": "/dev/a", "units": [{"unit": 0}, *[{"unit": 1, "read": {"a": "40001"}}] * 2]})
+    with pytest.raises(SystemExit, match="name '1' more than once.*unit 0 of .* has neither.*names a tag list.*must not be 0"):
+        devices_of(DEFAULTS | {"serial": "/dev/a", "units": [{"unit": 0, "countsFrom": 1}, *[{"unit": 1, "read": {"a": "40001"}}] * 2]})
 
 
 def test_look_shows_an_address_in_each_type_and_order(tmp_path):
@@ -228,3 +228,24 @@ def test_look_shows_an_address_in_each_type_and_order(tmp_path):
         assert "real_cdab: holding 998 REAL CDAB # 21.3 " in shown and "uint_abcd: holding 998 UINT ABCD # 26214 " in shown and "LREAL" not in shown
         assert look("41001").endswith("gives no value there: illegal data address (exception 2)")
         assert "is no address without a type" in look("40001 REAL")
+
+
+def test_each_bad_surrounding_gets_one_sentence_and_the_readings_go_on(device, tmp_path):
+    def reads(value):
+        wire.memory[1].holding[0] = value
+        device.take_where(lambda values: values["a"] == value)
+
+    (tmp_path / "list.csv").write_text("Name,Address\na,40001\na,40002\n")
+    with Wire([1]) as wire:
+        wire.echo, wire.baud = True, termios.B19200
+        port = wire.plug(tmp_path / "tty")
+        device.start("modbus", {"serial": port, "read": str(tmp_path / "list.csv"), "every": 50})
+        device.logs("check 'baud'")
+        wire.baud = termios.B9600
+        reads(11)
+        assert [device.log.count(words) for words in ("line 2 has that name already", "check 'baud'", "echoes each request")] == [1, 1, 1]
+        wire.unplug()
+        device.logs("can't be opened")
+        wire.plug(port)
+        reads(12)
+        assert device.log.count("can't be opened") == 1

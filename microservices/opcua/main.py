@@ -20,7 +20,7 @@ from readymade.retry import TIMEOUT, log
 from readymade.schema import schema_of
 from readymade.service import Service
 from readymade.settings import load
-from readymade.tags import with_tags
+from readymade.tags import addresses_to_read
 from readymade.values import Reading, Unreadable, ValueRefused, fitted, writables
 from samples import LatestSamples, Sample, grouped
 from session import Certificates, OpcUaSettings, call, close_session, open_session, subject
@@ -38,9 +38,9 @@ BY_TIME = attrgetter("time")
 class OpcUaConnection:
     """A MachineConnection. Connects at once."""
 
-    def __init__(self, settings: OpcUaSettings, certificates: Certificates | None, latest: LatestSamples, namespaces: Namespaces) -> None:
+    def __init__(self, settings: OpcUaSettings, unit: Unit, certificates: Certificates | None, latest: LatestSamples, namespaces: Namespaces) -> None:
         self._settings = settings
-        self._addresses = settings.get("read", {})
+        self._addresses = unit.read
         self._latest = latest
         self._namespaces = namespaces
         self._together = settings["every"] / 2000
@@ -205,15 +205,12 @@ def _check(status: ua.StatusCode | None) -> None:
 def main() -> None:
     settings, service = load(__file__, OpcUaSettings), Service()
     certificates = Certificates(settings) if "certificate" in settings else None
-    if "tags" in settings:
-        settings["read"] = with_tags(
-            settings.get("read", {}), settings["tags"]["file"], schema_of(__file__), lambda _: lambda row: row.get("address", "")
-        )
-    unit = Unit(subject(settings), settings.get("read", {}), writables(settings.get("write", {})))
+    read = addresses_to_read(settings.get("read", {}), schema_of(__file__), lambda _: lambda row: row.get("address", ""))
+    unit = Unit(subject(settings), read, writables(settings.get("write", {})))
     latest = LatestSamples(service.here.data_path / ".latest", unit.read)
     addresses = [*unit.read.items(), *((name, one.address) for name, one in unit.write.items())]
     namespaces = Namespaces(service.here.data_path / ".namespaces", settings["url"], addresses)
-    connection = SharedConnection(unit.subject, lambda: OpcUaConnection(settings, certificates, latest, namespaces))
+    connection = SharedConnection(unit.subject, lambda: OpcUaConnection(settings, unit, certificates, latest, namespaces))
     run_machine(service, settings, connection, [unit], latest.save)
 
 

@@ -5,7 +5,7 @@ import functools
 import logging
 import threading
 from collections.abc import Coroutine
-from typing import Any, Literal, NotRequired, TypedDict, TypeVar
+from typing import Any, Literal, NotRequired, TypeVar
 
 from asyncua import Client, ua
 from asyncua.crypto import security_policies
@@ -29,17 +29,10 @@ WRONG_USER = ("BadUserAccessDenied", "BadIdentityTokenRejected", "BadIdentityTok
 T = TypeVar("T")
 
 
-class Tags(TypedDict):
-    """A CSV file of values to read."""
-
-    file: str
-
-
 class OpcUaSettings(MachineSettings):
     """The keys of settings.json, with their defaults filled in."""
 
     url: str
-    tags: NotRequired[Tags]
     username: NotRequired[str]
     password: NotRequired[str]
     certificate: NotRequired[str]

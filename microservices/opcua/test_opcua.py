@@ -84,9 +84,10 @@ class TestContract(MachineContract):
             yield Machine("opcua", settings, addresses, proxy, lambda: {name: node.read_value() for name, node in nodes.items()})
 
 
-def test_the_simulator_is_read_and_written(device):
+def test_the_simulator_is_read_by_a_tag_list_and_written(device, tmp_path):
     with simulator("opcua") as port:
-        read = {"temperature": "ns=2;s=Temperature", "speed": "ns=2;s=Speed"}
+        (tmp_path / "tags.csv").write_text("Name,Node id\ntemperature,ns=2;s=Temperature\nspeed,ns=2;s=Speed\n")
+        read = str(tmp_path / "tags.csv")
         device.start("opcua", {"url": f"opc.tcp://127.0.0.1:{port}", "read": read, "write": {"speed": "ns=2;s=Speed 0..1500"}, "maxAge": 3600})
         device.put({"speed": 900})
         assert 55 <= device.take_where(lambda values: values["speed"] == 900)["temperature"] <= 65

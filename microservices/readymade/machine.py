@@ -14,7 +14,7 @@ WRITE_PAUSE = 2.0  # seconds at most between two attempts to write; a longer pau
 class MachineSettings(TypedDict):
     """The keys that each settings.json of a machine has."""
 
-    read: NotRequired[dict[str, str]]
+    read: NotRequired[dict[str, str] | str]
     every: int
     onlyChanges: bool
     write: NotRequired[dict[str, str]]

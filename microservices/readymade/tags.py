@@ -32,6 +32,7 @@ HEADERS = {
     "scale": "scale scalefactor scaling scalingfactor gain",
     "valueOffset": "valueoffset",
 }
+UNUSED = re.compile(r"(?:reserved?|reserviert|spare|not used|unused|予約|予備)[\W\d]*", re.IGNORECASE)  # the name of a row that only fills a gap
 PLACES = ("address", "hex", "offset")
 
 Row = Mapping[str, str]
@@ -40,15 +41,17 @@ AddressOf = Callable[[Row], str]
 """The address of a tag as in `read`, or an empty text for a row that is no value. Raises ValueRefused."""
 
 
-def with_tags(read: Mapping[str, str], file: str, schema: Mapping[str, Any], dialect: Callable[[Sequence[Row]], AddressOf]) -> dict[str, str]:
-    """`read` and the tags of the file. A row that can't be used is left out with a sentence. Ends the process if the whole file can't.
+def addresses_to_read(read: dict[str, str] | str, schema: Mapping[str, Any], dialect: Callable[[Sequence[Row]], AddressOf]) -> dict[str, str]:
+    """The setting `read`, or the tags of the file that it names. A row that can't be used is left out with a sentence. Ends the process if the whole file can't.
 
     `schema` has the keys of settings.json. `dialect` looks at all rows first, and raises Unreadable if they could mean two things.
     """
-    path = Path(os.environ.get("AION_SERVICES_DIR", ""), file)
+    if not isinstance(read, str):
+        return read
+    path = Path(os.environ.get("AION_SERVICES_DIR", ""), read)
     try:
         rows = _rows(path)
-        addresses, faults = _addresses(read, rows, dialect(list(rows.values())), schema["read"]["additionalProperties"])
+        addresses, faults = _addresses(rows, dialect(list(rows.values())), schema["read"]["additionalProperties"])
     except (OSError, Unreadable) as error:
         raise SystemExit(f"the tag list {path} can't be used: {getattr(error, 'strerror', error)}") from None
     for fault in faults[:MAX_TOLD]:
@@ -118,17 +121,19 @@ def _places(cells: list[str]) -> dict[str, int]:
     return places if "name" in places and any(column in places for column in PLACES) else {}
 
 
-def _addresses(read: Mapping[str, str], rows: Mapping[int, Row], address_of: AddressOf, rule: Mapping[str, Any]) -> tuple[dict[str, str], list[str]]:
-    addresses, faults, owners = dict(read), [], dict.fromkeys(read, "'read'")
+def _addresses(rows: Mapping[int, Row], address_of: AddressOf, rule: Mapping[str, Any]) -> tuple[dict[str, str], list[str]]:
+    addresses: dict[str, str] = {}
+    first_lines: dict[str, int] = {}
+    faults = []
     for line, row in rows.items():
         name = field_name(row["name"])
         try:
-            if not (address := address_of(row)):
+            if UNUSED.fullmatch(row["name"]) or not (address := address_of(row)):
                 continue
             if not row["name"] or len(name) > MAX_NAME:
                 raise ValueRefused(f"a name needs 1 to {MAX_NAME} characters")
-            if (owner := owners.setdefault(name, f"line {line}")) != f"line {line}":
-                raise ValueRefused(f"{owner} has that name already; rename one")
+            if (first := first_lines.setdefault(name, line)) != line:
+                raise ValueRefused(f"line {first} has that name already; rename one")
             if not accepts(rule, address):
                 raise ValueRefused(f"'{address}' is not {rule['title']}")
             addresses[name] = address

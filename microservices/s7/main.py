@@ -12,7 +12,7 @@ from readymade.memory import BlockReader
 from readymade.schema import schema_of
 from readymade.service import Service
 from readymade.settings import load
-from readymade.tags import with_tags
+from readymade.tags import addresses_to_read
 from readymade.values import Reading, ValueRefused, writables
 from s7_layouts import CountedText
 from tag_list import dialect
@@ -45,9 +45,9 @@ class S7Connection:
 
 def main() -> None:
     settings, service = load(__file__, S7Settings), Service()
-    read = settings.get("read", {})
-    if "tags" in settings:
-        read = with_tags(read, settings["tags"]["file"], schema_of(__file__), functools.partial(dialect, settings["tags"].get("block")))
+    if "block" in settings and not isinstance(settings.get("read"), str):
+        raise SystemExit("'block' has no effect unless 'read' names a tag list; remove it")
+    read = addresses_to_read(settings.get("read", {}), schema_of(__file__), functools.partial(dialect, settings.get("block")))
     unit = Unit(subject(settings), read, writables(settings.get("write", {})))
     run_machine(service, settings, SharedConnection(unit.subject, lambda: S7Connection(settings, unit)), [unit])
 

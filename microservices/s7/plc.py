@@ -2,7 +2,7 @@
 
 import logging
 import re
-from typing import Any, NotRequired, TypedDict
+from typing import Any, NotRequired
 
 from readymade.layouts import Bit, Point
 from readymade.machine import MachineSettings
@@ -21,13 +21,6 @@ ITEM_REFUSED = re.compile(r"(?:Read|Write) operation failed: (.*)")
 NO_PUT_GET = 0x8104  # error class and code in the header of an answer
 
 
-class Tags(TypedDict):
-    """A CSV file of values to read."""
-
-    file: str
-    block: NotRequired[int]
-
-
 class S7Settings(MachineSettings):
     """The keys of settings.json, with their defaults filled in."""
 
@@ -37,7 +30,7 @@ class S7Settings(MachineSettings):
     slot: int
     localTsap: NotRequired[str]
     remoteTsap: NotRequired[str]
-    tags: NotRequired[Tags]
+    block: NotRequired[int]
 
 
 def subject(settings: S7Settings) -> str:

@@ -4,7 +4,7 @@ import functools
 
 import pytest
 from readymade.schema import schema_of
-from readymade.tags import with_tags
+from readymade.tags import addresses_to_read
 from tag_list import dialect
 
 TABLE = """Name;Path;Data Type;Logical Address;Comment;Hmi Visible
@@ -27,7 +27,7 @@ BLOCK = """\tName\tData type\tOffset\tStart value
 
 def addresses(file, text, block=None):
     file.write_text(text)
-    return with_tags({}, str(file), schema_of(__file__), functools.partial(dialect, block))
+    return addresses_to_read(str(file), schema_of(__file__), functools.partial(dialect, block))
 
 
 def test_a_tag_table(tmp_path, caplog):

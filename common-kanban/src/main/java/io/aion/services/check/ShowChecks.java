@@ -143,10 +143,11 @@ final class ShowChecks {
                 nearest(field, names, "add it there, with its address"));
     }
 
-    /** The names in {@code read} or {@code write} of a machine; empty for any other microservice. */
+    /** The names in {@code read} or {@code write} of a machine; empty for a tag list, which only the device has, and for other microservices. */
     private Optional<Set<String>> addresses(Microservice service, String key) {
         return service.readyMade()
                 .filter(readyMade -> MACHINES.contains(readyMade.name()) && draft.sound(service, "readyMade"))
+                .filter(readyMade -> !(readyMade.settings().get(key) instanceof String))
                 .map(readyMade -> readyMade.settings().get(key) instanceof Map<?, ?> names
                         ? Set.copyOf(
                                 names.keySet().stream().map(Object::toString).toList())

@@ -152,7 +152,11 @@ public final class ServicesSchema {
                 json.writeEndObject();
             }
             case MapOf map -> {
-                types(List.of("object", "null"));
+                Text text = map.orText();
+                types(text == null ? List.of("object", "null") : List.of("object", "string", "null"));
+                if (text != null) {
+                    pattern(text.rule());
+                }
                 json.writeNumberProperty("maxProperties", map.max());
                 json.writeObjectPropertyStart("propertyNames");
                 pattern(map.names());

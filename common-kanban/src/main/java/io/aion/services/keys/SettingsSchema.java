@@ -82,21 +82,26 @@ public record SettingsSchema(Map<?, ?> keywords) {
         if (keywords.containsKey("enum")) {
             return new Choice(texts("enum"));
         }
+        if (texts("type").equals(List.of("object", "string"))) {
+            return map(title, textShape());
+        }
         return switch (text("type", "")) {
-            case "string" -> new Text(rule("|" + FILLED_LATER));
+            case "string" -> textShape();
             case "boolean" -> new Bool();
             case "integer" -> new Whole(number("minimum", 0), number("maximum", Integer.MAX_VALUE), "");
             case "array" -> new ListOf(at("items").shape(title), number("maxItems", MAX_ENTRIES), example());
-            case "object" ->
-                keywords.containsKey("properties")
-                        ? group(title)
-                        : new MapOf(
-                                at("propertyNames").rule(""),
-                                at("additionalProperties").shape(title),
-                                MAX_ENTRIES,
-                                example());
+            case "object" -> keywords.containsKey("properties") ? group(title) : map(title, null);
             default -> throw new IllegalStateException("the schema of " + title + " has a type that AION can't read");
         };
+    }
+
+    private Text textShape() {
+        return new Text(rule("|" + FILLED_LATER));
+    }
+
+    private MapOf map(String title, @Nullable Text orText) {
+        return new MapOf(
+                at("propertyNames").rule(""), at("additionalProperties").shape(title), MAX_ENTRIES, example(), orText);
     }
 
     private Group group(String title) {

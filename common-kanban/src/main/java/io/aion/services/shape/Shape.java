@@ -1,6 +1,7 @@
 package io.aion.services.shape;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What a value of the file may be. The parser, its suggestions, the JSON Schema and the manual are derived from it. */
 public sealed interface Shape {
@@ -64,11 +65,24 @@ public sealed interface Shape {
         }
     }
 
-    /** Names of the user's choice with a value each. */
-    record MapOf(TextRule names, Shape value, int max, String example) implements Shape {
+    /**
+     * Names of the user's choice with a value each.
+     *
+     * @param orText a text that may stand in its place, such as the path of a file that has the entries; {@code null} if none may
+     */
+    record MapOf(
+            TextRule names,
+            Shape value,
+            int max,
+            String example,
+            @Nullable Text orText) implements Shape {
+        public MapOf(TextRule names, Shape value, int max, String example) {
+            this(names, value, max, example, null);
+        }
+
         @Override
         public String called() {
-            return "a mapping of names to values";
+            return "a mapping of names to values" + (orText == null ? "" : ", or " + orText.called());
         }
     }
 

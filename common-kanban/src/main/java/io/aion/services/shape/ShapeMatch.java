@@ -113,6 +113,8 @@ public final class ShapeMatch {
             case ListOf list ->
                 value instanceof SequenceNode items
                         && items.getValue().stream().limit(1).allMatch(item -> fits(item, list.item()));
+            case MapOf map
+            when value instanceof ScalarNode -> silent.read(value, map, "").isPresent();
             case MapOf map ->
                 value instanceof MappingNode
                         && first(value).stream().allMatch(first -> fits(first.getValueNode(), map.value()));

@@ -127,6 +127,12 @@ public final class ShapeReader {
         if (nothing(node)) {
             return Optional.of(new Fields(Map.of(), Set.of(), at(node)));
         }
+        Text text = map.orText();
+        if (text != null
+                && node instanceof ScalarNode scalar
+                && text.rule().wrong(scalar.getValue()).isEmpty()) {
+            return read(node, text, label);
+        }
         if (!(node instanceof MappingNode mapping)) {
             faults.error(
                     at(node),

@@ -56,6 +56,20 @@ class ReadyMadeTest {
     }
 
     @Test
+    void readNamesATagListWhoseValuesAScreenMayShow() throws IOException {
+        String file =
+                file("modbus: {host: plc, read: Meter.CSV}") + "pages: {hall: {port: 8100, show: [{value: a.power}]}}";
+        assertThat(faults(file)).isEmpty();
+        assertThat(service(file).readyMade().orElseThrow().settings().get("read"))
+                .isEqualTo("Meter.CSV");
+        assertThat(SCHEMAS.getSchema(ServicesSchema.json()).validate(file, InputFormat.YAML))
+                .isEmpty();
+        assertThat(faults(file("modbus: {host: plc, read: meter.xlsx}")))
+                .containsExactly(
+                        "4 'read' is a single value, but must be a mapping of names to values, or the path of a CSV file; as in: {temperature: \"40003 REAL\"}");
+    }
+
+    @Test
     void itRunsFromTheStartUnlessTheFileSaysOtherwise() {
         Microservice service = service(file("folder: {path: a}"));
         assertThat(service.startup() && service.always()).isTrue();

@@ -128,7 +128,8 @@ class ServicesManualTest {
             case MapOf map
             when map.value() instanceof Group group ->
                 "name -> " + group.title().replaceFirst("an? ", "");
-            case MapOf map -> "name -> " + what(map.value());
+            case MapOf map ->
+                "name -> " + what(map.value()) + (map.orText() == null ? "" : ", or " + what(map.orText()));
             case Group group
             when group == ReadyMadeCatalog.GROUP -> "see [ready-made microservices](../ready-made/README.md)";
             case Group group -> "see " + group.title();
