@@ -41,7 +41,9 @@ public final class LogFollower implements AutoCloseable {
         this.backoff =
                 new Backoff(reader.settings().firstPause(), reader.settings().longestPause(), 2);
         this.clock = clock;
-        this.thread = Thread.ofVirtual().name(reader.name()).unstarted(this::run);
+        // It computes for many milliseconds at a time. A virtual thread would keep its carrier that long from rules and
+        // calls.
+        this.thread = Thread.ofPlatform().daemon().name(reader.name()).unstarted(this::run);
     }
 
     /** Begins to connect and to read, and returns at once. */

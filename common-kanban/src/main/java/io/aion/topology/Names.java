@@ -164,7 +164,9 @@ public final class Names {
 
     /** The number of an instance as names show it: at least three digits. */
     public static String padded(int number) {
-        return String.format(Locale.ROOT, "%03d", number);
+        // Not String.format: the readers of the log call this for each kanban.
+        String digits = Integer.toString(number);
+        return digits.length() < 3 ? "0".repeat(3 - digits.length()) + digits : digits;
     }
 
     /** The name of an instance, {@code <service>-<NNN>}, as pods, hosts and log files are called. */

@@ -144,7 +144,9 @@ record Bucket(String id, long from, int count, long bytes, ByteBuffer idHashes) 
             header.append(LINKS, links);
         }
         return header.append(
-                BYTES, (long) compressedBytes + RawKanban.of(header).bytes().remaining());
+                BYTES,
+                (long) compressedBytes
+                        + new BsonBuffer().encode(header).getByteBuffer().remaining());
     }
 
     static Bucket of(Document header) {

@@ -113,7 +113,7 @@ public final class KanbanStore implements AutoCloseable {
 
     /** Adds the kanban that are not there yet. After an exception, any part of them may have been written. */
     public Written write(List<Document> documents) {
-        List<RawKanban> all = documents.stream().map(RawKanban::of).toList();
+        List<RawKanban> all = RawKanban.of(documents);
         synchronized (writer) {
             if (all.size() >= FOR_A_BUCKET) {
                 Set<String> single = singles.mayHaveAny(all)

@@ -16,8 +16,10 @@ record RawKanban(RawBsonDocument bson, String id, String flow, String service, l
 
     private static final DocumentCodec CODEC = new DocumentCodec();
 
-    static RawKanban of(Document document) {
-        return of(new RawBsonDocument(document, CODEC));
+    static List<RawKanban> of(List<Document> documents) {
+        try (BsonBuffer buffer = new BsonBuffer()) {
+            return documents.stream().map(one -> of(buffer.encode(one))).toList();
+        }
     }
 
     /** Reads up to {@link Fields#AT}: the others come before it. */
