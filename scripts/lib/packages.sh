@@ -118,6 +118,8 @@ rabbitmq_package_start() {
   # and then does without that check.
   export LC_ALL=C
   export RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="-kernel inet_dist_use_interface {127,0,0,1}"
+  # Erlang fills its table of processes at the start. A device needs a few thousand, not RabbitMQ's million.
+  export RABBITMQ_MAX_NUMBER_OF_PROCESSES=131072
   find_moved_queues "$data/$RABBITMQ_NODENAME"
   start_daemon "$state/run/rabbitmq.pid" "$state/log/rabbitmq.out" "$(program rabbitmq-server)"
 }
