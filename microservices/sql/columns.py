@@ -67,9 +67,9 @@ def kind_for(value: object) -> Kind:
 
 def fitted(value: object, column: Column) -> object:
     """The value in a form that the column keeps as it is, or that the database refuses by itself. Raises Misfit."""
-    if value is None or isinstance(value, bool):
-        return value
     kind = column.kind
+    if value is None or (isinstance(value, bool) and kind is not Kind.TEXT):
+        return value
     if kind not in (Kind.TEXT, Kind.OTHER) and kind_for(value) is Kind.UNTYPED:
         return None
     if kind in (Kind.TEXT, Kind.OTHER, Kind.UNTYPED, Kind.BOOLEAN) and isinstance(value, int | float):

@@ -207,6 +207,7 @@ def test_long_numbers_keep_their_digits_and_nan_decides_no_type(database, opened
 REFUSED = object()
 MOMENT = datetime(2026, 3, 4, 0, 30, tzinfo=UTC).replace(tzinfo=None)
 IN_ALL = {
+    "VARCHAR(9)": [(True, "true"), (20.5, "20.5"), ("007", "007")],
     "DOUBLE PRECISION": [(340123450000000017, REFUSED), ("340123450000000017", REFUSED), ("007", REFUSED), ("20.5", 20.5), (1e300, 1e300)],
     "BIGINT": [(340123450000000017, 340123450000000017), ("340123450000000017", 340123450000000017), (3.0, 3), (10**20 + 1, REFUSED)],
 }
