@@ -9,7 +9,7 @@ from paho.mqtt.client import MQTTMessage
 from paho.mqtt.reasoncodes import ReasonCode
 from readymade import template, tls
 from readymade.batches import Batch
-from readymade.mqtt_bridge import MqttBridge, warn_of_placeholders
+from readymade.mqtt_bridge import MqttBridge
 from readymade.mqtt_connection import IN_FLIGHT, MAX_WINDOW, BrokerRefusal, Connection, Message, Unreachable, Will, explained
 from readymade.repeats import Repeats
 from readymade.retry import TryLater, one_line
@@ -44,8 +44,6 @@ class Mqtt(MqttBridge):
         self._tls = tls.client_context(settings) if settings["url"].startswith(("mqtts:", "wss:")) else None
         if self._tls and "alpn" in settings:
             self._tls.set_alpn_protocols([settings["alpn"]])
-        will = " ".join(map(str, settings["will"].values())) if "will" in settings else ""
-        warn_of_placeholders(clientId=self._client_id, will=will, subscribe=" ".join(map(topics.filter_of, settings.get("subscribe", []))))
         self._subscriptions = Subscriptions(here.data_path / ".subscriptions", settings, self._client_id)
         self._repeats = Repeats()
 

@@ -209,12 +209,11 @@ def test_it_subscribes_in_a_session_whose_beginning_it_has_missed(device, broker
 
 def test_named_levels_of_a_topic_become_fields(device, broker):
     broker.publish("in/hello", "hello", retain=True)
-    device.start("mqtt", {"url": broker.url, "subscribe": ["$share/all/in/{line}/+/{機械}/#", "in/{greeting}", "in/to-{$device}"]})
+    device.start("mqtt", {"url": broker.url, "subscribe": ["$share/all/in/{line}/+/{機械}/#", "in/{greeting}"]})
     assert device.take()["metadata"]["mqtt"]["levels"] == {"greeting": "hello"}
     broker.publish("in/007/hall//load/max", '{"line": 1}')
     facts = {"topic": "in/007/hall//load/max", "retained": False, "levels": {"line": "007", "機械": ""}}
     assert device.take()["metadata"] == {"line": 1, "mqtt": facts}
-    assert device.log.count("takes no placeholders") == 1 and "{$device} is sent as it stands" in device.log
 
 
 def test_a_filter_that_left_the_settings_brings_nothing_more(device, broker):

@@ -1,6 +1,5 @@
 """What the ready-mades that speak MQTT share: one connection for both directions, made again after each loss."""
 
-import logging
 import queue
 import threading
 import time
@@ -11,22 +10,13 @@ from typing import Any
 
 from paho.mqtt.client import MQTTMessage
 
-from readymade import incoming, template
+from readymade import incoming
 from readymade.mqtt_connection import IN_FLIGHT, Connection
 from readymade.retry import FIRST_PAUSE, Backoff, TryLater
 from readymade.service import Service
 
 STEADY = 5.0  # seconds; an idle connection that is lost sooner does not end an outage
 TICK = 0.2  # seconds between two calls of `attend`
-
-log = logging.getLogger("readymade")
-
-
-def warn_of_placeholders(**settings: str) -> None:
-    """For settings that are used without a kanban."""
-    for name, text in settings.items():
-        if found := template.PLACEHOLDER.search(text):
-            log.warning("'%s' takes no placeholders, so %s is sent as it stands; for this device's name, write $(DEVICE_NAME)", name, found[0])
 
 
 class MqttBridge(ABC):

@@ -13,7 +13,7 @@ from paho.mqtt.client import MQTTMessage
 from payload import Metric, decode
 from readymade import template, tls
 from readymade.batches import Batch
-from readymade.mqtt_bridge import MqttBridge, warn_of_placeholders
+from readymade.mqtt_bridge import MqttBridge
 from readymade.mqtt_connection import MAX_WINDOW, Connection, Unreachable
 from readymade.retry import TryLater, one_line
 from readymade.service import Service
@@ -35,7 +35,6 @@ class EdgeNode(MqttBridge):
         # Every Sparkplug broker speaks MQTT 3.1.1.
         self._link = {"clientId": f"aion-{settings['group']}-{settings['node']}", "version": "3.1.1", **settings}
         self._tls = tls.client_context(settings) if settings["url"].startswith(("mqtts:", "wss:")) else None
-        warn_of_placeholders(group=settings["group"], node=settings["node"], clientId=settings.get("clientId", ""))
         self._metrics = Metrics(settings["metrics"])
         self._values: Values = {NODE: {} if "device" in settings else self._metrics.without_values(now())}
         self._publishing = threading.Lock()

@@ -6,6 +6,7 @@ import io.aion.services.check.EnvChecks;
 import io.aion.services.check.ForeignFile;
 import io.aion.services.check.NameChecks;
 import io.aion.services.check.OptionChecks;
+import io.aion.services.check.PlaceholderChecks;
 import io.aion.services.check.PortChecks;
 import io.aion.services.check.QueueChecks;
 import io.aion.services.check.ReadyMadeChecks;
@@ -44,6 +45,7 @@ public final class ServicesParser {
             new ResourceChecks(),
             new EnvChecks(),
             new ReadyMadeChecks(),
+            new PlaceholderChecks(),
             new RuleChecks(),
             new QueueChecks());
 

@@ -24,6 +24,8 @@ public final class ReadyMadeChecks implements ServicesCheck {
     /** Linux refuses a variable over 128 KiB; secrets need room too. */
     private static final int MAX_BYTES = 96 * 1024;
 
+    private static final Set<String> MACHINES = Set.of("modbus", "s7", "opcua");
+
     @Override
     public void check(ServicesDraft draft, Faults faults) {
         for (Microservice service : draft.file().microservices().values()) {
@@ -51,6 +53,29 @@ public final class ReadyMadeChecks implements ServicesCheck {
                             "give each a microservice of its own"));
         });
         service.readyMade().ifPresent(readyMade -> beside(draft, service, readyMade, faults));
+        if (MACHINES.contains(kind(service))) {
+            offline(draft, service, faults);
+        }
+    }
+
+    /** Sparkplug promises its host that a value is current until the device dies. */
+    private static void offline(ServicesDraft draft, Microservice machine, Faults faults) {
+        if (machine.nextService().containsKey("offline") || !draft.sound(machine, "nextService")) {
+            return;
+        }
+        machine.nextService().getOrDefault("default", List.of()).stream()
+                .flatMap(next -> draft.file().microservice(next.name()).stream())
+                .filter(next -> kind(next).equals("sparkplug"))
+                .findFirst()
+                .ifPresent(node -> faults.warning(
+                        draft.keyOf(machine, "nextService"),
+                        "while the machine of '" + machine.name() + "' is away, the host of '" + node.name()
+                                + "' shows its last values as current",
+                        "add to 'nextService': offline: [{name: " + node.name() + "}]"));
+    }
+
+    private static String kind(Microservice service) {
+        return service.readyMade().map(ReadyMade::name).orElse("");
     }
 
     private static void none(At at, Faults faults) {

@@ -158,6 +158,37 @@ class ReadyMadeTest {
                 .doesNotContain("sesame", "simsim");
     }
 
+    @Test
+    void aPlaceholderInASettingThatTakesNoneIsAWarning() {
+        Map.of(
+                        "sql: {url: 'sqlite:a.db', table: 'press_{n}'}", "'table' of sql",
+                        "odata: {url: 'http://h', read: A, headers: {X-Press: '{press?}'}}", "so {press?} stays",
+                        "folder: {path: '/in/{機械}'}", "'path' of folder",
+                        "mqtt: {url: 'mqtt://h', subscribe: ['in/{line}/to-{$device}']}", "so {$device} stays")
+                .forEach((settings, words) -> {
+                    assertThat(faults(file(settings)))
+                            .singleElement()
+                            .asString()
+                            .contains(words);
+                    assertThat(parse(file(settings)).file()).isPresent();
+                });
+        String braces = "{A: '${secret:a}', B: '{\"on\": 1}', C: '{FB1F6A52-7C1E-4D0A-9F6E-3A5B8C9D0E1F}'}";
+        assertThat(faults(file("odata: {url: 'http://h', read: A, headers: " + braces + "}")))
+                .isEmpty();
+    }
+
+    @Test
+    void aMachineThatSendsToSparkplugWithoutTheEntryOfflineIsAWarning() {
+        String file = file("s7: {host: plc, read: {n: MW0}}") + """
+                    nextService: {default: [{name: scada}]%s}
+                  scada:
+                    readyMade:
+                      sparkplug: {url: 'mqtt://h', group: g, node: line, metrics: [{name: count, type: Int32}]}
+                """;
+        assertThat(faults(file.formatted(""))).singleElement().asString().contains("offline: [{name: scada}]");
+        assertThat(faults(file.formatted(", offline: [{name: scada}]"))).isEmpty();
+    }
+
     private static String file(String readyMade) {
         return "microservices:\n  a:\n    readyMade:\n      " + readyMade + "\n";
     }
