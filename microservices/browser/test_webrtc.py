@@ -143,6 +143,9 @@ def test_gstreamer_sends_h264_and_a_tone_that_become_the_same_kanban_as_a_pages(
         by_webrtc, frame = next_frame(device)
         assert (frame.width, frame.height, colour_of(frame)) == (160, 120, pytest.approx(ORANGE, abs=6))
         assert (by_webrtc.keys(), by_webrtc["metadata"].keys()) == (by_socket.keys(), by_socket["metadata"].keys())
+        with socket.socket(type=socket.SOCK_DGRAM) as stray:
+            for datagram in (b"", b"\x00\x01", b"\x00\x01\x00\x04\x21\x12\xa4\x42" + bytes(12) + b"\x00\x24\x00\x00", b"\x80" * 99):
+                stray.sendto(datagram, ("127.0.0.1", port))
         until(lambda: abs(next_pitch(device) - 440) <= 4, "the tone")
         # So it has asked no STUN server either.
         assert udp_sockets(device) == [f"0100007F:{port:04X}"]
