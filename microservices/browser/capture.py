@@ -93,6 +93,10 @@ class Capture:
             while incoming.is_flowing() != flowing:
                 await asyncio.sleep(LOOK_AT_WEBRTC)
 
+        async def stall() -> None:
+            await until(flowing=False)
+            log.info("WebRTC has stopped, and the WebSocket takes over")
+
         await until(flowing=True)
         while not incoming.samples.empty():  # the WebSocket has brought these
             incoming.samples.get_nowait()
@@ -100,11 +104,9 @@ class Capture:
         log.info("the browser sends by WebRTC")
         try:
             await tell(page, "webrtc")
-            await first_of(self._take(incoming), until(flowing=False))
+            await first_of(self._take(incoming), stall())
         finally:
             self._by_webrtc = False
-            if page.close_code is None:
-                log.info("WebRTC has stopped, and the WebSocket takes over")
 
     async def _take(self, incoming: "Incoming") -> None:
         async def frames() -> None:
