@@ -287,6 +287,7 @@ class NewServiceTest {
                 .contains("my-mqtt/readymade/mqtt_connection.py", "my-mqtt/settings.json", "my-mqtt/readymade/retry.py")
                 .doesNotContain("my-mqtt/main.py", "my-mqtt/test_mqtt.py");
         assertThat(folder.resolve("my-mqtt/requirements.txt")).content().contains("aion_kanban-1.2.3", "paho-mqtt");
+        assertThat(folder.resolve("my-browser/requirements.txt")).content().contains("websockets", "aiortc");
     }
 
     @Test

@@ -71,7 +71,9 @@ final class ReadyMadeCopy {
                 String name = source.getFileName().toString();
                 // Its tests need AION's own test servers.
                 if (!name.startsWith("test")) {
-                    files.merge(prefix + name, Files.readString(source), String::concat);
+                    // A copy has one list of packages.
+                    String path = name.equals("optional-requirements.txt") ? "requirements.txt" : prefix + name;
+                    files.merge(path, Files.readString(source), String::concat);
                 }
             }
         }
