@@ -1,4 +1,4 @@
-"""Reads each frame, notes how old it is by then, and hands it on."""
+"""Keeps each frame in a file that is named by the time at which it had it, and hands it on."""
 
 import time
 
@@ -6,9 +6,8 @@ import aion
 
 
 def handle(work: aion.Work) -> None:
-    size = len(work.payload("frame"))
-    with open(work.here.home / "frames", "a") as notes:
-        print(time.time() * 1000, (time.monotonic() - work.kanban.metadata["clock"]) * 1000, size, file=notes)
+    frame = work.payload("frame")
+    (work.here.home / "frames" / str(time.time_ns() // 1_000_000)).write_bytes(frame)
     work.finish(work.kanban.metadata)
 
 
