@@ -22,8 +22,8 @@ public final class RuleSet {
 
     /** Folder of an instance with its payload files. */
     public static final String PAYLOAD = "payload";
-    /** Marks of kanban in work, and kanban that were given up: a microservice needs them after a crash. */
-    private static final Set<String> NEEDED = Set.of(".in-hand", "dead");
+    /** Marks of kanban in work, the handler's state, and kanban that were given up: a microservice needs them after a crash. */
+    private static final Set<String> NEEDED = Set.of(".in-hand", ".state", "dead");
 
     /** Files that came with kanban of other devices, in a folder for each kanban. */
     public static final String RECEIVED = "received";

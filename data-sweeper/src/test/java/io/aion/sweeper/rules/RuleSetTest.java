@@ -28,6 +28,7 @@ class RuleSetTest {
                 "Data/.sweeper",
                 "Data/a_1/dead",
                 "Data/a_1/.in-hand",
+                "Data/a_1/.state",
                 "Data/a_1/dead/x",
                 "Data/a_1/received/.in-hand",
                 "Data/a_1/received/.in-hand/arriving/k/files")) {
