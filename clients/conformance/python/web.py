@@ -5,7 +5,7 @@ import os
 import urllib.error
 import urllib.request
 
-PATIENCE = 30
+PATIENCE = 120  # seconds: to change a policy, a busy RabbitMQ looks at each of its hundreds of queues
 
 
 def ask(to, method, path, body=None):

@@ -86,7 +86,15 @@ services_file() {
   for language in "$@"; do devices+="${devices:+, }elsewhere-$language: {addr: 192.0.2.1}"; done
   echo "devices: {$devices}"
   echo "microservices:"
-  for language in "$@"; do run_cases "$language" --services; done
+  for language in "$@"; do run_cases "$language" --services; done | needed
+}
+
+# needed: of the lines of microservices, those of the chosen cases and of the shared wirings.
+needed() {
+  local chosen
+  chosen=$(IFS='|'; echo "${cases[*]-}")
+  [ -n "$chosen" ] || { cat; return; }
+  grep -E "^  [a-z]+-($chosen|$(sed -n 's/^  "shared": \["\(.*\)"\],$/\1/p' "$cases_file" | sed 's/", "/|/g'))-[a-z]+:"
 }
 
 # cases_table: the table of the cases for a reader, in Markdown. The kit's file has each of these on a line of its own.
@@ -139,7 +147,7 @@ inside() {
   CONFORMANCE_AMQP=$(sed -n 's/^aion.rabbitmq.url=//p' "$AION_PROPERTIES")
   CONFORMANCE_REDIS=$(sed -n 's/^aion.redis.url=//p' "$AION_PROPERTIES")
   export CONFORMANCE_AMQP CONFORMANCE_REDIS CONFORMANCE_VHOST=default
-  step "The microservices' queues" "$AION_STATE/log/conformance.log" until_true 90 wired "${management##*:}" "$user" ||
+  step "The microservices' queues" "$AION_STATE/log/conformance.log" until_true 600 wired "${management##*:}" "$user" ||
     fail "Not all of them are there." "$AION_STATE/log/all-in-one.log may say why."
   for language in "${able[@]}"; do
     run_cases "$language" "$@" >"$AION_STATE/log/$language.found" 2>"$AION_STATE/log/$language.log" &
