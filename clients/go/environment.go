@@ -56,6 +56,8 @@ type Environment struct {
 	// InMemory is a JSON object that says for each connection key whether its kanban go in memory; empty where the
 	// microservice neither sends nor receives in memory (AION_IN_MEMORY).
 	InMemory string
+	// Trial is whether it runs in aionctl test, try or replay, where the clock calls no timers (AION_TRIAL).
+	Trial bool
 }
 
 // EnvironmentFrom reads the environment with getenv, such as [os.Getenv]. The error names the variable that is missing or
@@ -75,6 +77,7 @@ func EnvironmentFrom(getenv func(name string) string) (Environment, error) {
 		RedisHost: get("REDIS_HOST"),
 		RedisPort: get("REDIS_PORT"),
 		InMemory:  get("AION_IN_MEMORY"),
+		Trial:     get("AION_TRIAL") != "",
 	}
 	if err := env.payloadLimits(get); err != nil {
 		return Environment{}, err

@@ -24,6 +24,15 @@ func newID(now time.Time) string {
 	return uuid(id, 7)
 }
 
+// timeOfID is the time in a UUIDv7, in milliseconds since the epoch.
+func timeOfID(id string) (millis int64, found bool) {
+	if !isUUID(strings.ToLower(id)) || id[14] != '7' {
+		return 0, false
+	}
+	millis, _ = strconv.ParseInt(id[:8]+id[9:13], 16, 64) // hexadecimal digits, as was seen above
+	return millis, true
+}
+
 // derivedID is the UUIDv8 (section 5.8) of an output: the same for the same parent, microservice, number and ordinal,
 // so that the effect of a handler that runs twice stays countable once.
 func derivedID(parent, service string, number, ordinal int) string {

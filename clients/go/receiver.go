@@ -40,6 +40,11 @@ type receiver struct {
 	ctx      context.Context // of the handler
 	cancel   context.CancelFunc
 
+	// For whoever holds handling.
+	stored   *storedState
+	unsent   []*unsent // of an earlier process: sent before anything else
+	watching bool      // the clock
+
 	mu      sync.Mutex
 	sub     *subscription
 	window  receiveWindow
@@ -49,6 +54,8 @@ type receiver struct {
 	givenUp int           // so many are given up and not in "dead" yet
 	empty   chan struct{} // closed when stopped and nothing is in hand
 	active  chan struct{} // something has come or was settled
+
+	lastActive time.Time
 }
 
 func newReceiver(env Environment, settings Settings, handler Handler, o *outputSender, p *payloads, log *Logger) *receiver {
@@ -66,6 +73,9 @@ func newReceiver(env Environment, settings Settings, handler Handler, o *outputS
 	r.ctx, r.cancel = context.WithCancel(context.Background())
 	r.receipts = newReceipts(r)
 	r.progress = &progress{env: env, sender: o.sender, now: settings.Now}
+	r.stored = newStoredState(&journal{path: filepath.Join(env.DataPath(), ".state", "journal"), log: log})
+	r.unsent = append(r.unsent, r.stored.unsent...)
+	r.watchClock()
 	go r.run()
 	return r
 }
@@ -108,7 +118,7 @@ func (r *receiver) consume(ctx context.Context, begun func()) error {
 		r.mu.Unlock()
 		return amqp.ErrClosed
 	}
-	r.sub = sub
+	r.sub, r.lastActive = sub, time.Now()
 	r.makeWay()
 	r.mu.Unlock()
 	begun()
@@ -158,14 +168,25 @@ func (r *receiver) received(sub *subscription, d amqp.Delivery) {
 	}
 	r.handling <- struct{}{}
 	defer func() { <-r.handling }()
-	if k.repeated && k.named && !r.isStopping() {
-		r.handleRepeated(k)
-	} else {
-		r.handle(k)
+	if r.stored.handled.has(k.id) {
+		r.settle(true, k)
+		return
 	}
+	for r.pending() && r.catchUp(k.millis()) {
+		continue
+	}
+	if r.env.Trial && d.Headers["aion-tick"] != nil {
+		r.publish(k, nil, r.settings.Now(), r.settings.Now())
+		return
+	}
+	r.handleMarked(k)
 }
 
-func (r *receiver) handleRepeated(k *held) {
+func (r *receiver) handleMarked(k *held) {
+	if !k.repeated || !k.named || r.isStopping() {
+		r.handle(k)
+		return
+	}
 	ended := r.marks.begin(k.id)
 	r.mark(k.id)
 	defer func() {
@@ -190,7 +211,7 @@ func (r *receiver) handle(k *held) {
 			return
 		}
 		work := newWork(r.env, kanban, k.trail, log, r.settings.Now)
-		work.read, work.body = r.payloads.read, k.message.Body
+		work.read, work.body, work.entries = r.payloads.read, k.message.Body, r.stored.entries
 		work.Attempt, work.Repeated, work.Foreign = attempt, k.repeated, foreign
 		work.tell = func(done float64, text string) { r.progress.tell(k.trail, done, text) }
 		entered := r.settings.Now()
@@ -198,6 +219,9 @@ func (r *receiver) handle(k *held) {
 		left := r.settings.Now()
 		if err == nil {
 			err = r.payloads.write(r.ctx, work.outputs)
+		}
+		if err == nil && r.ctx.Err() == nil {
+			err = r.commit(k, work, entered, left)
 		}
 		switch {
 		case err == nil && r.ctx.Err() == nil:
@@ -224,7 +248,7 @@ func newWork(env Environment, kanban Kanban, t trail, log *Logger, now func() ti
 	work := &Work{
 		Kanban: kanban, ID: t.id, Flow: t.flow, Parents: t.parents, Sender: t.sender,
 		Traceparent: traceContext(t.id, t.flow, t.traceparent), Log: log, env: env, now: now,
-		came: receivedPayloads(kanban.Metadata),
+		came: receivedPayloads(kanban.Metadata), Timer: t.timer, trail: t,
 	}
 	if len(work.came) > 0 {
 		work.passed = map[Reference]bool{}

@@ -31,6 +31,7 @@ func (r *receiver) publish(k *held, outputs []finished, entered, left time.Time)
 		case why == nil:
 			r.settle(true, k)
 		case errors.As(why, &refused):
+			r.sent(k)
 			// On a goroutine of its own: this one is the sender's, which must not wait for itself.
 			go r.giveUp(k, "its output was refused: "+why.Error())
 		default:
@@ -50,6 +51,12 @@ func (r *receiver) publish(k *held, outputs []finished, entered, left time.Time)
 
 // giveUp puts it into "dead"; until RabbitMQ has confirmed that it stays in its queue.
 func (r *receiver) giveUp(k *held, why string) {
+	if k.local && k.timer != "" {
+		if !k.stored { // else its commit has removed the timer
+			r.stored.note(record{Timers: map[string]*string{k.timer: nil}})
+		}
+		why = "the timer '" + k.timer + "': " + why
+	}
 	r.log.about(k.id, k.flow).Warn("the kanban from " + r.env.Queue + " is given up: " + why)
 	r.mu.Lock()
 	k.givenUp = true
@@ -105,13 +112,18 @@ func (r *receiver) makeWay() {
 
 // settle acknowledges them where they came, if that channel is still there.
 func (r *receiver) settle(wasHandled bool, all ...*held) {
+	for i := 0; wasHandled && i < len(all); i++ {
+		r.sent(all[i])
+	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if !wasHandled {
 		r.givenUp -= len(all)
 	}
 	var s settlement
+	fromQueue := false
 	for _, k := range all {
+		fromQueue = fromQueue || !k.local
 		if sub := r.sub; r.window.settled(k, wasHandled) && sub != nil {
 			for _, t := range k.tags {
 				if t.on == sub {
@@ -129,7 +141,10 @@ func (r *receiver) settle(wasHandled bool, all ...*held) {
 		r.sub.raised = r.sub.raised || s.raise
 		r.sub.settlements <- s
 	}
-	r.changed()
+	if fromQueue {
+		r.lastActive = time.Now()
+		r.changed()
+	}
 }
 
 // release: it comes again.

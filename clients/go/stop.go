@@ -18,15 +18,12 @@ func (r *receiver) close() (inTime bool) {
 	}
 	r.changed()
 	r.mu.Unlock()
+	end := time.Now().Add(stopLimit)
 	inTime = await(r.empty, stopLimit)
+	inTime = inTime && r.handlerReturns(time.Until(end)) // the call of a timer is not in the window
 	r.cancel()
-	if !inTime {
-		select {
-		case r.handling <- struct{}{}:
-			<-r.handling
-		case <-time.After(lateLimit):
-			r.log.Warn("the handler of " + r.env.name() + " goes on although its context has ended; its kanban comes again")
-		}
+	if !inTime && !r.handlerReturns(lateLimit) {
+		r.log.Warn("the handler of " + r.env.name() + " goes on although its context has ended; its kanban comes again")
 	}
 	<-r.ended
 	r.mu.Lock()
@@ -47,7 +44,18 @@ func (r *receiver) close() (inTime bool) {
 	if parker != nil {
 		parker.close(0) // what it has not sent comes again
 	}
+	r.stored.journal.sync()
 	return inTime
+}
+
+func (r *receiver) handlerReturns(limit time.Duration) bool {
+	select {
+	case r.handling <- struct{}{}:
+		<-r.handling
+		return true
+	case <-time.After(limit):
+		return false
+	}
 }
 
 func await(what <-chan struct{}, limit time.Duration) bool {

@@ -24,6 +24,16 @@ type trail struct {
 	parents     []string
 	sender      string
 	traceparent string
+	sent        int64  // or else when it came, in microseconds since the epoch
+	timer       string // name of the timer whose call it is
+}
+
+// millis is the kanban's own time, since the epoch.
+func (t trail) millis() int64 {
+	if began, found := timeOfID(t.flow); found {
+		return began
+	}
+	return t.sent / 1000
 }
 
 func readTrail(d amqp.Delivery, now time.Time) trail {
@@ -37,6 +47,10 @@ func readTrail(d amqp.Delivery, now time.Time) trail {
 	if traceparent, _ := d.Headers["traceparent"].(string); len(traceparent) <= maxShort {
 		t.traceparent = traceparent
 	}
+	if t.sent, _ = d.Headers["aion-sent"].(int64); t.sent <= 0 {
+		t.sent = now.UnixMicro()
+	}
+	t.timer, _ = d.Headers[timerHeader].(string)
 	parents, _ := d.Headers["aion-parent"].(string)
 	for _, parent := range strings.Split(parents, ",") {
 		if parent = strings.TrimSpace(parent); parent != "" && len(t.parents) < maxParents {

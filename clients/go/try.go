@@ -50,12 +50,16 @@ type Told struct {
 
 // Try calls a handler once for a kanban, without RabbitMQ, and returns what it did.
 func Try(ctx context.Context, handler Handler, trial Trial) Outcome {
+	return try(ctx, handler, trial, newStoredState(nil), "")
+}
+
+func try(ctx context.Context, handler Handler, trial Trial, stored *storedState, timer string) Outcome {
 	env := trial.Environment
 	if env.Service == "" {
 		env.Service = "service"
 	}
 	env = env.withDefaults()
-	t := trail{id: trial.ID, flow: trial.Flow}
+	t := trail{id: trial.ID, flow: trial.Flow, sent: time.Now().UnixMicro(), timer: timer}
 	if t.id == "" {
 		t.id = "kanban"
 	}
@@ -80,7 +84,7 @@ func Try(ctx context.Context, handler Handler, trial Trial) Outcome {
 		}
 		return append([]byte{}, data[r.id()]...), nil
 	}
-	work.Repeated, work.Attempt, work.body = trial.Repeated, trial.Attempt, body
+	work.Repeated, work.Attempt, work.body, work.entries = trial.Repeated, trial.Attempt, body, stored.entries
 	if work.Attempt == 0 {
 		work.Attempt = 1
 	}
@@ -89,7 +93,14 @@ func Try(ctx context.Context, handler Handler, trial Trial) Outcome {
 		_ = json.Unmarshal(progressBody(t, done, text), &told) // what was written just before
 		outcome.Progress = append(outcome.Progress, told)
 	}
-	if outcome.Err = call(ctx, handler, work); outcome.Err != nil {
+	var changes record
+	if outcome.Err = call(ctx, handler, work); outcome.Err == nil {
+		changes, outcome.Err = work.changes(timer != "")
+	}
+	if outcome.Err == nil {
+		outcome.Err = stored.commit(changes)
+	}
+	if outcome.Err != nil {
 		outcome.GivenUp = final(outcome.Err, work.Attempt, defaultAttempts)
 	} else {
 		for i, output := range work.outputs {

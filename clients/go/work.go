@@ -38,7 +38,12 @@ type Work struct {
 	Traceparent string
 	// Log writes lines about this kanban.
 	Log *Logger
+	// Timer is the name of the timer that this call is for, with an empty kanban. It is empty for any other kanban.
+	Timer string
 
+	trail   trail
+	entries map[string]string // of the stored state
+	state   *State            // nil until the handler uses it
 	env     Environment
 	now     func() time.Time
 	outputs []finished

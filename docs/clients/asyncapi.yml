@@ -164,6 +164,7 @@ components:
             aion-entered: {type: integer, description: When the handler that made it began}
             aion-left: {type: integer, description: When it ended}
             traceparent: {type: string, description: As the first of its flow had it}
+            aion-timer: {type: string, description: 'Name of the timer whose call was given up'}
             aion-unknown: {type: string, maxLength: 65536, contentEncoding: binary, description: 'Fields of a gRPC message that AION does not know, as bytes; for receivers on gRPC only'}
     finishedHeaders:
       allOf:

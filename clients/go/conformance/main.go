@@ -34,6 +34,12 @@ func main() {
 		if !found {
 			script = []any{map[string]any{"tell": map[string]any{}}}
 		}
+		if work.Timer != "" {
+			script = []any{map[string]any{"state": map[string]any{}}}
+			if _, err := work.State().Get(work.Timer, &script); err != nil {
+				return err
+			}
+		}
 		for _, entry := range script {
 			act, _ := entry.(map[string]any)
 			if err := carryOut(ctx, client, values, work, act); err != nil {
@@ -111,7 +117,7 @@ func carryOut(ctx context.Context, client *kanban.Client, values *cache.Cache, w
 		}
 		return err
 	default:
-		return kanban.GiveUp("an act of the script is unknown to this scripted microservice")
+		return stateAct(work, act)
 	}
 	return err
 }

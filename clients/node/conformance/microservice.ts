@@ -36,12 +36,21 @@ interface Act {
   readonly kanban?: KanbanFields;
   readonly kept?: string;
   readonly forget?: string;
+  readonly set?: string;
+  readonly value?: Json;
+  readonly times?: number;
+  readonly count?: string;
+  readonly unset?: string;
+  readonly timer?: string;
+  readonly in?: number;
+  readonly cancel?: string;
+  readonly state?: object;
 }
 
 const client = connect();
 
 client.receive(async (work) => {
-  const script = JSON.stringify(work.kanban.metadata['script'] ?? [{ tell: {} }]);
+  const script = JSON.stringify(work.timer ? (work.state.get(work.timer) ?? [{ state: {} }]) : (work.kanban.metadata['script'] ?? [{ tell: {} }]));
   for (const act of JSON.parse(script, notANumber) as readonly Act[]) await carryOut(act, work);
 });
 
@@ -70,6 +79,19 @@ async function carryOut(act: Act, work: Work): Promise<void> {
   if (typeof act.keep === 'string') await client.staticKanban.keep(act.keep, act.kanban ?? {});
   if (act.kept) work.finish({ metadata: { kept: (await client.staticKanban.list(act.kept)) as unknown as Json } });
   if (act.forget) for (const { id } of await client.staticKanban.list(act.forget)) await client.staticKanban.delete(act.forget, id);
+  useState(act, work);
+}
+
+function useState({ set, value = null, times, count, unset, timer, in: seconds = 0, cancel, state }: Act, work: Work): void {
+  if (set) for (let i = 0; i < (times ?? 1); i++) work.state.set(times ? set + i : set, value);
+  if (count) work.state.set(count, Number(work.state.get(count) ?? 0) + 1);
+  if (unset) work.state.delete(unset);
+  if (timer) work.setTimer(timer, new Date(work.time.getTime() + seconds * 1000));
+  if (cancel) work.cancelTimer(cancel);
+  if (state) {
+    const all = Object.fromEntries(work.state.names().map((name) => [name, work.state.get(name)]));
+    work.finish({ metadata: { state: all, time: work.time.getTime(), timer: work.timer } });
+  }
 }
 
 function payloads(given: Readonly<Record<string, Given>>, work: Work): Record<string, PayloadInput> {

@@ -34,6 +34,8 @@ export interface Environment {
   readonly payloadKeep: number;
   /** `AION_IN_MEMORY`: for each connection key, whether its kanban go in memory; absent where it is not set. */
   readonly inMemory?: Readonly<Record<string, boolean>>;
+  /** `AION_TRIAL`: it runs in `aionctl test`, `try` or `replay`, where the clock calls no timers; absent where it is not set. */
+  readonly trial?: boolean;
   /** The instance as logs call it, `<service>-<NNN>`. */
   readonly instance: string;
 }
@@ -86,6 +88,7 @@ export function environmentOf(variables: Variables): Environment {
     payloadInCache: whole('AION_PAYLOAD_IN_CACHE', IN_CACHE, 0, MAX_IN_CACHE),
     payloadKeep: whole('AION_PAYLOAD_KEEP', KEEP, 60, 7 * KEEP),
     ...inMemoryOf(optional('AION_IN_MEMORY', '')),
+    ...(optional('AION_TRIAL', '') ? { trial: true } : {}),
     instance: instance(service, number),
   };
 }

@@ -1,7 +1,9 @@
-import { Pauses, pause, type Clock } from './clock.js';
-import { decode, type Decoded } from './codec.js';
+import type { ConsumeMessage } from 'amqplib';
+import { Pauses, pause, within, type Clock } from './clock.js';
+import { JSON_TYPE, decode, type Decoded } from './codec.js';
 import { DeadMessage } from './dead.js';
 import type { Environment } from './environment.js';
+import { Journal, type Unsent } from './journal.js';
 import { KanbanRefused } from './kanban.js';
 import type { Message } from './unconfirmed.js';
 import { describe, type Log } from './log.js';
@@ -9,16 +11,21 @@ import { CrashMarks } from './marks.js';
 import { firstId } from './names.js';
 import type { OutputSender } from './outputs.js';
 import type { Payloads } from './payloads.js';
-import { prefetchOf, Reader, type Held } from './reader.js';
+import { LOCAL, prefetchOf, Reader, type Held } from './reader.js';
 import { PROGRESS_TYPE, Progress, RECEIPT_TYPE, Receipts } from './receipts.js';
 import type { PayloadReference } from './reference.js';
 import { Sender } from './sender.js';
-import { output, plain, read, type Trail } from './trail.js';
+import { StoredState } from './stored.js';
+import { TIMER, output, ownTime, plain, read, type Headers, type Trail } from './trail.js';
 import { ATTEMPTS, reasonToGiveUp, workOf, type Handler, type Output } from './work.js';
 
 /** Between attempts, in milliseconds: gets over a short outage of what the handler calls, and holds the queue for seconds at most. */
 const FIRST_PAUSE = 100;
 const LONGEST_PAUSE = 5_000;
+/** The clock calls a timer so many milliseconds later, for a kanban that is still on its way. */
+const SLACK = 1_000;
+/** Milliseconds between two looks at the clock. */
+const TICK = 200;
 
 interface Arrived {
   readonly held: Held;
@@ -33,8 +40,14 @@ export class Handling {
   readonly #progress: Progress;
   readonly #marks: CrashMarks;
   readonly #stop = new AbortController();
+  readonly #journal: Journal;
+  readonly #stored: StoredState;
+  /** Of an earlier process: sent before anything else. */
+  readonly #unsent: Unsent[];
   #waiting: Held[] = [];
   #pumping = false;
+  #pumped: Promise<void> = Promise.resolve();
+  #tick: NodeJS.Timeout | undefined;
   /** The repeated kanban in the handler. */
   #marked: string | undefined;
   /** Sends what is given up; made for the first one. */
@@ -53,10 +66,14 @@ export class Handling {
     this.#receipts = new Receipts((body) => sender.submit(this.#aside('receipt', RECEIPT_TYPE, body)));
     this.#progress = new Progress((body) => sender.offer(this.#aside('progress', PROGRESS_TYPE, body)));
     this.#marks = new CrashMarks(`${environment.dataPath}/.in-hand`);
+    this.#journal = new Journal(`${environment.dataPath}/.state`, log);
+    this.#stored = new StoredState(this.#journal);
+    this.#unsent = [...this.#stored.unsent.values()];
     this.#reader = new Reader(environment.url, `${environment.instance} receive`, environment.queue, prefetchOf(environment), log, (held) => {
       this.#waiting.push(held);
-      if (!this.#pumping) void this.#pump();
+      this.#wake();
     });
+    this.#wake();
   }
 
   /** As Reader.idle. */
@@ -71,10 +88,13 @@ export class Handling {
     if (this.#marked) this.#marks.end(this.#marked);
     const settled = this.#reader.settled(millis);
     this.#waiting.splice(0).forEach((held) => this.#reader.giveBack(held));
-    await settled;
+    // The reader does not know the call of a timer.
+    await Promise.all([settled, within(millis, 'the end of the handler', this.#pumped).catch(() => {})]);
+    clearTimeout(this.#tick);
     await this.#reader.close();
     // What is not in dead by now comes again.
     await this.#parker?.close(0);
+    await this.#journal.sync();
   }
 
   #decode(held: Held): Decoded {
@@ -84,14 +104,57 @@ export class Handling {
     return { kanban: { ...kanban, processNumber: number, nextDeviceName: device || kanban.nextDeviceName }, foreign };
   }
 
+  #wake(): void {
+    if (!this.#pumping) this.#pumped = this.#pump();
+  }
+
   async #pump(): Promise<void> {
     this.#pumping = true;
+    while (this.#followsClock() && this.#reader.isQuiet(SLACK)) {
+      if (!(await this.#catchUp(this.clock.micros() / 1000 - SLACK))) break;
+    }
     for (let held = this.#waiting.shift(); held; held = this.#waiting.shift()) {
       // What came only on a channel that is gone comes again, behind what was not acknowledged before it.
       if (this.#reader.isCurrent(held)) await this.#take(held);
       else this.#reader.giveBack(held);
     }
     this.#pumping = false;
+    clearTimeout(this.#tick);
+    this.#tick = this.#followsClock() ? setTimeout(() => this.#wake(), TICK) : undefined;
+  }
+
+  /** Whether there is work that no kanban brings. */
+  #isPending(): boolean {
+    return (this.#unsent.length > 0 || this.#stored.timers.size > 0) && !this.#stop.signal.aborted;
+  }
+
+  #followsClock(): boolean {
+    return this.#isPending() && !this.environment.trial;
+  }
+
+  /** Sends stored outputs, or else calls one timer that is due by these milliseconds since the epoch. False if there is neither. */
+  async #catchUp(until: number): Promise<boolean> {
+    const unsent = this.#unsent.shift();
+    const timer = this.#stored.due(until);
+    if (unsent) {
+      const outputs = unsent.outputs.map(({ key, body }) => ({ key, body: Buffer.from(body) }));
+      await this.#publish(this.#local(unsent.id, unsent.flow, { traceparent: unsent.traceparent }), outputs, unsent.entered, unsent.left, []);
+    } else if (timer) {
+      await this.#handleMarked(this.#local(timer.id, timer.id, { [TIMER]: timer.name }));
+    } else {
+      return false;
+    }
+    // Many timers must not keep the event loop from its connections.
+    await new Promise(setImmediate);
+    return true;
+  }
+
+  /** An empty kanban that is in no queue: the call of a timer, or the parent of stored outputs. */
+  #local(id: string, flow: string, headers: Headers): Arrived {
+    const properties = { contentType: JSON_TYPE, messageId: id, correlationId: flow, appId: this.environment.service, headers };
+    const message = { properties, fields: { redelivered: this.#stored.restarted }, content: Buffer.from('{}') } as unknown as ConsumeMessage;
+    const held = { message, id, epoch: LOCAL };
+    return { held, trail: read(message.properties, this.clock.micros()), decoded: this.#decode(held) };
   }
 
   async #take(held: Held): Promise<void> {
@@ -102,8 +165,17 @@ export class Handling {
     } catch (error) {
       return void this.#park({ held, trail }, error instanceof Error ? error.message : String(error));
     }
+    if (this.#stored.handled.has(trail.id)) return this.#reader.settle(held, true);
+    while (this.#isPending()) {
+      if (!(await this.#catchUp(ownTime(trail)))) break;
+    }
     const arrived = { held, trail, decoded };
-    await (held.message.fields.redelivered ? this.#handleRepeated(arrived) : this.#handle(arrived));
+    const isTick = this.environment.trial && held.message.properties.headers?.['aion-tick'];
+    await (isTick ? this.#publish(arrived, [], this.clock.micros(), this.clock.micros(), []) : this.#handleMarked(arrived));
+  }
+
+  #handleMarked(arrived: Arrived): Promise<void> {
+    return arrived.held.message.fields.redelivered ? this.#handleRepeated(arrived) : this.#handle(arrived);
   }
 
   async #handleRepeated(arrived: Arrived): Promise<void> {
@@ -125,7 +197,7 @@ export class Handling {
     for (let attempt = 1; !this.#stop.signal.aborted; attempt++) {
       // What an attempt before has changed in it must not be seen.
       const { kanban, foreign } = attempt === 1 ? arrived.decoded : this.#decode(held);
-      const { work, payloads, finished } = workOf({
+      const { work, payloads, finished, changes } = workOf({
         kanban,
         body: held.message.content,
         foreign,
@@ -138,13 +210,21 @@ export class Handling {
         progress: (done, text) => this.#progress.tell(trail, done, text, this.clock.micros()),
         read: (name, reference) => this.payloads.read(name, reference),
         newId: () => firstId(this.clock.micros() / 1000),
+        entries: this.#stored.entries,
       });
       const entered = this.clock.micros();
       try {
         await this.handler(work);
         const ended = finished();
         const outputs = ended.some(({ attachments }) => attachments) ? await this.payloads.write(ended) : ended;
-        return await this.#publish(arrived, outputs, entered, payloads.notIn(outputs));
+        const left = this.clock.micros();
+        const changed = changes(held.epoch === LOCAL);
+        if (changed) {
+          const { id, flow, traceparent } = trail;
+          const unsent = { id, flow, traceparent, entered, left, outputs: outputs.map(({ key, body }) => ({ key, body: body.toString() })) };
+          this.#stored.commit({ ...changed, ...(held.epoch !== LOCAL && { handled: id }), unsent });
+        }
+        return await this.#publish(arrived, outputs, entered, left, payloads.notIn(outputs));
       } catch (error) {
         finished();
         if (this.#stop.signal.aborted) break;
@@ -163,8 +243,7 @@ export class Handling {
    *
    * @param payloads to be freed when it is acknowledged
    */
-  async #publish(arrived: Arrived, outputs: readonly Output[], entered: number, payloads: readonly PayloadReference[]): Promise<void> {
-    const left = this.clock.micros();
+  async #publish(arrived: Arrived, outputs: readonly Pick<Output, 'key' | 'body'>[], entered: number, left: number, payloads: readonly PayloadReference[]): Promise<void> {
     const trail = (ordinal: number) => output(arrived.trail, this.environment, ordinal, entered, left);
     if (outputs.length === 0) {
       return this.#receipts.add(trail(0), (error) => {
@@ -187,6 +266,7 @@ export class Handling {
   }
 
   #confirmed(arrived: Arrived, payloads: readonly PayloadReference[], error?: unknown): void {
+    if (error === undefined || error instanceof KanbanRefused) this.#stored.sent(arrived.trail.id);
     if (error === undefined) return this.#reader.settle(arrived.held, true, () => this.payloads.free(payloads));
     if (error instanceof KanbanRefused) return void this.#park(arrived, `its output was refused: ${error.message}`);
     this.log.about(arrived.trail).info(`it comes again: ${describe(error)}`);
@@ -195,6 +275,10 @@ export class Handling {
 
   /** Puts it into `dead`, and acknowledges it when RabbitMQ has taken that over: until then it stays in its queue. */
   async #park({ held, trail }: Pick<Arrived, 'held' | 'trail'>, reason: string): Promise<void> {
+    if (held.epoch === LOCAL && trail.timer) {
+      this.#stored.dropTimer(trail.timer, trail.id);
+      reason = `the timer '${trail.timer}': ${reason}`;
+    }
     const log = this.log.about(trail);
     log.warn(`given up: ${reason}`);
     const dead = new DeadMessage(held.message, trail.id, reason, this.environment, this.clock.micros());

@@ -8,5 +8,6 @@ export { Log, type Level, type Line } from './log.js';
 export { CacheFull, CacheUnavailable } from './redis.js';
 export { BadPayload, PayloadGone, type PayloadReference } from './reference.js';
 export { NotConfirmed } from './sender.js';
+export type { State } from './state.js';
 export { StaticKanban, type StaticEntry } from './static.js';
 export type { Handler, Work } from './work.js';

@@ -51,6 +51,11 @@ export function firstId(millis: number): string {
   return `${time.slice(0, 8)}-${time.slice(8)}-7${randomUUID().slice(15)}`;
 }
 
+/** The time in a UUIDv7, in milliseconds since the epoch; undefined for any other id. */
+export function timeOf(id: string): number | undefined {
+  return UUID.test(id.toLowerCase()) && id[14] === '7' ? parseInt(id.slice(0, 8) + id.slice(9, 13), 16) : undefined;
+}
+
 /**
  * Id of an output, a UUIDv8: the same each time the same kanban is handled.
  *

@@ -27,6 +27,9 @@ export interface Held {
   readonly epoch: number;
 }
 
+/** In place of an epoch: this client has made the message, so it is in no queue and is never acknowledged. */
+export const LOCAL = -1;
+
 type Tag = Pick<Held, 'message' | 'epoch'>;
 
 /** Reads one queue, in order. Known copies are acknowledged without being handed out; a queue that is not there is waited for. */
@@ -83,6 +86,7 @@ export class Reader implements ChannelUser {
    */
   settle(held: Held, wasHandled: boolean, acknowledged?: () => void): void {
     if (!wasHandled) this.#givenUp--;
+    if (held.epoch === LOCAL) return;
     // Without a tag of this channel, a kanban may be under way while the consumer changes, and would lose its place.
     const isCurrent = this.isCurrent(held);
     const tags = this.#window.settled(held, held.id, wasHandled);
@@ -112,6 +116,11 @@ export class Reader implements ChannelUser {
     this.#window.release(held, held.id);
     if (!this.#closing && isCurrent) this.#channel?.close().catch(() => {});
     this.#noteActivity();
+  }
+
+  /** Whether the queue has been empty for so many milliseconds, as far as is known here. */
+  isQuiet(millis: number): boolean {
+    return this.#reading && this.#window.size === 0 && performance.now() - this.#lastActivity >= millis;
   }
 
   /** Resolves when the queue has been empty for so many milliseconds as far as is known here, or this is closed. */

@@ -1,10 +1,11 @@
 import { attach } from './attach.js';
 import { JSON_TYPE, decode, encode, complete } from './codec.js';
 import { environmentOf } from './environment.js';
-import type { Kanban, KanbanFields } from './kanban.js';
+import type { Json, Kanban, KanbanFields } from './kanban.js';
 import { Log, type Line } from './log.js';
 import { firstId } from './names.js';
 import { PayloadGone, received } from './reference.js';
+import { StoredState } from './stored.js';
 import { ATTEMPTS, reasonToGiveUp, workOf, type Handler } from './work.js';
 
 /** What a kanban comes with; each has a usual value. */
@@ -49,7 +50,51 @@ export interface Handed {
  *
  * @param body the fields of a kanban; or a body as a foreign sender sends it, with its content type
  */
-export async function hand(handler: Handler, body: KanbanFields | Foreign, circumstances: Circumstances = {}): Promise<Handed> {
+export function hand(handler: Handler, body: KanbanFields | Foreign, circumstances: Circumstances = {}): Promise<Handed> {
+  return call(handler, body, circumstances, new StoredState(), '');
+}
+
+/** A handler with its state and timers, on a clock that the test moves. What the handler throws reaches the test. */
+export class Simulation {
+  readonly #stored = new StoredState();
+  #now: number;
+
+  /** @param start by default midnight UTC of 1 January 2026, as in services.test.yml */
+  constructor(private readonly handler: Handler, start = new Date(Date.UTC(2026, 0, 1))) {
+    this.#now = start.getTime();
+  }
+
+  /** The time of the next kanban. */
+  get now(): Date {
+    return new Date(this.#now);
+  }
+
+  /** A copy of the state. */
+  get state(): Record<string, Json> {
+    return Object.fromEntries([...this.#stored.entries].map(([name, text]) => [name, JSON.parse(text) as Json]));
+  }
+
+  /** Calls the timers that are due, then the handler for this kanban. Resolves to all their outputs. */
+  async hand(kanban: KanbanFields): Promise<Kanban[]> {
+    return [...(await this.advance(0)), ...(await this.#step(kanban, firstId(this.#now), ''))];
+  }
+
+  /** Moves the clock on by so many milliseconds, and calls the timers on the way. Resolves to their outputs. */
+  async advance(millis: number): Promise<Kanban[]> {
+    this.#now += millis;
+    const outputs: Kanban[] = [];
+    for (let timer = this.#stored.due(this.#now); timer; timer = this.#stored.due(this.#now)) outputs.push(...(await this.#step({}, timer.id, timer.name)));
+    return outputs;
+  }
+
+  async #step(kanban: KanbanFields, id: string, timer: string): Promise<readonly Kanban[]> {
+    const handed = await call(this.handler, kanban, { id }, this.#stored, timer);
+    if ('failure' in handed) throw handed.failure;
+    return handed.outputs;
+  }
+}
+
+async function call(handler: Handler, body: KanbanFields | Foreign, circumstances: Circumstances, stored: StoredState, timer: string): Promise<Handed> {
   const { id = firstId(Date.now()), parents = [], sender = { service: '', number: 0 }, attempt = 1, repeated = false, service = 'test', number = 1 } = circumstances;
   const { flow = id, traceparent = '', scale, signal = new AbortController().signal } = circumstances;
   const environment = environmentOf({
@@ -64,11 +109,11 @@ export async function hand(handler: Handler, body: KanbanFields | Foreign, circu
   const sent = isForeign(body) ? Buffer.from(body.body) : encode(complete(body));
   const came = decode(isForeign(body) ? body.contentType : JSON_TYPE, sent);
   const kept = new Map<string, Uint8Array>();
-  const { work, finished } = workOf({
+  const { work, finished, changes } = workOf({
     kanban: { ...withPayloads(came.kanban), processNumber: number },
     body: sent,
     foreign: came.foreign,
-    trail: { id, flow, parents, sender, traceparent },
+    trail: { id, flow, parents, sender, traceparent, sent: Date.now() * 1000, timer },
     attempt,
     repeated,
     environment,
@@ -81,10 +126,12 @@ export async function hand(handler: Handler, body: KanbanFields | Foreign, circu
       throw new PayloadGone(`its payload '${name}' is gone: the test gives none of this name`);
     },
     newId,
+    entries: stored.entries,
   });
   try {
     await handler(work);
     const outputs = finished();
+    stored.commit(changes(timer !== '') ?? {});
     for (const { attachments = [] } of outputs) attachments.forEach(({ reference, data }) => kept.set(reference.key, data));
     return { outputs: outputs.map((output) => output.kanban), payloads: outputs.map((output) => payloadsOf(output.kanban)), lines, progress };
   } catch (failure) {

@@ -2,7 +2,7 @@ import type { MessageProperties, Options } from 'amqplib';
 import { JSON_TYPE } from './codec.js';
 import type { Environment } from './environment.js';
 import { KanbanRefused, type Kanban } from './kanban.js';
-import { derivedId, finishedKey, firstId } from './names.js';
+import { derivedId, finishedKey, firstId, timeOf } from './names.js';
 
 /** Where a kanban came from: what travels beside its body. Times are microseconds since the epoch. */
 export interface Trail {
@@ -17,6 +17,18 @@ export interface Trail {
   readonly traceparent: string;
   /** When the handler that made it began and ended. */
   readonly handled?: { readonly entered: number; readonly left: number };
+  /** Of a received one: when it was sent, or else when it came. */
+  readonly sent?: number;
+  /** Of a received one: the name of the timer whose call it is. */
+  readonly timer?: string;
+}
+
+/** The header that makes a message the call of a timer. */
+export const TIMER = 'aion-timer';
+
+/** A kanban's own time, in milliseconds since the epoch. */
+export function ownTime({ flow, sent = 0 }: Trail): number {
+  return timeOf(flow) ?? Math.floor(sent / 1000);
 }
 
 /** A header table as AMQP gives it. */
@@ -39,12 +51,15 @@ export function read(properties: MessageProperties, micros: number): Trail {
   const id = idOf(properties) ?? firstId(micros / 1000);
   const told = text(headers['aion-parent']);
   const parents = told === '' ? [] : told.split(',').map((parent) => parent.trim()).filter(Boolean);
+  const sent = headers['aion-sent'];
   return {
     id,
     flow: text(properties.correlationId) || id,
     parents: parents.slice(0, MAX_PARENTS),
     sender: { service: text(properties.appId), number: Number(headers['aion-number']) || 0 },
     traceparent: short(text(headers['traceparent'])),
+    sent: typeof sent === 'number' && sent > 0 ? sent : micros,
+    timer: text(headers[TIMER]),
   };
 }
 

@@ -14,6 +14,11 @@ export class KnownIds {
     return this.#ids.has(id);
   }
 
+  /** The oldest first. */
+  [Symbol.iterator](): Iterator<string> {
+    return this.#ids.values();
+  }
+
   /** Forgets the oldest where there are too many. */
   add(id: string): void {
     this.#ids.add(id);

@@ -2,11 +2,13 @@ import { attach, type Attachment, type OutputFields } from './attach.js';
 import { complete, encode } from './codec.js';
 import { Digits } from './digits.js';
 import type { Environment } from './environment.js';
+import type { JournalRecord } from './journal.js';
 import { GiveUp, KanbanRefused, type Kanban } from './kanban.js';
 import { describe, origin, type Log } from './log.js';
-import { traceparent } from './names.js';
+import { firstId, traceparent } from './names.js';
 import { received, type PayloadReference, type Received } from './reference.js';
-import { routingKey, type Trail } from './trail.js';
+import { StateChanges, checkedName, type State } from './state.js';
+import { ownTime, routingKey, type Trail } from './trail.js';
 
 /** Outputs of one kanban at most; they are held in memory until the handler has returned. */
 const MAX_OUTPUTS = 1_000;
@@ -14,6 +16,8 @@ const MAX_OUTPUTS = 1_000;
 export const ATTEMPTS = 5;
 /** Characters of a progress text at most: the board shows a line. */
 const MAX_TEXT = 200;
+/** A UUIDv7 has 48 bits for its milliseconds. */
+const END_OF_TIME = 2 ** 48;
 
 /** What a microservice does with a kanban. What it throws, or rejects with, is tried again in place; GiveUp gives up at once. */
 export type Handler = (work: Work) => void | Promise<void>;
@@ -44,6 +48,20 @@ export interface Work {
   readonly payloads: Readonly<Record<string, PayloadReference>>;
   /** Aborted when the instance is asked to stop; the handler then has 10 s to end. */
   readonly signal: AbortSignal;
+  /** The kanban's own time: when its flow began. In the call of a timer, the time that it was set to. */
+  readonly time: Date;
+  /** The name of the timer that this call is for, with an empty kanban. Empty for any other kanban. */
+  readonly timer: string;
+  /** This instance's values that survive a kill. They change together with the outputs, or not at all. */
+  readonly state: State;
+  /**
+   * Has the handler called once at this time, with `timer` set to the name. It replaces a timer of that name, and is stored with the state.
+   *
+   * @throws KanbanRefused for a time before 1970, and in the call of a timer for one that is not later
+   */
+  setTimer(name: string, time: Date): void;
+  /** Removes the timer of this name, if there is one. */
+  cancelTimer(name: string): void;
   /**
    * Adds an output: these fields, all others empty. It is sent when the handler has returned, its payloads just before that,
    * and the kanban acknowledged when RabbitMQ has confirmed it. Any number of times; never called, the kanban is finished
@@ -90,6 +108,8 @@ export interface Given {
   readonly read: (name: string, reference: PayloadReference) => Promise<Buffer>;
   /** A new UUIDv7. */
   readonly newId: () => string;
+  /** Of the stored state, as JSON. */
+  readonly entries: ReadonlyMap<string, string>;
 }
 
 /** A kanban in work. */
@@ -99,6 +119,12 @@ export interface InWork {
   readonly payloads: Received;
   /** Ends it, and gives its outputs: what comes later would be lost, and is an error. */
   readonly finished: () => readonly Output[];
+  /**
+   * The record of what the handler has changed; undefined if it has not used the state. Throws KanbanRefused.
+   *
+   * @param ofTimer the call is for a stored timer, which ends with it
+   */
+  readonly changes: (ofTimer: boolean) => JournalRecord | undefined;
 }
 
 /** The work made of what came. */
@@ -108,6 +134,12 @@ export function workOf(given: Given): InWork {
   const outputs: Output[] = [];
   let over = false;
   let digits: Digits | undefined;
+  let state: StateChanges | undefined;
+  const timer = trail.timer ?? '';
+  const used = () => {
+    if (over) throw new Error(`the state was used after the handler of kanban ${trail.id} had returned; await what uses it`);
+    return (state ??= new StateChanges(given.entries));
+  };
   const work: Work = {
     kanban,
     foreign,
@@ -120,6 +152,22 @@ export function workOf(given: Given): InWork {
     sender: trail.sender,
     get traceparent() {
       return traceparent(trail.id, trail.flow, trail.traceparent);
+    },
+    get time() {
+      return new Date(ownTime(trail));
+    },
+    timer,
+    get state() {
+      return used();
+    },
+    setTimer(name, time) {
+      const millis = Number(time);
+      if (!(millis >= 0 && millis < END_OF_TIME)) throw new KanbanRefused(`the time of the timer '${name}' must be a Date from 1970 to the year 9999`);
+      if (timer && millis <= ownTime(trail)) throw new KanbanRefused(`the call of a timer can only set later ones, but '${name}' is not later`);
+      used().timers.set(checkedName(name), firstId(millis));
+    },
+    cancelTimer(name) {
+      used().timers.set(checkedName(name), null);
     },
     log: given.log.about(trail),
     payloads: payloads.references,
@@ -142,7 +190,11 @@ export function workOf(given: Given): InWork {
     over = true;
     return outputs;
   };
-  return { work, payloads, finished };
+  const changes = (ofTimer: boolean) => {
+    if (!state && !ofTimer) return undefined;
+    return { state: state?.changes() ?? {}, timers: { ...(ofTimer && { [timer]: null }), ...Object.fromEntries(state?.timers ?? []) } };
+  };
+  return { work, payloads, finished, changes };
 }
 
 /** A kanban that this instance sends, as it will be sent. Throws KanbanRefused. @param newId a new UUIDv7 @param digits of the kanban it is made from */

@@ -7,6 +7,7 @@ import hashlib
 import os
 import signal
 from dataclasses import replace
+from datetime import timedelta
 from typing import Any
 
 import aion
@@ -22,7 +23,8 @@ class Scripted:
         self._client = client
 
     async def handle(self, work: aion.Work) -> None:
-        for act in work.kanban.metadata.get("script", [{"tell": {}}]):
+        script = work.state.get(work.timer, [{"state": {}}]) if work.timer else work.kanban.metadata.get("script", [{"tell": {}}])
+        for act in script:
             await self._act(work, act)
 
     async def _act(self, work: aion.Work, act: dict[str, Any]) -> None:
@@ -67,6 +69,26 @@ class Scripted:
             case {"forget": topic}:
                 for one in await self._client.static.list(topic):
                     await self._client.static.delete(topic, one.id)
+            case _:
+                state_act(work, act)
+
+
+def state_act(work: aion.Work, act: dict[str, Any]) -> None:
+    match act:
+        case {"set": name, "value": value, "times": times}:
+            work.state.update({f"{name}{i}": value for i in range(times)})
+        case {"set": name, "value": value}:
+            work.state[name] = value
+        case {"count": name}:
+            work.state[name] = work.state.get(name, 0) + 1
+        case {"unset": name}:
+            work.state.pop(name, None)
+        case {"timer": name, "in": seconds}:
+            work.set_timer(name, work.time + timedelta(seconds=seconds))
+        case {"cancel": name}:
+            work.cancel_timer(name)
+        case {"state": _}:
+            work.finish({"state": dict(work.state), "time": round(work.time.timestamp() * 1000), "timer": work.timer})
 
 
 def kanban_of(fields: dict[str, Any]) -> aion.Kanban:

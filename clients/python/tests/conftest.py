@@ -52,7 +52,8 @@ class Rabbit:
         self.channel.queue_bind("dead", "dead")
 
     def queue(self, name: str, single: bool = True) -> None:
-        arguments = {"x-queue-type": "quorum"} | ({"x-single-active-consumer": True} if single else {})
+        # As in AION: without a delivery limit, RabbitMQ 3.10 puts what comes again behind all others.
+        arguments = {"x-queue-type": "quorum", "x-delivery-limit": 1_000_000} | ({"x-single-active-consumer": True} if single else {})
         self.channel.queue_declare(name, durable=True, arguments=arguments)
 
     def put(self, kanban: Any, id: str | None = None, **properties: Any) -> None:

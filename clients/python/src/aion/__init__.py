@@ -7,9 +7,10 @@ from aion.environment import Environment
 from aion.kanban import Kanban
 from aion.log import JsonLines
 from aion.payloads import Payload, PayloadReference
+from aion.state import State
 from aion.static import Kept, StaticError
 from aion.sync import SyncClient
 from aion.work import GiveUp, Handler, PayloadGone, Work
 
 __all__ = ["AsyncCache", "Cache", "CacheError", "CacheFull", "CacheUnavailable", "Client", "Environment", "GiveUp", "Handler", "JsonLines",
-           "Kanban", "Kept", "Payload", "PayloadGone", "PayloadReference", "Refused", "StaticError", "SyncClient", "Work", "run"]
+           "Kanban", "Kept", "Payload", "PayloadGone", "PayloadReference", "Refused", "State", "StaticError", "SyncClient", "Work", "run"]

@@ -91,6 +91,17 @@ def encode(kanban: Kanban) -> bytes:
     return body
 
 
+def encode_value(name: str, value: object) -> str:
+    """The JSON form of an entry of the state. Raises Refused where a kanban could not hold it."""
+    try:
+        _Values(WRITTEN).check(value, 3, name)
+        text = _dump(value)
+        _limit_bytes(len(text), WRITTEN)
+    except BadKanban as bad:
+        raise Refused(f"the state's entry '{name}' must fit into a kanban: {bad}") from None
+    return text.decode()
+
+
 def from_fields(fields: Mapping[str, Any]) -> Kanban:
     """The kanban with these fields by their names in JSON; others are passed over, an absent one and None are empty.
 
@@ -234,11 +245,11 @@ class _Values:
             raise BadKanban(f"the metadata has more than {self._limits.values} values")
 
 
-def _dump(fields: dict[str, Any]) -> bytes:
+def _dump(value: object) -> bytes:
     try:
-        return _ENCODER.encode(fields).encode()
+        return _ENCODER.encode(value).encode()
     except UnicodeEncodeError:  # half of a pair of surrogates: only escaped is it UTF-8
-        return _ESCAPING.encode(fields).encode()
+        return _ESCAPING.encode(value).encode()
 
 
 def _plain(value: object) -> dict[str, Any]:

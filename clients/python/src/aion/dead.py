@@ -9,7 +9,7 @@ from pika import BasicProperties
 
 from aion import codec, ids
 from aion.environment import Environment
-from aion.headers import Long
+from aion.headers import Headers, Long
 from aion.kanban import Kanban
 from aion.sender import PERSISTENT
 
@@ -36,7 +36,7 @@ class DeadMessage:
         # RabbitMQ closes the channel of whoever names another user, and what waits for a person has no end of its own.
         self._came: dict[str, Any] = {
             **vars(came),
-            "headers": headers.as_they_came() if headers else {},
+            "headers": headers.as_they_came() if isinstance(headers, Headers) else headers or {},
             "user_id": None,
             "expiration": None,
             "delivery_mode": PERSISTENT,

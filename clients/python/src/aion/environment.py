@@ -50,6 +50,8 @@ class Environment:
     """Seconds that a payload which nobody frees is kept, 60 to 604,800."""
     in_memory: tuple[tuple[str, bool], ...] = ()
     """For each connection key, whether its kanban go in memory; empty where it neither sends nor receives in memory."""
+    trial: bool = False
+    """It runs in ``aionctl test``, ``try`` or ``replay``, where the clock calls no timers."""
 
     def __post_init__(self) -> None:
         if not self.queue:
@@ -96,7 +98,8 @@ class Environment:
             redis_port=_number(given, "REDIS_PORT", 6379, most=65_535),
             payload_in_cache=_number(given, "AION_PAYLOAD_IN_CACHE", MIB, least=0, most=16 * MIB),
             payload_keep=_number(given, "AION_PAYLOAD_KEEP", 86_400, least=60, most=604_800),
-            in_memory=_in_memory(given.get("AION_IN_MEMORY") or "{}"))
+            in_memory=_in_memory(given.get("AION_IN_MEMORY") or "{}"),
+            trial=bool(given.get("AION_TRIAL")))
 
 
 @functools.lru_cache(maxsize=8)  # each first kanban names it

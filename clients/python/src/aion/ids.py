@@ -17,6 +17,11 @@ def first_id(micros: int) -> str:
     return _text(bits)
 
 
+def time_of(id: str) -> int | None:
+    """The time in a UUIDv7, in milliseconds since the epoch; None for any other id."""
+    return int(id[:8] + id[9:13], 16) if _UUID.fullmatch(id.lower()) and id[14] == "7" else None
+
+
 def derived_id(parent: str, service: str, number: int, ordinal: int) -> str:
     """The id of an output, a UUIDv8: the same each time the same kanban is handled. ``ordinal`` counts from 0."""
     origin = f"{parent}\0{service}\0{number}\0{ordinal}".encode(errors="surrogatepass")

@@ -16,6 +16,8 @@ from aion.sender import Trail
 
 MAX_ID = 255  # bytes
 MAX_PARENTS = 16
+TIMER = "aion-timer"
+LOCAL = 0  # in place of a channel's number: this client has made the message
 
 
 @dataclass(slots=True, eq=False)
@@ -45,6 +47,17 @@ def unpack(here: Environment, now: int, redelivered: bool, channel: int, propert
     return Delivery(kanban, _trail(properties, now), foreign, redelivered, fault, properties, body, channel)
 
 
+def local(here: Environment, id: str, headers: dict[str, Any], repeated: bool, flow: str = "") -> Delivery:
+    """An empty kanban that is in no queue: the call of a timer, or the parent of stored outputs."""
+    properties = BasicProperties(content_type=codec.JSON, message_id=id, correlation_id=flow or id, app_id=here.service, headers=headers)
+    return unpack(here, 0, repeated, LOCAL, properties, b"{}")
+
+
+def is_tick(delivery: Delivery) -> bool:
+    """Whether it only says that its time has come, in a trial."""
+    return "aion-tick" in (delivery.properties.headers or ())
+
+
 def reread(here: Environment, delivery: Delivery) -> Kanban:
     """The kanban of a delivery that could be taken, as it came: without what a handler has changed in it."""
     return _read(here, delivery.properties, delivery.body).kanban
@@ -66,9 +79,11 @@ def _trail(properties: BasicProperties, now: int) -> Trail:
     headers = properties.headers or {}
     id = _usable(properties.message_id) or ids.first_id(now)
     told = headers.get("aion-parent")
+    sent = headers.get("aion-sent")
     parents = tuple(one.strip() for one in str(told).split(",") if one.strip()) if told else ()
     return Trail(id=id, flow=_usable(properties.correlation_id) or id, parents=parents[:MAX_PARENTS],
-                 service=_usable(properties.app_id), traceparent=_usable(str(headers.get("traceparent") or "")))
+                 service=_usable(properties.app_id), traceparent=_usable(str(headers.get("traceparent") or "")),
+                 sent=sent if isinstance(sent, int) and sent > 0 else now, timer=str(headers.get(TIMER) or ""))
 
 
 def _text(value: str | bytes | None) -> str:

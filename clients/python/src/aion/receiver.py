@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import logging
 from collections import deque
 from collections.abc import Callable, Sequence
@@ -11,10 +12,11 @@ from typing import Any
 from pika import BasicProperties
 
 from aion.codec import Refused
+from aion.durable import SLACK, TICK, DurableState
 from aion.environment import Environment
 from aion.freeing import Freeing
 from aion.handling import Calls, Failed
-from aion.incoming import Delivery, reread, unpack
+from aion.incoming import LOCAL, Delivery, is_tick, reread, unpack
 from aion.log import about
 from aion.marks import Marks
 from aion.outputs import PREFETCH as IN_MEMORY_PREFETCH, OutputSender
@@ -24,7 +26,7 @@ from aion.receipts import Progress, Receipts
 from aion.store import Store
 from aion.window import Acks, Arrival, ReceiveWindow, Tag
 from aion.wire import CLOSE_LIMIT, Channel, Lost, Pauses, Wire
-from aion.work import Handler, Work, trail_of
+from aion.work import Handler, Output, Work, trail_of
 
 FIRST_PREFETCH = 1  # a kanban that kills its receiver takes no innocent ones along
 PREFETCH = 64  # hides the way to RabbitMQ and back; more only has more come twice after a lost connection
@@ -47,6 +49,7 @@ class Receiver:
         self._now = now
         self._calls = Calls(handler, store.write)
         self._marks = Marks(here.data_path / ".in-hand")
+        self._state = DurableState(here)
         self._receipts = Receipts(here, outputs.sender, now)
         self._progress = Progress(here, outputs.sender)
         self._window = ReceiveWindow()
@@ -90,6 +93,7 @@ class Receiver:
             await self._wire.close()
             await self._parking.close()
             await self._freeing.close()
+            self._state.journal.sync()
         if working.done() and not working.cancelled():
             working.result()  # a fault of this client itself is told to whoever runs it
 
@@ -134,6 +138,7 @@ class Receiver:
         self._acks, self._raised, self._consumer = Acks(), False, ""
         self._channel = channel
         self._consumer = await channel.consume(self._here.queue, FIRST_PREFETCH, self._on_message)
+        self._last = asyncio.get_running_loop().time()
         self._wire.proven()
         await self._make_way()
 
@@ -167,26 +172,56 @@ class Receiver:
     async def _work_off(self) -> None:
         while not self._stopping.is_set():
             if not self._next:
-                self._wake.clear()
-                await self._wake.wait()
-                continue
-            if self._at_once > 1 and not self._next[0].repeated:  # the prefetch limits how many there are
+                await self._pass_time()
+            elif self._state.stored.knows(self._next[0].trail.id):
+                self._settle(self._next.popleft(), True)
+            elif self._state.pending and await self._catch_up(self._next[0].trail.time):
+                pass
+            elif self._here.trial and is_tick(self._next[0]):
+                await self._publish(self._next.popleft(), (), self._now(), self._now())
+            elif self._at_once > 1 and not self._next[0].repeated:  # the prefetch limits how many there are
                 self._keep(asyncio.create_task(self._handle(self._next.popleft())))
                 await asyncio.sleep(0)  # its call begins before that of the next one
-                continue
-            delivery = self._handled = self._next.popleft()
-            id = delivery.trail.id
-            try:
-                ended = self._marks.begin(id) if delivery.repeated else 0
-                if ended >= ATTEMPTS:
-                    self._give_up(delivery, f"the process of {self._here.instance} ended {ended} times "
-                                            "while it handled this kanban")
-                else:
-                    await self._handle(delivery)
-            finally:
-                self._handled = None
-                if delivery.repeated:
-                    self._marks.end(id)
+            else:
+                await self._handle_marked(self._next.popleft())
+
+    async def _pass_time(self) -> None:
+        """No kanban waits. If none has for a while, the clock says which timers are due."""
+        self._wake.clear()
+        if not self._state.pending or self._here.trial:
+            await self._wake.wait()
+            return
+        reading = self._channel is not None and self._consumer
+        quiet = reading and not len(self._window) and asyncio.get_running_loop().time() - self._last >= SLACK
+        if not (quiet and await self._catch_up(self._now() // 1000 - int(SLACK * 1000))):
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(TICK):
+                    await self._wake.wait()
+
+    async def _catch_up(self, until: int) -> bool:
+        """Sends stored outputs, or else calls one timer that is due by then. False if there is neither."""
+        if self._state.unsent:
+            await self._publish(*self._state.unsent.popleft())
+        elif call := self._state.due(until):
+            await self._handle_marked(call)
+        else:
+            return False
+        await asyncio.sleep(0)  # many timers must not keep the event loop from its connections
+        return True
+
+    async def _handle_marked(self, delivery: Delivery) -> None:
+        self._handled = delivery
+        id = delivery.trail.id
+        try:
+            ended = self._marks.begin(id) if delivery.repeated else 0
+            if ended >= ATTEMPTS:
+                self._give_up(delivery, f"the process of {self._here.instance} ended {ended} times while it handled this kanban")
+            else:
+                await self._handle(delivery)
+        finally:
+            self._handled = None
+            if delivery.repeated:
+                self._marks.end(id)
 
     async def _handle(self, delivery: Delivery) -> None:
         pauses = Pauses()
@@ -196,10 +231,13 @@ class Receiver:
             if attempt > 1:
                 delivery.kanban = reread(self._here, delivery)
             work = Work(delivery.kanban, delivery.trail, attempt, delivery.repeated, delivery.foreign, self._here,
-                        about(delivery.trail.id, delivery.trail.flow), self._progress.teller(delivery.trail), self._store.read)
+                        about(delivery.trail.id, delivery.trail.flow), self._progress.teller(delivery.trail), self._store.read,
+                        _entries=self._state.stored.entries if self._at_once == 1 else None)
             entered = self._now()
             try:
                 await self._calls.call(work)
+                left = self._now()
+                self._state.commit(delivery, work, entered, left)
             except Failed as failure:
                 if self._stopping.is_set():
                     break
@@ -212,7 +250,7 @@ class Receiver:
                                  self._here.instance, attempt, ATTEMPTS, pause * 1000, failure)
                 await self._stopped_within(pause)
             else:
-                await self._publish(delivery, work, entered, self._now())
+                await self._publish(delivery, work.outputs, entered, left)
                 return
         self._window.release(delivery, delivery.trail.id)
         self._settled.set()
@@ -224,14 +262,14 @@ class Receiver:
         except TimeoutError:
             pass
 
-    async def _publish(self, delivery: Delivery, work: Work, entered: int, left: int) -> None:
+    async def _publish(self, delivery: Delivery, outputs: Sequence[Output], entered: int, left: int) -> None:
         if MEMBER in delivery.kanban.metadata:
-            delivery.freed = to_free(delivery.kanban, (output.kanban for output in work.outputs))
-        if not work.outputs:
+            delivery.freed = to_free(delivery.kanban, (output.kanban for output in outputs))
+        if not outputs:
             trail = trail_of(delivery.trail, self._here, 0, entered, left)
-            self._receipts.add(trail, lambda: self._settle(delivery, True))
+            self._receipts.add(trail, lambda: self._sent(delivery))
             return
-        unconfirmed = 2 * len(work.outputs)  # by its queues, and by the log
+        unconfirmed = 2 * len(outputs)  # by its queues, and by the log
         failure: BaseException | None = None
 
         def confirmed(future: asyncio.Future[None]) -> None:
@@ -239,11 +277,12 @@ class Receiver:
             unconfirmed -= 1
             failure = failure or future.exception()
             if unconfirmed == 0 and failure is None:
-                self._settle(delivery, True)
+                self._sent(delivery)
             elif unconfirmed == 0 and isinstance(failure, Refused):
+                self._state.stored.sent(delivery.trail.id)
                 self._give_up(delivery, f"its output was refused: {failure}")
 
-        for ordinal, output in enumerate(work.outputs):
+        for ordinal, output in enumerate(outputs):
             trail = trail_of(delivery.trail, self._here, ordinal, entered, left)
             # Redelivered kanban come one at a time, and ``at_once`` is a small prefetch: their batch would wait in vain.
             hurry = delivery.repeated or self._at_once > 1
@@ -252,7 +291,14 @@ class Receiver:
 
     # The end of a kanban.
 
+    def _sent(self, delivery: Delivery) -> None:
+        self._state.stored.sent(delivery.trail.id)
+        self._settle(delivery, True)
+
     def _give_up(self, delivery: Delivery, reason: str) -> None:
+        if delivery.channel == LOCAL and delivery.trail.timer:
+            self._state.stored.drop_timer(delivery.trail.timer, delivery.trail.id)
+            reason = f"the timer '{delivery.trail.timer}': {reason}"
         about(delivery.trail.id, delivery.trail.flow).warning("given up: %s", reason)
         self._window.give_up(delivery)
         self._keep(asyncio.create_task(self._park(delivery, reason)))
@@ -273,6 +319,9 @@ class Receiver:
             await self._raise_prefetch([], ())
 
     def _settle(self, delivery: Delivery, handled: bool) -> None:
+        if delivery.channel == LOCAL:
+            self._window.release(delivery, delivery.trail.id)
+            return
         self._last = asyncio.get_running_loop().time()
         tags = self._window.settled(delivery, delivery.trail.id, handled)
         channel = self._channel

@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 
 from pika import BasicProperties
 
+from aion import ids
 from aion.codec import Refused
 from aion.headers import Long
 from aion.unconfirmed import IN_FLIGHT, UnconfirmedMessages
@@ -40,6 +41,16 @@ class Trail(NamedTuple):
     left: int = 0
     traceparent: str = ""
     content_type: str = JSON
+    sent: int = 0
+    """Of a received one: when it was sent, or else when it came, in microseconds since the epoch."""
+    timer: str = ""
+    """Of a received one: the name of the timer whose call it is."""
+
+    @property
+    def time(self) -> int:
+        """Its own time, in milliseconds since the epoch."""
+        began = ids.time_of(self.flow)
+        return self.sent // 1000 if began is None else began
 
 
 @dataclass(slots=True, eq=False)

@@ -3,21 +3,27 @@
 from __future__ import annotations
 
 import asyncio
+import json
 import logging
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from aion import ids
+from aion.codec import Refused
 from aion.environment import Environment
 from aion.handling import Calls, Failed
 from aion.kanban import Kanban
 from aion.log import about
 from aion.payloads import Payload, PayloadReference, received, with_references
 from aion.sender import Trail
-from aion.work import Handler, Output, Work
+from aion.state import EPOCH, MILLISECOND, to_millis
+from aion.stored import StoredState
+from aion.work import Handler, Output, Work, changes_of
 
 NOWHERE = Environment(url="amqp://nowhere", service="test")
+START = datetime(2026, 1, 1, tzinfo=UTC)  # as in services.test.yml
 
 
 @dataclass(slots=True)
@@ -51,20 +57,68 @@ async def hand_over(handler: Handler, kanban: Kanban | Mapping[str, Any] | None 
 
     ``payloads``: what the kanban has. A reference in its metadata to any other is one to a payload that is gone.
     """
+    id = id or ids.first_id(to_millis(START) * 1000)
+    trail = Trail(id=id, flow=flow or id, parents=tuple(parents), service=sender, traceparent=traceparent, sent=to_millis(START) * 1000)
+    return await _call(handler, kanban, here, trail, StoredState(), payloads, attempt, repeated, foreign)
+
+
+class Simulation:
+    """A handler with its state and timers, on a clock that the test moves. What the handler raises reaches the test.
+
+    ``run = Simulation(handle); run.hand({"bar": 240}); [row] = run.advance(timedelta(seconds=10))``
+    """
+
+    def __init__(self, handler: Handler, start: datetime = START, here: Environment = NOWHERE) -> None:
+        self._handler = handler
+        self._here = here
+        self._now = to_millis(start)
+        self._stored = StoredState()
+
+    @property
+    def now(self) -> datetime:
+        """The time of the next kanban."""
+        return EPOCH + self._now * MILLISECOND
+
+    @property
+    def state(self) -> dict[str, Any]:
+        """A copy of the state."""
+        return {name: json.loads(text) for name, text in self._stored.entries.items()}
+
+    def hand(self, kanban: Kanban | Mapping[str, Any] | None = None, payloads: Mapping[str, bytes] | None = None) -> list[Kanban]:
+        """Calls the timers that are due, then the handler for this kanban or metadata. Returns all their outputs."""
+        return self.advance(timedelta()) + self._step(kanban, ids.first_id(self._now * 1000), "", payloads)
+
+    def advance(self, by: timedelta) -> list[Kanban]:
+        """Moves the clock on, and calls the timers on the way. Returns their outputs."""
+        self._now += by // MILLISECOND
+        outputs = []
+        while timer := self._stored.due(self._now):
+            outputs += self._step(None, timer.id, timer.name, None)
+        return outputs
+
+    def _step(self, kanban: Kanban | Mapping[str, Any] | None, id: str, timer: str, payloads: Mapping[str, bytes] | None) -> list[Kanban]:
+        outcome = asyncio.run(_call(self._handler, kanban, self._here, Trail(id=id, flow=id, timer=timer), self._stored, payloads))
+        if outcome.failure is not None:
+            raise outcome.failure
+        return outcome.outputs
+
+
+async def _call(handler: Handler, kanban: Kanban | Mapping[str, Any] | None, here: Environment, trail: Trail, stored: StoredState,
+                payloads: Mapping[str, bytes] | None, attempt: int = 1, repeated: bool = False, foreign: bool = False) -> Outcome:
     outcome, memory = Outcome(), _Memory()
     given = kanban if isinstance(kanban, Kanban) else Kanban(metadata=dict(kanban or {}))
     if payloads:
         given = replace(given, metadata=with_references(given.metadata, {name: memory.add(data) for name, data in payloads.items()}))
     given = replace(given, process_number=here.number, next_device_name=here.device or given.next_device_name)
-    id = id or ids.first_id(0)
-    trail = Trail(id=id, flow=flow or id, parents=tuple(parents), service=sender, traceparent=traceparent)
-    work = Work(given, trail, attempt, repeated, foreign, here, about(id, flow or id, _Collector(outcome.log)),
-                lambda done, text: outcome.progress.append((done, text)), memory.read)
+    work = Work(given, trail, attempt, repeated, foreign, here, about(trail.id, trail.flow, _Collector(outcome.log)),
+                lambda done, text: outcome.progress.append((done, text)), memory.read, _entries=stored.entries)
     try:
         await Calls(handler, list).call(work)
+        stored.commit(changes_of(work, bool(trail.timer)) or {})
         outcome.outputs = [output.kanban for output in work.outputs]
         outcome.payloads = [memory.payloads_of(output) for output in work.outputs]
-    except Failed as failed:
+    except (Failed, Refused) as failure:
+        failed = failure if isinstance(failure, Failed) else Failed(failure)
         outcome.failure = failed.cause
         outcome.given_up = failed.given_up(1, 2)
     return outcome

@@ -7,6 +7,7 @@ import functools
 import json
 from collections.abc import Awaitable, Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
+from datetime import datetime
 from typing import Any, NamedTuple
 
 from aion import ids, log
@@ -15,6 +16,7 @@ from aion.environment import Environment, escape
 from aion.kanban import DEFAULT_KEY, Kanban
 from aion.payloads import Given, Payload, PayloadError, PayloadReference, attach, received, with_references
 from aion.sender import Trail
+from aion.state import EPOCH, MILLISECOND, State, checked_name, to_millis
 
 MAX_OUTPUTS = 1_000  # of one kanban: a handler that finishes in a loop without end is told so
 MAX_ROUTING_KEY = 255  # bytes, AMQP's limit
@@ -131,6 +133,10 @@ class Work:
     """Whether any of it has payloads that are to be written."""
     over: bool = False
     """The handler has returned: what it finishes from now on would not be sent."""
+    _entries: Mapping[str, str] | None = field(default_factory=dict)
+    """The stored ones; None where several handlers run at once."""
+    _state: State | None = None
+    _timers: dict[str, str | None] | None = None
 
     @property
     def id(self) -> str:
@@ -151,6 +157,46 @@ class Work:
     def sender(self) -> str:
         """The microservice that sent it; empty if a foreign sender did not say."""
         return self.trail.service
+
+    @property
+    def time(self) -> datetime:
+        """The kanban's own time, in UTC: when its flow began. In the call of a timer, the time that it was set to."""
+        return EPOCH + self.trail.time * MILLISECOND
+
+    @property
+    def timer(self) -> str:
+        """The name of the timer that this call is for, with an empty kanban. Empty for any other kanban."""
+        return self.trail.timer
+
+    @property
+    def state(self) -> State:
+        """This instance's values that survive a kill. They change together with the outputs, or not at all."""
+        if self.over:
+            raise RuntimeError(f"the state was used after the handler of kanban {self.id} had returned; wait for what uses it")
+        if self._entries is None:
+            raise Refused("state and timers need one kanban at a time; remove at_once")
+        if self._state is None:
+            self._state = State(self._entries)
+        return self._state
+
+    def set_timer(self, name: str, time: datetime) -> None:
+        """Has the handler called once at this time, with ``timer`` set to the name. Replaces a timer of that name.
+
+        It is stored with the state. Raises Refused for a time without a zone, and in a timer's call for one that is not later.
+        """
+        millis = to_millis(time)
+        if self.timer and millis <= self.trail.time:
+            raise Refused(f"the call of a timer can only set later ones, but '{name}' is not later")
+        self._change_timer(name, ids.first_id(millis * 1000))
+
+    def cancel_timer(self, name: str) -> None:
+        """Removes the timer of this name, if there is one."""
+        self._change_timer(name, None)
+
+    def _change_timer(self, name: str, id: str | None) -> None:
+        _ = self.state
+        self._timers = self._timers or {}
+        self._timers[checked_name(name)] = id
 
     @property
     def traceparent(self) -> str:
@@ -209,6 +255,17 @@ class Work:
         """
         # It is only shown: what is out of bounds, or no number, is no reason to fail.
         self._tell(min(float(done), 1.0) if done >= 0 else 0.0, text[:MAX_PROGRESS_TEXT])
+
+
+def changes_of(work: Work, of_timer: bool) -> dict[str, Any] | None:
+    """The record of what a handler has changed; None if it has not used the state. Raises Refused.
+
+    ``of_timer``: the call is for a stored timer, which ends with it.
+    """
+    if work._state is None and not of_timer:
+        return None
+    timers = ({work.timer: None} if of_timer else {}) | (work._timers or {})
+    return {"state": {} if work._state is None else work._state._changes(), "timers": timers}
 
 
 Handler = Callable[[Work], Awaitable[None] | None]

@@ -137,7 +137,7 @@ class ArchitectureTest {
     /** The way of a kanban reads from top to bottom: see docs/internals/architecture.md. */
     @Test
     void messagingDependsInOneDirectionOnly() {
-        List<String> layers = Stream.of("", ".connection", ".message", ".sending", ".receiving", ".handling")
+        List<String> layers = Stream.of("", ".connection", ".message", ".state", ".sending", ".receiving", ".handling")
                 .map(name -> "io.aion.messaging" + name)
                 .toList();
         for (int i = 0; i < layers.size(); i++) {

@@ -63,6 +63,11 @@ final class KanbanJsonReader {
         }
     }
 
+    /** Reads the value at which the parser is. */
+    static @Nullable Object value(JsonParser in) {
+        return new KanbanJsonReader(in, KanbanLimits.GRPC).value();
+    }
+
     private KanbanCodec.Decoded document() {
         JsonToken first = in.nextToken();
         if (first == null) {

@@ -41,6 +41,11 @@ final class KanbanJsonWriter {
         new KanbanJsonWriter(out, KanbanLimits.GRPC).value(key, value, 1);
     }
 
+    /** The same within these limits, at the depth that it has in a kanban. */
+    static void value(JsonGenerator out, String key, @Nullable Object value, KanbanLimits limits) {
+        new KanbanJsonWriter(out, limits).value(key, value, 2);
+    }
+
     private void kanban(Kanban kanban) {
         out.writeStartObject();
         name("startAt", kanban.startAt());

@@ -35,7 +35,8 @@ public record KanbanLimits(int maxBytes, int maxDepth, int maxFiles, int maxValu
         }
     }
 
-    void checkBytes(long bytes) {
+    /** Throws {@link BadKanban} for a body of more bytes than allowed. */
+    public void checkBytes(long bytes) {
         if (bytes > maxBytes) {
             throw new BadKanban("the kanban has " + bytes + " bytes, the limit is " + maxBytes
                     + "; put the data in a file and name it in fileList");

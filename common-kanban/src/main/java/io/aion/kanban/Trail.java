@@ -1,5 +1,7 @@
 package io.aion.kanban;
 
+import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -41,6 +43,11 @@ public record Trail(
     /** The trail of a first kanban: a new flow, no parent. */
     public static Trail first(String id, String service, int number, long sent) {
         return new Trail(id, id, List.of(), service, number, sent, 0, 0, "");
+    }
+
+    /** The kanban's own time: when its flow began, or else when it was sent, or else now. */
+    public Instant time(Clock clock) {
+        return Instant.ofEpochMilli(KanbanId.time(flow).orElseGet(() -> sent > 0 ? sent / 1000 : clock.millis()));
     }
 
     /** The same trail, handed to RabbitMQ at this time. */

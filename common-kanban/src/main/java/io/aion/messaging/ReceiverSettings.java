@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param longestPause the end of that growth
  * @param maxOutputs of one kanban; held in memory until the handler has returned
  * @param marks folder in which is noted which kanban is in the handler, if it was there before: so that one whose handling
- *     ends the process each time is given up too. Null leaves that to whoever starts the process
+ *     ends the process each time is given up too. The handler's state is in {@code .state} beside it. With null, whoever starts
+ *     the process counts its ends, and the handler has no state
  * @param reader how the queue is read
  */
 public record ReceiverSettings(

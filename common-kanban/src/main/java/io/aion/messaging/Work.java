@@ -6,6 +6,8 @@ import io.aion.cache.PayloadGone;
 import io.aion.cache.PayloadReference;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
+import java.time.Clock;
+import java.time.Instant;
 import java.util.Map;
 
 /** A kanban to be handled, and where its outputs go. For the thread that handles it. */
@@ -25,6 +27,36 @@ public interface Work {
 
     /** Which attempt this is, from 1. */
     int attempt();
+
+    /** The kanban's own time: when its flow began. In the call of a timer, the time that it was set to. */
+    default Instant time() {
+        return trail().time(Clock.systemUTC());
+    }
+
+    /** The name of the timer that this call is for, with an empty kanban. Empty for any other kanban. */
+    default String timer() {
+        return "";
+    }
+
+    /** This instance's values that survive a kill. They change together with the outputs, or not at all. */
+    default State state() {
+        throw new UnsupportedOperationException("this Work has no state; in a test, use Simulation");
+    }
+
+    /**
+     * Has the handler called once at this time, with {@link #timer()} set to the name. It replaces a timer of that name, and is stored
+     * with the state.
+     *
+     * @throws KanbanRefused for a time before 1970, and in the call of a timer for one that is not later
+     */
+    default void setTimer(String name, Instant time) {
+        throw new UnsupportedOperationException("this Work has no timers; in a test, use Simulation");
+    }
+
+    /** Removes the timer of this name, if there is one. */
+    default void cancelTimer(String name) {
+        throw new UnsupportedOperationException("this Work has no timers; in a test, use Simulation");
+    }
 
     /**
      * Tells how far this kanban is, for the board: at most twice a second, what is told in between is passed over. Nothing

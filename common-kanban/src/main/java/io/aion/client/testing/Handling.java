@@ -15,9 +15,13 @@ import io.aion.messaging.Handler;
 import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.Progress;
 import io.aion.messaging.ReceiverSettings;
+import io.aion.messaging.State;
 import io.aion.messaging.Work;
 import io.aion.messaging.handling.KanbanOutputs;
+import io.aion.messaging.state.StateChanges;
+import io.aion.messaging.state.StoredState;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -98,9 +102,14 @@ public record Handling(
 
         /** Calls the handler once. */
         public Handling by(Handler handler) {
-            Tried work = new Tried(this);
+            return by(handler, new StoredState(null), KanbanId.first(Clock.systemUTC()), "");
+        }
+
+        Handling by(Handler handler, StoredState stored, String id, String timer) {
+            Tried work = new Tried(this, stored, id, timer);
             try {
                 handler.handle(work);
+                stored.commit(work.changes.record(!timer.isEmpty()));
                 return new Handling(work.outputs, work.attached, work.progress, null, null);
             } catch (GiveUp | PayloadGone e) {
                 return failed(work, e.getMessage(), null);
@@ -123,14 +132,19 @@ public record Handling(
         private final Given given;
         private final KanbanOutputs checks;
         private final Kanban kanban;
-        private final Trail trail = Trail.first(KanbanId.first(Clock.systemUTC()), "test", 1, 0);
+        private final Trail trail;
+        private final String timer;
+        private final StateChanges changes;
         private final List<Kanban> outputs = new ArrayList<>();
         private final List<Map<String, Payload>> attached = new ArrayList<>();
         private final List<Progress> progress = new ArrayList<>();
         private volatile boolean over;
 
-        private Tried(Given given) {
+        private Tried(Given given, StoredState stored, String id, String timer) {
             this.given = given;
+            this.timer = timer;
+            trail = Trail.first(id, "test", 1, 0);
+            changes = new StateChanges(stored.entries(), timer, trail.time(Clock.systemUTC()));
             checks = new KanbanOutputs(
                     ReceiverSettings.of("test", given.number()).withScale(given.scale()));
             Kanban numbered = given.kanban().withProcessNumber(given.number());
@@ -172,6 +186,26 @@ public record Handling(
         @Override
         public int attempt() {
             return given.attempt();
+        }
+
+        @Override
+        public String timer() {
+            return timer;
+        }
+
+        @Override
+        public State state() {
+            return changes;
+        }
+
+        @Override
+        public void setTimer(String name, Instant time) {
+            changes.setTimer(name, time);
+        }
+
+        @Override
+        public void cancelTimer(String name) {
+            changes.cancelTimer(name);
         }
 
         @Override

@@ -8,14 +8,20 @@ import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
 import io.aion.messaging.KanbanRefused;
+import io.aion.messaging.State;
 import io.aion.messaging.Work;
 import io.aion.messaging.message.Target;
+import io.aion.messaging.message.TrailHeaders;
 import io.aion.messaging.receiving.Delivery;
 import io.aion.messaging.sending.KanbanSender;
+import io.aion.messaging.state.JournalRecord;
+import io.aion.messaging.state.StateChanges;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.ListIterator;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One call of the handler. It keeps the outputs until the handler returns, so a failed attempt sends none. */
@@ -40,12 +46,15 @@ final class HandlerAttempt implements Work {
     private final int maxOutputs;
     private final ProgressSender progress;
     private final Payloads payloads;
+    private final Supplier<Map<String, String>> entries;
     /** Whether the received kanban has payloads. Few do. */
     private final boolean received;
 
     private final List<Output> finished = new ArrayList<>(1);
     /** The handler has returned, so further outputs would never be sent. */
     private volatile boolean over;
+    /** Null until the handler uses the state. */
+    private @Nullable StateChanges changes;
 
     HandlerAttempt(
             Delivery delivery,
@@ -54,7 +63,8 @@ final class HandlerAttempt implements Work {
             KanbanSender sender,
             int maxOutputs,
             ProgressSender progress,
-            Payloads payloads) {
+            Payloads payloads,
+            Supplier<Map<String, String>> entries) {
         this.delivery = delivery;
         this.attempt = attempt;
         this.outputs = outputs;
@@ -62,6 +72,7 @@ final class HandlerAttempt implements Work {
         this.maxOutputs = maxOutputs;
         this.progress = progress;
         this.payloads = payloads;
+        this.entries = entries;
         received = Payloads.handedOn(delivery.kanban()) != null;
     }
 
@@ -88,6 +99,51 @@ final class HandlerAttempt implements Work {
     @Override
     public int attempt() {
         return attempt;
+    }
+
+    @Override
+    public String timer() {
+        return TrailHeaders.text(delivery.properties(), TrailHeaders.TIMER);
+    }
+
+    @Override
+    public State state() {
+        return usedState();
+    }
+
+    @Override
+    public void setTimer(String name, Instant time) {
+        usedState().setTimer(name, time);
+    }
+
+    @Override
+    public void cancelTimer(String name) {
+        usedState().cancelTimer(name);
+    }
+
+    private StateChanges usedState() {
+        if (over) {
+            throw new IllegalStateException("the state was used after the handler of kanban " + trail().id()
+                    + " had returned; wait for what uses it");
+        }
+        return changes();
+    }
+
+    private StateChanges changes() {
+        if (changes == null) {
+            changes = new StateChanges(entries.get(), timer(), time());
+        }
+        return changes;
+    }
+
+    /**
+     * What the handler has changed; null if it has not used the state.
+     *
+     * @param ofTimer the call is for a stored timer, which ends with it
+     */
+    @Nullable
+    JournalRecord changes(boolean ofTimer) {
+        return changes == null && !ofTimer ? null : changes().record(ofTimer);
     }
 
     @Override

@@ -22,6 +22,7 @@ import io.aion.messaging.sending.OutputSender;
 import io.aion.topology.Names;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +30,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +48,10 @@ public final class KanbanReceiver implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(KanbanReceiver.class);
     private static final Duration AFTER_INTERRUPT = Duration.ofSeconds(2);
+    /** The clock calls a timer so much later, for a kanban that is still on its way. */
+    private static final Duration SLACK = Duration.ofSeconds(1);
+    /** Between two looks at the clock. */
+    private static final long TICK_MILLIS = 200;
 
     private final OutputSender sender;
     private final ReceiverSettings settings;
@@ -61,7 +68,9 @@ public final class KanbanReceiver implements AutoCloseable {
     private final ReceiptSender receipts;
     private final ProgressSender progress;
     private final CrashMarks marks;
+    private final DurableState state;
     private final KanbanReader reader;
+    private boolean watchingClock;
     private volatile boolean interrupted;
 
     private KanbanReceiver(
@@ -82,8 +91,16 @@ public final class KanbanReceiver implements AutoCloseable {
         this.receipts = new ReceiptSender(sender.sender(), settings, receipts);
         progress = new ProgressSender(sender.sender(), settings);
         marks = new CrashMarks(settings.marks());
-        // Dead kanban get their own sender: a full queue "dead" must not block the outputs.
-        reader = KanbanReader.open(connection, null, queue, settings.reader(), this::received, clock);
+        state = new DurableState(settings);
+        // The first kanban may need the reader before it is assigned.
+        handling.lock();
+        try {
+            // Dead kanban get their own sender: a full queue "dead" must not block the outputs.
+            reader = KanbanReader.open(connection, null, queue, settings.reader(), this::received, clock);
+            watchClock();
+        } finally {
+            handling.unlock();
+        }
     }
 
     /**
@@ -153,37 +170,83 @@ public final class KanbanReceiver implements AutoCloseable {
             // If the process is killed from now on, the stop is the cause, not this kanban.
             marks.end(current.trail().id());
         }
+        long begun = System.nanoTime();
         reader.close();
+        // The reader does not know the call of a timer.
+        awaitEnd(settings.reader().stopWait().minusNanos(System.nanoTime() - begun));
         Thread late = busy.get();
         if (late != null) {
             interrupted = true;
             late.interrupt();
-            awaitEnd();
+            if (!awaitEnd(AFTER_INTERRUPT)) {
+                LOG.warn("the handler of {} goes on although it was interrupted; its kanban comes again", name());
+            }
         }
+        state.sync();
     }
 
-    private void awaitEnd() {
+    private boolean awaitEnd(Duration limit) {
         try {
-            if (handling.tryLock(AFTER_INTERRUPT.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (handling.tryLock(limit.toMillis(), TimeUnit.MILLISECONDS)) {
                 handling.unlock();
-            } else {
-                LOG.warn("the handler of {} goes on although it was interrupted; its kanban comes again", name());
+                return true;
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        return false;
     }
 
     private void received(QueueDelivery kanban) {
+        exclusively(() -> {
+            if (state.knows(kanban)) {
+                kanban.handled();
+                return;
+            }
+            if (state.isPending()) {
+                catchUp(kanban.trail().time(clock), () -> true);
+            }
+            if (state.isTick(kanban)) {
+                publish(kanban, List.of(), Micros.now(clock), Micros.now(clock));
+            } else {
+                handleMarked(kanban);
+            }
+            watchClock();
+        });
+    }
+
+    /** Lets the clock call timers from now on, if there are any. */
+    private void watchClock() {
+        if (!watchingClock && state.needsClock()) {
+            watchingClock = true;
+            Thread.ofPlatform().daemon().name("timers-" + name()).start(() -> {
+                while (!isStopping()) {
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS));
+                    exclusively(() -> catchUp(clock.instant().minus(SLACK), () -> reader.isIdle(SLACK)));
+                }
+            });
+        }
+    }
+
+    /** Sends stored outputs, and calls the timers that are due by then. */
+    private void catchUp(Instant until, BooleanSupplier allowed) {
+        while (!isStopping() && allowed.getAsBoolean()) {
+            if (state.nextResend(reader).orElse(null) instanceof DurableState.Resend resend) {
+                publish(resend.parent(), resend.outputs(), resend.entered(), resend.left());
+            } else if (state.due(reader, until.toEpochMilli()).orElse(null) instanceof QueueDelivery call) {
+                handleMarked(call);
+            } else {
+                return;
+            }
+        }
+    }
+
+    private void exclusively(Runnable work) {
         // After a reconnect, the next kanban may come on another thread while the handler still runs.
         handling.lock();
         busy.set(Thread.currentThread());
         try {
-            if (kanban.repeated()) {
-                handleRepeated(kanban);
-            } else {
-                handle(kanban);
-            }
+            work.run();
         } finally {
             busy.set(null);
             handling.unlock();
@@ -192,13 +255,18 @@ public final class KanbanReceiver implements AutoCloseable {
         }
     }
 
-    private void handleRepeated(QueueDelivery kanban) {
+    private void handleMarked(QueueDelivery kanban) {
+        if (!kanban.repeated()) {
+            handle(kanban);
+            return;
+        }
         String id = kanban.trail().id();
         int ended = marks.begin(id);
         repeatedInHandler.set(kanban);
         try {
             if (ended >= settings.attempts()) {
-                kanban.park("the process of " + name() + " ended " + ended + " times while it handled this kanban");
+                state.giveUp(
+                        kanban, "the process of " + name() + " ended " + ended + " times while it handled this kanban");
             } else {
                 handle(kanban);
             }
@@ -212,7 +280,14 @@ public final class KanbanReceiver implements AutoCloseable {
         Backoff backoff = new Backoff(settings.firstPause(), settings.longestPause(), 2);
         for (int attempt = 1; !isStopping(); attempt++) {
             HandlerAttempt work = new HandlerAttempt(
-                    kanban, attempt, outputs, sender.sender(), settings.maxOutputs(), progress, payloads);
+                    kanban,
+                    attempt,
+                    outputs,
+                    sender.sender(),
+                    settings.maxOutputs(),
+                    progress,
+                    payloads,
+                    state::entries);
             long entered = Micros.now(clock);
             try {
                 handler.handle(work);
@@ -221,6 +296,7 @@ public final class KanbanReceiver implements AutoCloseable {
                     boolean unused = Thread.interrupted();
                     long left = Micros.now(clock);
                     work.writePayloads();
+                    state.commit(kanban, work, entered, left);
                     freeWhenAcknowledged(kanban, work.toFree());
                     publish(kanban, work.finished(), entered, left);
                     return;
@@ -271,12 +347,15 @@ public final class KanbanReceiver implements AutoCloseable {
         }
     }
 
-    private static void confirmed(QueueDelivery kanban, @Nullable Throwable failure) {
+    private void confirmed(QueueDelivery kanban, @Nullable Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         switch (cause) {
             case null -> kanban.handled();
-            case KanbanRefused refused -> kanban.park("its output was refused: " + refused.getMessage());
+            case KanbanRefused refused -> {
+                state.sent(kanban);
+                kanban.park("its output was refused: " + refused.getMessage());
+            }
             default -> kanban.giveBack();
         }
     }
@@ -284,16 +363,16 @@ public final class KanbanReceiver implements AutoCloseable {
     /** Pauses and returns true if the handler gets another attempt. Otherwise gives the kanban up. */
     private boolean mayTryAgain(QueueDelivery kanban, int attempt, Throwable failure, Duration pause) {
         if (failure instanceof GiveUp || failure instanceof PayloadGone) {
-            kanban.park(String.valueOf(failure.getMessage()));
+            state.giveUp(kanban, String.valueOf(failure.getMessage()));
             return false;
         }
         String reason = Failures.describe(failure, KanbanReceiver.class);
         if (failure instanceof KanbanRefused) {
-            kanban.park("what its handler finished was refused: " + reason);
+            state.giveUp(kanban, "what its handler finished was refused: " + reason);
             return false;
         }
         if (attempt >= settings.attempts()) {
-            kanban.park("its handler failed " + attempt + " times, at last with " + reason);
+            state.giveUp(kanban, "its handler failed " + attempt + " times, at last with " + reason);
             return false;
         }
         KanbanLogLine.about(LOG.atWarn(), kanban.trail())

@@ -24,6 +24,11 @@ public final class TrailHeaders {
     /** Fields of a gRPC message that this AION does not know, as bytes of protobuf: kept for the next receiver on gRPC. */
     public static final String UNKNOWN = "aion-unknown";
 
+    /** The name of the timer whose call this is. */
+    public static final String TIMER = "aion-timer";
+    /** In a trial: the message only says that its time has come. */
+    public static final String TICK = "aion-tick";
+
     /** No unknown fields. */
     public static final byte[] NOTHING = {};
 
@@ -100,6 +105,12 @@ public final class TrailHeaders {
     /** The properties of a message with this trail that RabbitMQ need not write to the disk. */
     public static AMQP.BasicProperties writeTransient(Trail trail, String contentType) {
         return write(trail, contentType, NOTHING, TRANSIENT);
+    }
+
+    /** A header as text; empty if the message has none of this name. */
+    public static String text(AMQP.BasicProperties properties, String header) {
+        Map<String, Object> headers = properties.getHeaders();
+        return headers != null && headers.get(header) instanceof Object value ? value.toString() : "";
     }
 
     /** The trail of a message. A foreign message without an id gets a new one, so two equal bodies are two kanban. */

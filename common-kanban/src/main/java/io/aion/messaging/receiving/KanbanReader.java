@@ -121,6 +121,24 @@ public final class KanbanReader implements AutoCloseable {
         return window.awaitIdle(quiet);
     }
 
+    /** Whether this reader has had no kanban for this long. */
+    public boolean isIdle(Duration quiet) {
+        return window.isIdle(quiet);
+    }
+
+    /** An empty kanban that is in no queue, such as the call of a timer. It can be parked; settling it has no other effect. */
+    public QueueDelivery local(AMQP.BasicProperties properties, boolean repeated) {
+        return new QueueDelivery(
+                new ReceiveWindow(0),
+                parking,
+                new WindowSlot(TrailHeaders.id(properties), null, repeated, false),
+                addressedHere(Kanban.empty()),
+                TrailHeaders.read(properties, clock),
+                instance.number(),
+                properties,
+                new byte[] {'{', '}'});
+    }
+
     /**
      * Passes no further kanban to the consumer. Deliveries can still be settled or given back until {@link #close}. An owner of
      * several readers stops all of them first: giving a kanban back to a running reader closes its channel, and so loses the
@@ -142,6 +160,18 @@ public final class KanbanReader implements AutoCloseable {
      * @param limit of that wait; the next reader of the queue gets what is unsettled then
      */
     public void close(Duration limit) {
+        close(limit, QueueSubscription::close);
+    }
+
+    /**
+     * Closes without any wait, for one of many readers on a connection. {@link #close} would abort that connection if RabbitMQ is slow
+     * to answer, and all other readers would get their kanban again.
+     */
+    public void abandon() {
+        close(Duration.ZERO, QueueSubscription::abandon);
+    }
+
+    private void close(Duration limit, Consumer<QueueSubscription> end) {
         window.beginClosing();
         if (!closing.compareAndSet(false, true)) {
             return;
@@ -149,7 +179,7 @@ public final class KanbanReader implements AutoCloseable {
         QueueSubscription last = window.finishClosing(limit);
         recovery.stop();
         if (last != null) {
-            last.close();
+            end.accept(last);
         }
         parking.close();
         if (ownsConnection) {

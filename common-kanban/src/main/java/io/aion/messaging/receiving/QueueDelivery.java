@@ -19,6 +19,7 @@ public final class QueueDelivery implements Delivery {
     private final AMQP.BasicProperties properties;
     private final byte[] body;
     private volatile @Nullable Runnable afterAck;
+    private volatile @Nullable Runnable beforeAck;
 
     QueueDelivery(
             ReceiveWindow window,
@@ -41,6 +42,9 @@ public final class QueueDelivery implements Delivery {
 
     @Override
     public void handled() {
+        if (beforeAck instanceof Runnable step) {
+            step.run();
+        }
         window.settle(slot, true, afterAck);
     }
 
@@ -52,6 +56,16 @@ public final class QueueDelivery implements Delivery {
     @Override
     public void giveBack() {
         window.giveBack(slot);
+    }
+
+    /** Whether it is in no queue: see {@link KanbanReader#local}. */
+    public boolean isLocal() {
+        return slot.local;
+    }
+
+    /** Sets what {@link #handled()} runs first. */
+    public void whenHandled(Runnable step) {
+        beforeAck = step;
     }
 
     /** Sets what runs when the acknowledgement of {@link #handled()} is written. Call it before that. */

@@ -183,6 +183,11 @@ final class QueueSubscription {
         BrokerConnection.end(channel);
     }
 
+    /** Closes the channel in the background. */
+    void abandon() {
+        Thread.ofVirtual().name("close-channel").start(() -> BrokerConnection.abort(channel));
+    }
+
     /**
      * Turns settled tags into few acknowledgements: one for all tags before the first unsettled one, and one for each tag after
      * it. Not thread-safe.

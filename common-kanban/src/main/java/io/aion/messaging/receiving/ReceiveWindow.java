@@ -42,16 +42,21 @@ final class ReceiveWindow {
 
         final boolean redelivered;
         final boolean foreign;
+        /** It has no tag, because it came from no queue. */
+        final boolean local;
         /** Its own tag, then those of its copies. */
         private final List<DeliveryTag> tags = new ArrayList<>(1);
 
         private boolean givenUp;
 
-        WindowSlot(@Nullable String id, DeliveryTag tag, boolean redelivered, boolean foreign) {
+        WindowSlot(@Nullable String id, @Nullable DeliveryTag tag, boolean redelivered, boolean foreign) {
             this.id = id;
             this.redelivered = redelivered;
             this.foreign = foreign;
-            tags.add(tag);
+            local = tag == null;
+            if (tag != null) {
+                tags.add(tag);
+            }
         }
     }
 
@@ -231,6 +236,11 @@ final class ReceiveWindow {
             NANOSECONDS.timedWait(this, left);
         }
         return false;
+    }
+
+    /** Whether nothing was unsettled for this long. */
+    synchronized boolean isIdle(Duration quiet) {
+        return reading && unsettled.isEmpty() && System.nanoTime() - lastActivity >= quiet.toNanos();
     }
 
     synchronized boolean isReading() {

@@ -88,6 +88,7 @@ class AsyncApiTest {
                         TrailHeaders.LEFT,
                         TrailHeaders.TRACEPARENT,
                         TrailHeaders.UNKNOWN,
+                        TrailHeaders.TIMER,
                         DeadHeaders.REASON,
                         DeadHeaders.QUEUE,
                         DeadHeaders.SERVICE,

@@ -52,6 +52,9 @@ public class ScriptedMicroservice {
         List<?> script = work.kanban().metadata().get("script") instanceof List<?> acts
                 ? acts
                 : List.of(Map.of("tell", Map.of()));
+        if (!work.timer().isEmpty()) {
+            script = work.state().get(work.timer()) instanceof List<?> acts ? acts : List.of(Map.of("state", Map.of()));
+        }
         for (Object act : script) {
             if (act instanceof Map<?, ?> map) {
                 act(map, work);
@@ -77,8 +80,33 @@ public class ScriptedMicroservice {
             case "keep" -> client.staticKanban().keep(text(act, "keep"), kanban(act.get("kanban")));
             case "kept" -> work.finish(Kanban.of(Map.of("kept", kept(text(act, "kept")))));
             case "forget" -> forget(text(act, "forget"));
+            case "set" -> set(act, work);
+            case "count" -> {
+                String name = text(act, "count");
+                work.state().set(name, work.state().get(name) instanceof Long count ? count + 1 : 1);
+            }
+            case "unset" -> work.state().delete(text(act, "unset"));
+            case "timer" ->
+                work.setTimer(text(act, "timer"), work.time().plusMillis((long) (number(act, "in") * 1000)));
+            case "cancel" -> work.cancelTimer(text(act, "cancel"));
+            case "state" -> work.finish(state(work));
             default -> throw new GiveUp("no act is called like this: " + act.keySet());
         }
+    }
+
+    private static void set(Map<?, ?> act, Work work) {
+        if (!act.containsKey("times")) {
+            work.state().set(text(act, "set"), act.get("value"));
+        }
+        for (int i = 0; i < number(act, "times"); i++) {
+            work.state().set(text(act, "set") + i, act.get("value"));
+        }
+    }
+
+    private static Kanban state(Work work) {
+        Map<String, @Nullable Object> all = new HashMap<>();
+        work.state().names().forEach(name -> all.put(name, work.state().get(name)));
+        return Kanban.of(Map.of("state", all, "time", work.time().toEpochMilli(), "timer", work.timer()));
     }
 
     private static Map<String, Payload> payloads(Map<?, ?> act, Work work) {

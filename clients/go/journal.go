@@ -1,0 +1,156 @@
+package kanban
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"sync/atomic"
+	"time"
+)
+
+const (
+	// To wait for the disk at each kanban would wear out flash, and slow the handler down.
+	syncAfter = time.Second
+	// Bytes by which a journal must grow, besides doubling, before it is compacted.
+	compactAfter = 1 << 20
+)
+
+// record is one line of the journal; docs/clients/amqp.md specifies it. A nil value deletes an entry or a timer.
+type record struct {
+	State   map[string]*string `json:"state,omitempty"`
+	Timers  map[string]*string `json:"timers,omitempty"`
+	Handled string             `json:"handled,omitempty"`
+	Unsent  *unsent            `json:"unsent,omitempty"`
+	Sent    string             `json:"sent,omitempty"`
+}
+
+// unsent are the outputs of a kanban that RabbitMQ has not confirmed. Without any, the kanban needs a receipt.
+type unsent struct {
+	ID          string         `json:"id"`
+	Flow        string         `json:"flow"`
+	Traceparent string         `json:"traceparent"`
+	Entered     int64          `json:"entered"`
+	Left        int64          `json:"left"`
+	Outputs     []storedOutput `json:"outputs"`
+}
+
+type storedOutput struct {
+	Key  string `json:"key"`
+	Body string `json:"body"`
+}
+
+func (r record) line() []byte {
+	text, _ := writeJSON(r) // texts and numbers only: it can't fail
+	return append(text, '\n')
+}
+
+// journal is the file with the state of an instance. A record that is appended survives a kill at once, and a power cut a second
+// later. For one goroutine at a time.
+type journal struct {
+	path            string
+	log             *Logger
+	size, compacted int64
+	unsynced        atomic.Bool
+}
+
+// read applies all records up to the first incomplete one. If the file can't be read, no later append succeeds.
+func (j *journal) read(apply func(record)) {
+	if _, err := os.Stat(j.path); err != nil {
+		return
+	}
+	rest, err := os.ReadFile(j.path)
+	for {
+		var one record
+		line, after, complete := bytes.Cut(rest, []byte("\n"))
+		if !complete || json.Unmarshal(line, &one) != nil {
+			break
+		}
+		apply(one)
+		j.size, rest = j.size+int64(len(line))+1, after
+	}
+	if err == nil && len(rest) > 0 {
+		j.log.Warn(fmt.Sprintf("the last %d bytes of %s are incomplete, as after a power cut; they move to journal.damaged", len(rest), j.path))
+		if err = os.Truncate(j.path, j.size); err == nil {
+			err = os.WriteFile(j.path+".damaged", rest, 0o666)
+		}
+	}
+	if err != nil {
+		j.log.Warn(fmt.Sprintf("the state in %s can't be read or repaired: %v", j.path, err))
+	}
+}
+
+// append writes all of the record or nothing.
+func (j *journal) append(r record) error {
+	if j.size == 0 {
+		if err := os.MkdirAll(filepath.Dir(j.path), 0o777); err != nil {
+			return err
+		}
+	}
+	file, err := os.OpenFile(j.path, os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o666)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	if info, err := file.Stat(); err != nil || info.Size() != j.size {
+		return fmt.Errorf("%s is not as this process left it. Only one process may use the state of an instance; restart it", j.path)
+	}
+	written, err := file.Write(r.line())
+	if err != nil {
+		_ = file.Truncate(j.size) // if this fails too, the next append notices
+		return err
+	}
+	j.size += int64(written)
+	if !j.unsynced.Swap(true) {
+		time.AfterFunc(syncAfter, j.sync)
+	}
+	return nil
+}
+
+// compact replaces the file by these records, if it has doubled since the last time.
+func (j *journal) compact(records func() []record) {
+	if j.size <= 2*j.compacted+compactAfter {
+		return
+	}
+	var content []byte
+	for _, one := range records() {
+		content = append(content, one.line()...)
+	}
+	fresh := j.path + ".new"
+	err := os.WriteFile(fresh, content, 0o666)
+	if err == nil {
+		err = syncPath(fresh)
+	}
+	if err == nil {
+		err = os.Rename(fresh, j.path)
+	}
+	if err == nil {
+		j.size = int64(len(content))
+	} else {
+		j.log.Warn(fmt.Sprintf("%s can't be compacted: %v", j.path, err))
+	}
+	j.compacted = j.size
+}
+
+// sync waits until the disk has all that was appended. On any goroutine.
+func (j *journal) sync() {
+	if !j.unsynced.Swap(false) {
+		return
+	}
+	for _, path := range []string{j.path, filepath.Dir(j.path)} {
+		if err := syncPath(path); err != nil {
+			j.log.Warn(fmt.Sprintf("%s may not be on the disk: %v", j.path, err))
+			return
+		}
+	}
+}
+
+func syncPath(path string) error {
+	file, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	return file.Sync()
+}

@@ -1,0 +1,98 @@
+package kanban
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"reflect"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+)
+
+func peakOfTenSeconds(_ context.Context, work *Work) error {
+	var peak float64
+	open, err := work.State().Get("peak", &peak)
+	if err != nil {
+		return err
+	}
+	if work.Timer != "" {
+		_ = work.State().Delete("peak")
+		return work.Finish(Kanban{Metadata: map[string]any{"peak": peak}})
+	}
+	if !open {
+		_ = work.SetTimer("close", work.Time().Add(10*time.Second))
+	}
+	if bar := work.Kanban.Metadata["bar"].(float64); !open || bar > peak {
+		return work.State().Set("peak", bar)
+	}
+	return nil
+}
+
+func TestASimulationCallsTimersOnItsClock(t *testing.T) {
+	ctx, run := context.Background(), NewSimulation(peakOfTenSeconds, time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC))
+	if _, err := run.Hand(ctx, Kanban{}); err == nil {
+		t.Fatal("a kanban without bar did not fail")
+	}
+	for _, bar := range []float64{240, 180} {
+		_, _ = run.Advance(ctx, 9*time.Second)
+		if outputs, err := run.Hand(ctx, Kanban{Metadata: map[string]any{"bar": bar}}); len(outputs) > 0 || err != nil {
+			t.Fatal("the timer of the failed kanban was set:", outputs, err)
+		}
+	}
+	var peak float64
+	if found, _ := run.Get("peak", &peak); !found || peak != 240 {
+		t.Fatal(found, peak)
+	}
+	if outputs, err := run.Advance(ctx, time.Second); err != nil || len(outputs) != 1 || outputs[0].Metadata["peak"] != 240.0 {
+		t.Fatal(outputs, err)
+	}
+}
+
+func TestAnIgnoredErrorOfTheStateGivesTheKanbanUp(t *testing.T) {
+	outcome := Try(context.Background(), func(_ context.Context, work *Work) error {
+		_ = work.SetTimer("t", time.Time{})
+		return work.Finish(Kanban{})
+	}, Trial{})
+	if len(outcome.Outputs) > 0 || !strings.Contains(outcome.GivenUp, "from 1970") {
+		t.Fatal(outcome)
+	}
+}
+
+func storedAt(path string) *storedState {
+	return newStoredState(&journal{path: path, log: newLogger(io.Discard, time.Now, Environment{})})
+}
+
+func TestTheJournalStaysSmallAndKeepsAllThatCounts(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "journal")
+	stored, id := storedAt(path), newID(time.Now())
+	err := stored.commit(record{Timers: map[string]*string{"t": &id}, Unsent: &unsent{ID: "open"}})
+	for n := 0; n < rememberedStored+500 && err == nil; n++ {
+		value := fmt.Sprintf(`"%1000d"`, n)
+		err = stored.commit(record{State: map[string]*string{"n": &value}, Handled: strconv.Itoa(n)})
+	}
+	if info, _ := os.Stat(path); err != nil || info.Size() > 1_300_000 {
+		t.Fatal(err, info)
+	}
+	again := storedAt(path)
+	if !reflect.DeepEqual(again.records(), stored.records()) || len(again.byTime) != 1 || len(again.unsent) != 1 {
+		t.Fatal("the journal has another state")
+	}
+	if !again.handled.has("500") || again.handled.has("499") {
+		t.Fatal("it does not remember exactly the last ids")
+	}
+}
+
+func TestASecondProcessCannotOverwriteTheState(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "journal")
+	first, second := storedAt(path), storedAt(path)
+	if err := first.commit(record{Handled: "a"}); err != nil {
+		t.Fatal(err)
+	}
+	if err := second.commit(record{Handled: "b"}); err == nil || second.handled.has("b") {
+		t.Fatal("the second process has committed")
+	}
+}

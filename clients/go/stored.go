@@ -1,0 +1,173 @@
+package kanban
+
+import (
+	"sort"
+	"sync"
+)
+
+const (
+	maxStateNames = 10_000   // of entries, and of timers
+	maxStateBytes = 16 << 20 // of all values as JSON
+	// No client has more kanban unacknowledged, so no more come again after a kill.
+	rememberedStored = 2_000
+)
+
+type timer struct {
+	millis int64 // since the epoch
+	name   string
+	id     string // of its call: a UUIDv7 of that time
+}
+
+// storedState is the sum of all records: entries, timers, handled ids and unconfirmed outputs. Only the handler's goroutine changes
+// entries and timers, so it reads them without the lock.
+type storedState struct {
+	entries   map[string]string // the values as JSON
+	bytes     int
+	timers    map[string]timer
+	byTime    []timer
+	committed bool // by this process
+
+	mu      sync.Mutex
+	journal *journal // nil if the state is only in memory
+	handled lastIDs
+	unsent  []*unsent // the oldest first
+}
+
+func newStoredState(j *journal) *storedState {
+	s := &storedState{entries: map[string]string{}, timers: map[string]timer{}, journal: j, handled: newLastIDs(rememberedStored)}
+	if j != nil {
+		j.read(s.apply)
+	}
+	return s
+}
+
+// due is the earliest timer, unless it is later than these milliseconds since the epoch.
+func (s *storedState) due(until int64) (timer, bool) {
+	if len(s.byTime) == 0 || s.byTime[0].millis > until {
+		return timer{}, false
+	}
+	return s.byTime[0], true
+}
+
+// commit stores all of the record or nothing. The error is a *BadKanban beyond a limit.
+func (s *storedState) commit(r record) error {
+	switch {
+	case countAfter(s.entries, r.State) > maxStateNames:
+		return bad("the state would have more than %d entries; delete those that are no longer needed", maxStateNames)
+	case countAfter(s.timers, r.Timers) > maxStateNames:
+		return bad("the state would have more than %d timers; delete those that are no longer needed", maxStateNames)
+	case s.bytes+s.growth(r.State) > maxStateBytes:
+		return bad("the state would have more than %d bytes; keep large data in files", maxStateBytes)
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.journal != nil {
+		if err := s.journal.append(r); err != nil {
+			return err
+		}
+		defer s.journal.compact(s.records)
+	}
+	s.apply(r)
+	s.committed = true
+	return nil
+}
+
+// note stores a record that holds even if it can't be written. On any goroutine, if the record has only Sent.
+func (s *storedState) note(r record) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.apply(r)
+	if err := s.journal.append(r); err != nil {
+		s.journal.log.Warn("the next process may repeat a step, because the state can't be written: " + err.Error())
+	}
+}
+
+func (s *storedState) apply(r record) {
+	for name, value := range r.State {
+		s.bytes -= len(s.entries[name])
+		delete(s.entries, name)
+		if value != nil {
+			s.bytes += len(*value)
+			s.entries[name] = *value
+		}
+	}
+	for name, id := range r.Timers {
+		s.setTimer(name, id)
+	}
+	if r.Handled != "" {
+		s.handled.add(r.Handled)
+	}
+	if r.Unsent != nil {
+		s.unsent = append(s.unsent, r.Unsent)
+	}
+	for i := 0; r.Sent != "" && i < len(s.unsent); i++ {
+		if s.unsent[i].ID == r.Sent {
+			s.unsent = append(s.unsent[:i], s.unsent[i+1:]...)
+			break
+		}
+	}
+}
+
+func (s *storedState) setTimer(name string, id *string) {
+	place := func(t timer) int {
+		return sort.Search(len(s.byTime), func(i int) bool {
+			return s.byTime[i].millis > t.millis || s.byTime[i].millis == t.millis && s.byTime[i].name >= t.name
+		})
+	}
+	if before, found := s.timers[name]; found {
+		i := place(before)
+		s.byTime = append(s.byTime[:i], s.byTime[i+1:]...)
+		delete(s.timers, name)
+	}
+	if id != nil {
+		millis, _ := timeOfID(*id)
+		t := timer{millis, name, *id}
+		i := place(t)
+		s.byTime = append(s.byTime, t)
+		copy(s.byTime[i+1:], s.byTime[i:])
+		s.byTime[i], s.timers[name] = t, t
+	}
+}
+
+func (s *storedState) growth(changes map[string]*string) (bytes int) {
+	for name, value := range changes {
+		bytes -= len(s.entries[name])
+		if value != nil {
+			bytes += len(*value)
+		}
+	}
+	return bytes
+}
+
+func countAfter[T any](all map[string]T, changes map[string]*string) int {
+	count := len(all)
+	for name, value := range changes {
+		if _, found := all[name]; found {
+			count--
+		}
+		if value != nil {
+			count++
+		}
+	}
+	return count
+}
+
+func (s *storedState) records() []record {
+	all := []record{{State: map[string]*string{}, Timers: map[string]*string{}}}
+	for name := range s.entries {
+		value := s.entries[name]
+		all[0].State[name] = &value
+	}
+	for i := range s.byTime {
+		all[0].Timers[s.byTime[i].name] = &s.byTime[i].id
+	}
+	for i := range s.handled.ring {
+		if id := s.handled.ring[(s.handled.next+i)%len(s.handled.ring)]; id != "" {
+			all = append(all, record{Handled: id})
+		}
+	}
+	for _, one := range s.unsent {
+		all = append(all, record{Unsent: one})
+	}
+	return all
+}

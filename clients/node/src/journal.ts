@@ -1,0 +1,144 @@
+import { appendFileSync, closeSync, existsSync, fstatSync, fsyncSync, ftruncateSync, mkdirSync, openSync, readFileSync, renameSync, truncateSync, writeFileSync } from 'node:fs';
+import { open } from 'node:fs/promises';
+import { describe, type Log } from './log.js';
+
+/** In milliseconds. To wait for the disk at each kanban would wear out flash, and slow the handler down. */
+const SYNC_AFTER = 1_000;
+/** Bytes by which a journal must grow, besides doubling, before it is compacted. */
+const COMPACT_AFTER = 1024 * 1024;
+
+/** Texts by name; null deletes. */
+export type Changes = Readonly<Record<string, string | null>>;
+
+/** One line of the journal; docs/clients/amqp.md specifies it. */
+export interface JournalRecord {
+  readonly state?: Changes;
+  readonly timers?: Changes;
+  readonly handled?: string;
+  readonly unsent?: Unsent;
+  readonly sent?: string;
+}
+
+/** The outputs of a kanban that RabbitMQ has not confirmed. Without any, the kanban needs a receipt. */
+export interface Unsent {
+  readonly id: string;
+  readonly flow: string;
+  readonly traceparent: string;
+  readonly entered: number;
+  readonly left: number;
+  readonly outputs: readonly { readonly key: string; readonly body: string }[];
+}
+
+/** The file with the state of an instance. A record that is appended survives a kill at once, and a power cut a second later. */
+export class Journal {
+  readonly #path: string;
+  #size = 0;
+  #compacted = 0;
+  #sync: NodeJS.Timeout | undefined;
+
+  constructor(private readonly folder: string, private readonly log: Log) {
+    this.#path = `${folder}/journal`;
+  }
+
+  /** Applies all records up to the first incomplete one. If the file can't be read, no later `append` succeeds. */
+  read(apply: (record: JournalRecord) => void): void {
+    if (!existsSync(this.#path)) return;
+    try {
+      const content = readFileSync(this.#path);
+      for (let end = content.indexOf('\n'); end >= 0; end = content.indexOf('\n', this.#size)) {
+        const record = parse(content.toString('utf8', this.#size, end));
+        if (!record) break;
+        apply(record);
+        this.#size = end + 1;
+      }
+      const rest = content.subarray(this.#size);
+      if (rest.length === 0) return;
+      this.log.warn(`the last ${rest.length} bytes of ${this.#path} are incomplete, as after a power cut; they move to journal.damaged`);
+      truncateSync(this.#path, this.#size);
+      writeFileSync(`${this.#path}.damaged`, rest);
+    } catch (error) {
+      this.log.warn(`the state in ${this.#path} can't be read or repaired: ${describe(error)}`);
+    }
+  }
+
+  /** Writes all of it, or throws. */
+  append(record: JournalRecord): void {
+    const bytes = Buffer.from(line(record));
+    if (this.#size === 0) mkdirSync(this.folder, { recursive: true });
+    withFile(this.#path, 'a', (file) => {
+      if (fstatSync(file).size !== this.#size) {
+        throw new Error(`${this.#path} is not as this process left it. Only one process may use the state of an instance; restart it`);
+      }
+      try {
+        appendFileSync(file, bytes);
+      } catch (error) {
+        ftruncateSync(file, this.#size);
+        throw error;
+      }
+    });
+    this.#size += bytes.length;
+    this.#sync ??= setTimeout(() => void this.sync(), SYNC_AFTER).unref();
+  }
+
+  /** Appends a record that holds even if it can't be written. */
+  note(record: JournalRecord): void {
+    try {
+      this.append(record);
+    } catch (error) {
+      this.log.warn(`the next process may repeat a step, because the state can't be written: ${describe(error)}`);
+    }
+  }
+
+  /** Replaces the file by these records, if it has doubled since the last time. */
+  compact(records: () => readonly JournalRecord[]): void {
+    if (this.#size <= 2 * this.#compacted + COMPACT_AFTER) return;
+    try {
+      const content = Buffer.from(records().map(line).join(''));
+      withFile(`${this.#path}.new`, 'w', (file) => {
+        writeFileSync(file, content);
+        fsyncSync(file);
+      });
+      renameSync(`${this.#path}.new`, this.#path);
+      this.#size = content.length;
+    } catch (error) {
+      this.log.warn(`${this.#path} can't be compacted: ${describe(error)}`);
+    }
+    this.#compacted = this.#size;
+  }
+
+  /** Resolves when the disk has all that was appended. */
+  async sync(): Promise<void> {
+    if (!this.#sync) return;
+    clearTimeout(this.#sync);
+    this.#sync = undefined;
+    try {
+      for (const path of [this.#path, this.folder]) {
+        const file = await open(path);
+        await file.sync().finally(() => file.close());
+      }
+    } catch (error) {
+      this.log.warn(`${this.#path} may not be on the disk: ${describe(error)}`);
+    }
+  }
+}
+
+function line(record: JournalRecord): string {
+  return `${JSON.stringify(record)}\n`;
+}
+
+function parse(text: string): JournalRecord | undefined {
+  try {
+    return text.startsWith('{') ? (JSON.parse(text) as JournalRecord) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function withFile(path: string, flags: string, use: (file: number) => void): void {
+  const file = openSync(path, flags);
+  try {
+    use(file);
+  } finally {
+    closeSync(file);
+  }
+}

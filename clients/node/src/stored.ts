@@ -1,0 +1,119 @@
+import type { Changes, Journal, JournalRecord, Unsent } from './journal.js';
+import { KanbanRefused } from './kanban.js';
+import { timeOf } from './names.js';
+import { KnownIds } from './window.js';
+
+/** Of entries, and of timers. */
+const MAX_NAMES = 10_000;
+/** Of all values as JSON. */
+const MAX_BYTES = 16 * 1024 * 1024;
+/** No client has more kanban unacknowledged, so no more come again after a kill. */
+const REMEMBERED = 2_000;
+
+/** A call of the handler that waits for its time. */
+export interface Timer {
+  /** Milliseconds since the epoch. */
+  readonly time: number;
+  readonly name: string;
+  /** Of its call: a UUIDv7 of that time. */
+  readonly id: string;
+}
+
+/** The sum of all records: entries, timers, handled ids and unconfirmed outputs. Without a journal it is only in memory. No clock. */
+export class StoredState {
+  /** The values as JSON. */
+  readonly entries = new Map<string, string>();
+  readonly timers = new Map<string, Timer>();
+  readonly handled = new KnownIds(REMEMBERED);
+  /** By the id of their parent; the oldest first. */
+  readonly unsent = new Map<string, Unsent>();
+  /** This process has committed nothing yet. So the next timer may be what ended the process before it. */
+  restarted = true;
+  readonly #byTime: Timer[] = [];
+  #bytes = 0;
+
+  constructor(private readonly journal?: Journal) {
+    journal?.read((record) => this.#apply(record));
+  }
+
+  /** The earliest timer, unless it is later than these milliseconds since the epoch. */
+  due(until: number): Timer | undefined {
+    const [first] = this.#byTime;
+    return first && first.time <= until ? first : undefined;
+  }
+
+  /** Stores all of it or nothing. Throws KanbanRefused beyond a limit, and the errors of the disk. */
+  commit(record: JournalRecord): void {
+    const { state = {}, timers = {} } = record;
+    checkCount('entries', this.entries, state);
+    checkCount('timers', this.timers, timers);
+    if (this.#bytes + this.#growth(state) > MAX_BYTES) throw new KanbanRefused(`the state would have more than ${MAX_BYTES} bytes; keep large data in files`);
+    this.journal?.append(record);
+    this.#apply(record);
+    this.restarted = false;
+    this.journal?.compact(() => this.#records());
+  }
+
+  /** The next process need not send the outputs of this kanban again. */
+  sent(id: string): void {
+    if (this.unsent.has(id)) this.#note({ sent: id });
+  }
+
+  /** The call with this id is given up. A timer that has replaced it stays. */
+  dropTimer(name: string, id: string): void {
+    if (this.timers.get(name)?.id === id) this.#note({ timers: { [name]: null } });
+  }
+
+  #note(record: JournalRecord): void {
+    this.#apply(record);
+    this.journal?.note(record);
+  }
+
+  #apply({ state = {}, timers = {}, handled, unsent, sent }: JournalRecord): void {
+    this.#bytes += this.#growth(state);
+    for (const [name, value] of Object.entries(state)) {
+      if (value === null) this.entries.delete(name);
+      else this.entries.set(name, value);
+    }
+    for (const [name, id] of Object.entries(timers)) {
+      const before = this.timers.get(name);
+      if (before) this.#byTime.splice(this.#place(before), 1);
+      this.timers.delete(name);
+      if (id === null) continue;
+      const timer = { time: timeOf(id) ?? 0, name, id };
+      this.#byTime.splice(this.#place(timer), 0, timer);
+      this.timers.set(name, timer);
+    }
+    if (handled !== undefined) this.handled.add(handled);
+    if (unsent) this.unsent.set(unsent.id, unsent);
+    if (sent !== undefined) this.unsent.delete(sent);
+  }
+
+  #place({ time, name }: Timer): number {
+    let [low, high] = [0, this.#byTime.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      const other = this.#byTime[middle]!;
+      if (other.time < time || (other.time === time && other.name < name)) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+
+  #growth(changes: Changes): number {
+    return Object.entries(changes).reduce((sum, [name, value]) => sum + Buffer.byteLength(value ?? '') - Buffer.byteLength(this.entries.get(name) ?? ''), 0);
+  }
+
+  #records(): JournalRecord[] {
+    return [
+      { state: Object.fromEntries(this.entries), timers: Object.fromEntries(this.#byTime.map(({ name, id }) => [name, id])) },
+      ...[...this.handled].map((handled) => ({ handled })),
+      ...[...this.unsent.values()].map((unsent) => ({ unsent })),
+    ];
+  }
+}
+
+function checkCount(what: string, all: ReadonlyMap<string, unknown>, changes: Changes): void {
+  const count = Object.entries(changes).reduce((sum, [name, value]) => sum + Number(value !== null) - Number(all.has(name)), all.size);
+  if (count > MAX_NAMES) throw new KanbanRefused(`the state would have more than ${MAX_NAMES} ${what}; delete those that are no longer needed`);
+}

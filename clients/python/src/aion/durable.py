@@ -1,0 +1,73 @@
+"""Joins a receiver with the stored state: what it commits after a handler, and what it does before the next kanban."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from aion.environment import Environment
+from aion.handling import Failed
+from aion.incoming import LOCAL, TIMER, Delivery, local
+from aion.journal import Journal, Record
+from aion.kanban import Kanban
+from aion.stored import StoredState
+from aion.work import Output, Work, changes_of
+
+SLACK = 1.0  # seconds. The clock calls a timer so much later, for a kanban that is still on its way
+TICK = 0.2  # seconds between two looks at the clock
+
+
+class Unsent(NamedTuple):
+    """Outputs that an earlier process has stored. Without any, their parent needs a receipt."""
+
+    parent: Delivery
+    outputs: Sequence[Output]
+    entered: int
+    left: int
+
+
+class DurableState:
+    """Of one instance, in its folder."""
+
+    def __init__(self, here: Environment) -> None:
+        self._here = here
+        self.journal = Journal(here.data_path / ".state")
+        self.stored = StoredState(self.journal)
+        self.unsent = deque(map(self._unsent, self.stored.unsent.values()))
+        """To be sent before anything else."""
+
+    @property
+    def pending(self) -> bool:
+        """Whether there is work that no kanban brings."""
+        return bool(self.unsent or self.stored.timers)
+
+    def due(self, until: int) -> Delivery | None:
+        """The call of the earliest timer, unless it is later than these milliseconds since the epoch."""
+        timer = self.stored.due(until)
+        return local(self._here, timer.id, {TIMER: timer.name}, self.stored.restarted) if timer else None
+
+    def commit(self, delivery: Delivery, work: Work, entered: int, left: int) -> None:
+        """Stores the changes with the outputs, if the handler has used the state. Raises Failed."""
+        try:
+            record = changes_of(work, delivery.channel == LOCAL)
+            if record is None:
+                return
+            if delivery.channel != LOCAL:
+                record["handled"] = work.id
+            record["unsent"] = {
+                "id": work.id,
+                "flow": work.flow,
+                "traceparent": work.trail.traceparent,
+                "entered": entered,
+                "left": left,
+                "outputs": [{"key": output.key, "body": output.body.decode()} for output in work.outputs],
+            }
+            self.stored.commit(record)
+        except (ValueError, OSError) as failure:
+            raise Failed(failure) from failure
+
+    def _unsent(self, stored: Record) -> Unsent:
+        parent = local(self._here, stored["id"], {"traceparent": stored["traceparent"]}, True, stored["flow"])
+        outputs = [Output(Kanban(), output["key"], output["body"].encode()) for output in stored["outputs"]]
+        return Unsent(parent, outputs, stored["entered"], stored["left"])

@@ -1,0 +1,111 @@
+"""The file with the state of an instance: one JSON record a line. docs/clients/amqp.md specifies the records."""
+
+from __future__ import annotations
+
+import json
+import logging
+import os
+import threading
+from collections.abc import Callable, Iterable, Iterator
+from pathlib import Path
+from typing import Any
+
+from aion.codec import MIB
+
+Record = dict[str, Any]
+SYNC_AFTER = 1.0  # seconds. To wait for the disk at each kanban would wear out flash, and slow the handler down
+
+log = logging.getLogger("aion")
+
+
+class Journal:
+    """A record that is appended survives a kill at once, and a power cut a second later. For one thread at a time."""
+
+    def __init__(self, folder: Path) -> None:
+        self._path = folder / "journal"
+        self._size = 0
+        self._compacted = 0
+        self._sync: threading.Timer | None = None
+
+    def read(self) -> Iterator[Record]:
+        """All records up to the first incomplete one. If the file can't be read, no later ``append`` succeeds."""
+        if not os.path.exists(self._path):
+            return
+        try:
+            with self._path.open("r+b") as file:
+                while record := _parse(line := file.readline()):
+                    self._size += len(line)
+                    yield record
+                if rest := line + file.read():
+                    log.warning("the last %d bytes of %s are incomplete, as after a power cut; they move to journal.damaged", len(rest), self._path)
+                    file.truncate(self._size)
+                    self._path.with_suffix(".damaged").write_bytes(rest)
+        except OSError as error:
+            log.warning("the state in %s can't be read or repaired: %s", self._path, error)
+
+    def append(self, record: Record) -> None:
+        """Writes all of it or nothing. Raises OSError."""
+        line = _line(record)
+        if not self._size:
+            self._path.parent.mkdir(parents=True, exist_ok=True)
+        with self._path.open("ab", buffering=0) as file:
+            if file.tell() != self._size:
+                raise OSError(f"{self._path} is not as this process left it. Only one process may use the state of an instance; restart it")
+            try:
+                rest = memoryview(line)
+                while rest:
+                    rest = rest[file.write(rest) :]
+            except OSError:
+                file.truncate(self._size)
+                raise
+        self._size += len(line)
+        if self._sync is None:
+            self._sync = threading.Timer(SYNC_AFTER, self.sync)
+            self._sync.daemon = True
+            self._sync.start()
+
+    def compact(self, records: Callable[[], Iterable[Record]]) -> None:
+        """Replaces the file by these records, if it has doubled since the last time."""
+        if self._size <= 2 * self._compacted + MIB:
+            return
+        fresh = self._path.with_suffix(".new")
+        try:
+            with fresh.open("wb") as file:
+                size = sum(file.write(_line(record)) for record in records())
+            _sync(fresh)
+            fresh.replace(self._path)
+            self._size = size
+        except OSError as error:
+            log.warning("%s can't be compacted: %s", self._path, error)
+        self._compacted = self._size
+
+    def sync(self) -> None:
+        """Waits until the disk has all that was appended. On any thread."""
+        pending, self._sync = self._sync, None
+        if pending is not None:
+            pending.cancel()
+            try:
+                _sync(self._path)
+                _sync(self._path.parent)
+            except OSError as error:
+                log.warning("%s may not be on the disk: %s", self._path, error)
+
+
+def _line(record: Record) -> bytes:
+    return json.dumps(record, separators=(",", ":")).encode() + b"\n"
+
+
+def _parse(line: bytes) -> Record | None:
+    try:
+        record = json.loads(line)
+    except ValueError:
+        return None
+    return record if isinstance(record, dict) and line.endswith(b"\n") else None
+
+
+def _sync(path: Path) -> None:
+    descriptor = os.open(path, os.O_RDONLY)
+    try:
+        os.fsync(descriptor)
+    finally:
+        os.close(descriptor)

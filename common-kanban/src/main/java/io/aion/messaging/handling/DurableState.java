@@ -1,0 +1,145 @@
+package io.aion.messaging.handling;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.rabbitmq.client.AMQP;
+import io.aion.kanban.KanbanCodec;
+import io.aion.kanban.Trail;
+import io.aion.messaging.ReceiverSettings;
+import io.aion.messaging.message.Target;
+import io.aion.messaging.message.TrailHeaders;
+import io.aion.messaging.receiving.KanbanReader;
+import io.aion.messaging.receiving.QueueDelivery;
+import io.aion.messaging.state.Journal;
+import io.aion.messaging.state.JournalRecord;
+import io.aion.messaging.state.JournalRecord.StoredOutput;
+import io.aion.messaging.state.JournalRecord.Unsent;
+import io.aion.messaging.state.StoredState;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/** Joins a receiver with the stored state: what it commits after a handler, and what it does before the next kanban. */
+final class DurableState {
+
+    /** Outputs that an earlier process has stored. */
+    record Resend(QueueDelivery parent, List<HandlerAttempt.Output> outputs, long entered, long left) {}
+
+    private final ReceiverSettings settings;
+    private final @Nullable Journal journal;
+    private final StoredState stored;
+    private final Queue<Unsent> unsent;
+    /** The whole process runs in {@code aionctl test}, {@code try} or {@code replay}. */
+    private final boolean trial =
+            !Objects.requireNonNullElse(System.getenv("AION_TRIAL"), "").isBlank();
+    /** Until this process has committed something, the next timer may be what ended the process before it. */
+    private boolean restarted = true;
+
+    DurableState(ReceiverSettings settings) {
+        this.settings = settings;
+        journal = settings.marks() instanceof Path marks ? new Journal(marks.resolveSibling(".state")) : null;
+        stored = new StoredState(journal);
+        unsent = new ArrayDeque<>(stored.unsent());
+    }
+
+    /** The values as JSON. */
+    Map<String, String> entries() {
+        if (journal == null) {
+            throw new IllegalStateException("this receiver has no folder for a state; use ReceiverSettings.withMarks");
+        }
+        return stored.entries();
+    }
+
+    boolean knows(QueueDelivery kanban) {
+        return stored.knows(kanban.trail().id());
+    }
+
+    /** Whether there is work that no kanban brings. */
+    boolean isPending() {
+        return !unsent.isEmpty() || stored.hasTimers();
+    }
+
+    boolean needsClock() {
+        return isPending() && !trial;
+    }
+
+    /** Whether it only says that its time has come. */
+    boolean isTick(QueueDelivery kanban) {
+        return trial
+                && !TrailHeaders.text(kanban.properties(), TrailHeaders.TICK).isEmpty();
+    }
+
+    Optional<Resend> nextResend(KanbanReader reader) {
+        return Optional.ofNullable(unsent.poll()).map(first -> {
+            QueueDelivery parent =
+                    local(reader, first.id(), first.flow(), TrailHeaders.TRACEPARENT, first.traceparent());
+            parent.whenHandled(() -> sent(parent));
+            return new Resend(
+                    parent, first.outputs().stream().map(this::output).toList(), first.entered(), first.left());
+        });
+    }
+
+    /** The call of the earliest timer, unless it is later than these milliseconds since the epoch. */
+    Optional<QueueDelivery> due(KanbanReader reader, long until) {
+        return stored.due(until).map(timer -> local(reader, timer.id(), timer.id(), TrailHeaders.TIMER, timer.name()));
+    }
+
+    /** Stores the changes with the outputs, if the handler has used the state. */
+    void commit(QueueDelivery kanban, HandlerAttempt work, long entered, long left) throws IOException {
+        JournalRecord changes = work.changes(kanban.isLocal());
+        if (changes == null) {
+            return;
+        }
+        Trail trail = kanban.trail();
+        List<StoredOutput> outputs = work.finished().stream()
+                .map(output -> new StoredOutput(output.target().routingKey(), new String(output.body(), UTF_8)))
+                .toList();
+        stored.commit(changes.with(
+                kanban.isLocal() ? "" : trail.id(),
+                new Unsent(trail.id(), trail.flow(), trail.traceparent(), entered, left, outputs)));
+        restarted = false;
+        kanban.whenHandled(() -> sent(kanban));
+    }
+
+    /** The next process need not send its outputs again. On any thread. */
+    void sent(QueueDelivery kanban) {
+        stored.sent(kanban.trail().id());
+    }
+
+    /** Parks it. The call of a timer is not repeated. */
+    void giveUp(QueueDelivery kanban, String reason) {
+        String timer = kanban.isLocal() ? TrailHeaders.text(kanban.properties(), TrailHeaders.TIMER) : "";
+        if (!timer.isEmpty()) {
+            stored.dropTimer(timer, kanban.trail().id());
+        }
+        kanban.park(timer.isEmpty() ? reason : "the timer '" + timer + "': " + reason);
+    }
+
+    void sync() {
+        if (journal != null) {
+            journal.sync();
+        }
+    }
+
+    private HandlerAttempt.Output output(StoredOutput output) {
+        return new HandlerAttempt.Output(
+                new Target(settings.exchange(), output.key()), output.body().getBytes(UTF_8), null, null);
+    }
+
+    private QueueDelivery local(KanbanReader reader, String id, String flow, String header, String value) {
+        AMQP.BasicProperties properties = new AMQP.BasicProperties.Builder()
+                .contentType(KanbanCodec.JSON)
+                .messageId(id)
+                .correlationId(flow)
+                .appId(settings.service())
+                .headers(Map.of(header, value))
+                .build();
+        return reader.local(properties, restarted);
+    }
+}

@@ -1,0 +1,154 @@
+package io.aion.messaging.state;
+
+import java.io.BufferedOutputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.RandomAccessFile;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The file with the state of an instance. A record that is appended survives a kill at once, and a power cut a second later. For one
+ * thread at a time. It writes through {@code java.io}, because an interrupt would close a channel in the middle of a record.
+ */
+public final class Journal {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
+
+    /** To wait for the disk at each kanban would wear out flash, and slow the handler down. */
+    private static final Executor A_SECOND_LATER =
+            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Thread::startVirtualThread);
+    /** Bytes by which it must grow, besides doubling, before it is compacted. */
+    private static final int COMPACT_AFTER = 1 << 20;
+
+    private final Path folder;
+    private final Path path;
+    private final AtomicBoolean unsynced = new AtomicBoolean();
+    private long size;
+    private long compacted;
+
+    /** @param folder made at the first record */
+    public Journal(Path folder) {
+        this.folder = folder;
+        path = folder.resolve("journal");
+    }
+
+    /** Waits until the disk has all that was appended. On any thread. */
+    public void sync() {
+        if (unsynced.getAndSet(false)) {
+            try (FileChannel file = FileChannel.open(path);
+                    FileChannel entry = FileChannel.open(folder)) {
+                file.force(true);
+                entry.force(true);
+            } catch (IOException e) {
+                LOG.warn("{} may not be on the disk: {}", path, e.toString());
+            }
+        }
+    }
+
+    /** Applies all records up to the first incomplete one. If the file can't be read, no later {@link #append} succeeds. */
+    void read(Consumer<JournalRecord> apply) {
+        if (!Files.exists(path)) {
+            return;
+        }
+        try {
+            byte[] content = Files.readAllBytes(path);
+            for (int end = 0; end < content.length; end++) {
+                if (content[end] == '\n') {
+                    Optional<JournalRecord> record = JournalRecord.read(Arrays.copyOfRange(content, (int) size, end));
+                    if (record.isEmpty()) {
+                        break;
+                    }
+                    apply.accept(record.get());
+                    size = end + 1L;
+                }
+            }
+            if (size < content.length) {
+                moveAside(Arrays.copyOfRange(content, (int) size, content.length));
+            }
+        } catch (IOException e) {
+            LOG.warn("the state in {} can't be read or repaired: {}", path, e.toString());
+        }
+    }
+
+    /** Writes all of it or nothing. */
+    void append(JournalRecord record) throws IOException {
+        byte[] line = line(record);
+        if (size == 0) {
+            Files.createDirectories(folder);
+        }
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+            if (file.length() != size) {
+                throw new IOException(path + " is not as this process left it."
+                        + " Only one process may use the state of an instance; restart it");
+            }
+            try {
+                file.seek(size);
+                file.write(line);
+            } catch (IOException e) {
+                file.setLength(size);
+                throw e;
+            }
+        }
+        size += line.length;
+        if (!unsynced.getAndSet(true)) {
+            A_SECOND_LATER.execute(this::sync);
+        }
+    }
+
+    /** Replaces the file by these records, if it has doubled since the last time. */
+    void compact(Supplier<List<JournalRecord>> records) {
+        if (size <= 2 * compacted + COMPACT_AFTER) {
+            return;
+        }
+        Path fresh = folder.resolve("journal.new");
+        try {
+            try (FileOutputStream file = new FileOutputStream(fresh.toFile());
+                    OutputStream out = new BufferedOutputStream(file)) {
+                for (JournalRecord record : records.get()) {
+                    out.write(line(record));
+                }
+                out.flush();
+                file.getFD().sync();
+            }
+            long freshSize = Files.size(fresh);
+            Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE);
+            size = freshSize;
+        } catch (IOException e) {
+            LOG.warn("{} can't be compacted: {}", path, e.toString());
+        }
+        compacted = size;
+    }
+
+    private void moveAside(byte[] rest) throws IOException {
+        LOG.warn(
+                "the last {} bytes of {} are incomplete, as after a power cut; they move to journal.damaged",
+                rest.length,
+                path);
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+            file.setLength(size);
+        }
+        Files.write(folder.resolve("journal.damaged"), rest);
+    }
+
+    private static byte[] line(JournalRecord record) {
+        byte[] json = record.write();
+        byte[] line = Arrays.copyOf(json, json.length + 1);
+        line[json.length] = '\n';
+        return line;
+    }
+}

@@ -1,0 +1,108 @@
+package io.aion.messaging.state;
+
+import io.aion.kanban.BadKanban;
+import io.aion.kanban.JsonValues;
+import io.aion.kanban.KanbanLimits;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One line of the journal; docs/clients/amqp.md specifies it.
+ *
+ * @param state values as JSON by name; null deletes
+ * @param timers ids of their calls by name; null deletes
+ * @param handled id of the kanban whose effect this is; may be empty
+ * @param unsent outputs that RabbitMQ has not confirmed
+ * @param sent id of a kanban whose outputs need not be sent again; may be empty
+ */
+public record JournalRecord(
+        Map<String, @Nullable String> state,
+        Map<String, @Nullable String> timers,
+        String handled,
+        @Nullable Unsent unsent,
+        String sent) {
+
+    /** The outputs of a kanban, with what their trails need. Without any, the kanban needs a receipt. Times are in microseconds. */
+    public record Unsent(
+            String id, String flow, String traceparent, long entered, long left, List<StoredOutput> outputs) {}
+
+    /** An output with its routing key. */
+    public record StoredOutput(String key, String body) {}
+
+    /** The same, with the kanban that caused it. */
+    public JournalRecord with(String kanban, @Nullable Unsent outputs) {
+        return new JournalRecord(state, timers, kanban, outputs, sent);
+    }
+
+    static JournalRecord of(Map<String, @Nullable String> state, Map<String, @Nullable String> timers) {
+        return new JournalRecord(state, timers, "", null, "");
+    }
+
+    /** Empty if it is no JSON object. */
+    static Optional<JournalRecord> read(byte[] line) {
+        try {
+            return JsonValues.read(line) instanceof Map<?, ?> fields
+                    ? Optional.of(new JournalRecord(
+                            texts(fields.get("state")),
+                            texts(fields.get("timers")),
+                            text(fields, "handled"),
+                            fields.get("unsent") instanceof Map<?, ?> unsent ? unsent(unsent) : null,
+                            text(fields, "sent")))
+                    : Optional.empty();
+        } catch (BadKanban _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Without the end of the line. */
+    byte[] write() {
+        Map<String, Object> fields =
+                new LinkedHashMap<>(Map.of("state", state, "timers", timers, "handled", handled, "sent", sent));
+        fields.values().removeIf(value -> value.equals("") || value.equals(Map.of()));
+        if (unsent != null) {
+            List<Map<String, String>> outputs = unsent.outputs().stream()
+                    .map(output -> Map.of("key", output.key(), "body", output.body()))
+                    .toList();
+            fields.put(
+                    "unsent",
+                    Map.of(
+                            "id", unsent.id(),
+                            "flow", unsent.flow(),
+                            "traceparent", unsent.traceparent(),
+                            "entered", unsent.entered(),
+                            "left", unsent.left(),
+                            "outputs", outputs));
+        }
+        return JsonValues.write("record", fields, KanbanLimits.GRPC);
+    }
+
+    private static Unsent unsent(Map<?, ?> fields) {
+        List<?> outputs = fields.get("outputs") instanceof List<?> list ? list : List.of();
+        return new Unsent(
+                text(fields, "id"),
+                text(fields, "flow"),
+                text(fields, "traceparent"),
+                fields.get("entered") instanceof Long entered ? entered : 0,
+                fields.get("left") instanceof Long left ? left : 0,
+                outputs.stream()
+                        .map(JournalRecord::texts)
+                        .map(output -> new StoredOutput(text(output, "key"), text(output, "body")))
+                        .toList());
+    }
+
+    private static Map<String, @Nullable String> texts(@Nullable Object object) {
+        Map<String, @Nullable String> texts = new HashMap<>();
+        if (object instanceof Map<?, ?> map) {
+            map.forEach((name, value) -> texts.put(String.valueOf(name), value == null ? null : value.toString()));
+        }
+        return texts;
+    }
+
+    private static String text(Map<?, ?> fields, String name) {
+        return fields.get(name) instanceof String text ? text : "";
+    }
+}

@@ -1,0 +1,116 @@
+package io.aion.messaging.state;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.aion.kanban.BadKanban;
+import io.aion.kanban.JsonValues;
+import io.aion.kanban.KanbanId;
+import io.aion.kanban.KanbanLimits;
+import io.aion.messaging.KanbanRefused;
+import io.aion.messaging.State;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The state and the timers as one call of a handler sees and changes them. No clock, no I/O. */
+public final class StateChanges implements State {
+
+    /** In bytes. */
+    private static final int MAX_NAME = 255;
+    /** A UUIDv7 has 48 bits for its milliseconds. */
+    private static final Instant END_OF_TIME = Instant.ofEpochMilli(1L << 48);
+
+    private final Map<String, String> stored;
+    private final String timer;
+    private final Instant time;
+    private final Map<String, @Nullable String> values = new HashMap<>();
+    private final Map<String, @Nullable String> timers = new HashMap<>();
+
+    /**
+     * Changes nothing yet.
+     *
+     * @param stored the values as JSON
+     * @param timer the name of the timer that the call is for, or empty
+     * @param time the own time of the call's kanban
+     */
+    public StateChanges(Map<String, String> stored, String timer, Instant time) {
+        this.stored = stored;
+        this.timer = timer;
+        this.time = time;
+    }
+
+    @Override
+    public @Nullable Object get(String name) {
+        String text = text(name);
+        return text == null ? null : JsonValues.read(text.getBytes(UTF_8));
+    }
+
+    @Override
+    public void set(String name, @Nullable Object value) {
+        try {
+            byte[] json = JsonValues.write(checked(name), value, KanbanLimits.STANDARD);
+            KanbanLimits.STANDARD.checkBytes(json.length);
+            values.put(name, new String(json, UTF_8));
+        } catch (BadKanban e) {
+            throw new KanbanRefused("the state's entry '" + name + "' must fit into a kanban: " + e.reason());
+        }
+    }
+
+    @Override
+    public void delete(String name) {
+        values.put(checked(name), null);
+    }
+
+    @Override
+    public List<String> names() {
+        return Stream.concat(stored.keySet().stream(), values.keySet().stream())
+                .filter(name -> text(name) != null)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** As {@code Work.setTimer}. */
+    public void setTimer(String name, Instant at) {
+        if (at.isBefore(Instant.EPOCH) || !at.isBefore(END_OF_TIME)) {
+            throw new KanbanRefused("the time of the timer '" + name + "' must be from 1970 to the year 9999");
+        }
+        if (!timer.isEmpty() && at.toEpochMilli() <= time.toEpochMilli()) {
+            throw new KanbanRefused("the call of a timer can only set later ones, but '" + name + "' is not later");
+        }
+        timers.put(checked(name), KanbanId.first(Clock.fixed(at, ZoneOffset.UTC)));
+    }
+
+    /** As {@code Work.cancelTimer}. */
+    public void cancelTimer(String name) {
+        timers.put(checked(name), null);
+    }
+
+    /**
+     * All changes.
+     *
+     * @param ofTimer the call is for a stored timer, which ends with it
+     */
+    public JournalRecord record(boolean ofTimer) {
+        if (ofTimer) {
+            timers.putIfAbsent(timer, null);
+        }
+        return JournalRecord.of(values, timers);
+    }
+
+    private @Nullable String text(String name) {
+        return values.containsKey(name) ? values.get(name) : stored.get(name);
+    }
+
+    private static String checked(String name) {
+        if (name.isEmpty() || name.getBytes(UTF_8).length > MAX_NAME) {
+            throw new KanbanRefused("the name of an entry or a timer must be a text of 1 to " + MAX_NAME + " bytes");
+        }
+        return name;
+    }
+}

@@ -1,0 +1,192 @@
+package io.aion.messaging.state;
+
+import io.aion.kanban.KanbanId;
+import io.aion.messaging.KanbanRefused;
+import io.aion.messaging.state.JournalRecord.Unsent;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The sum of all records: entries, timers, handled ids and unconfirmed outputs. No clock. {@link #sent} is for any thread, and all
+ * else for the one that has the handler.
+ */
+public final class StoredState {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StoredState.class);
+
+    /** Of entries, and of timers. */
+    private static final int MAX_NAMES = 10_000;
+    /** Of all values as JSON. */
+    private static final int MAX_BYTES = 16 << 20;
+    /** No client has more kanban unacknowledged, so no more come again after a kill. */
+    private static final int REMEMBERED = 2_000;
+
+    /**
+     * A call of the handler that waits for its time.
+     *
+     * @param time milliseconds since the epoch
+     * @param id of its call: a UUIDv7 of that time
+     */
+    public record Timer(long time, String name, String id) {}
+
+    private final @Nullable Journal journal;
+    private final Map<String, String> entries = new HashMap<>();
+    private final Map<String, Timer> timers = new HashMap<>();
+    private final NavigableSet<Timer> byTime =
+            new TreeSet<>(Comparator.comparingLong(Timer::time).thenComparing(Timer::name));
+    private final SequencedSet<String> handled = new LinkedHashSet<>();
+    private final Map<String, Unsent> unsent = new LinkedHashMap<>();
+    private long bytes;
+
+    /** @param journal null if the state is only in memory */
+    public StoredState(@Nullable Journal journal) {
+        this.journal = journal;
+        if (journal != null) {
+            journal.read(this::apply);
+        }
+    }
+
+    /** A view of the values as JSON. */
+    public Map<String, String> entries() {
+        return Collections.unmodifiableMap(entries);
+    }
+
+    /** Whether the effect of this kanban is stored. */
+    public boolean knows(String id) {
+        return !handled.isEmpty() && handled.contains(id);
+    }
+
+    /** Whether any timer is set. */
+    public boolean hasTimers() {
+        return !timers.isEmpty();
+    }
+
+    /** The earliest timer, unless it is later than these milliseconds since the epoch. */
+    public Optional<Timer> due(long until) {
+        return hasTimers() && byTime.first().time() <= until ? Optional.of(byTime.first()) : Optional.empty();
+    }
+
+    /** The outputs that RabbitMQ has not confirmed, oldest first. */
+    public synchronized List<Unsent> unsent() {
+        return List.copyOf(unsent.values());
+    }
+
+    /**
+     * Stores all of it or nothing.
+     *
+     * @throws KanbanRefused beyond a limit
+     */
+    public synchronized void commit(JournalRecord record) throws IOException {
+        checkCount("entries", entries, record.state());
+        checkCount("timers", timers, record.timers());
+        if (bytes + growth(record.state()) > MAX_BYTES) {
+            throw new KanbanRefused("the state would have more than " + MAX_BYTES + " bytes; keep large data in files");
+        }
+        if (journal != null) {
+            journal.append(record);
+        }
+        apply(record);
+        if (journal != null) {
+            journal.compact(this::records);
+        }
+    }
+
+    /** The next process need not send the outputs of this kanban again. */
+    public synchronized void sent(String id) {
+        if (unsent.containsKey(id)) {
+            note(new JournalRecord(Map.of(), Map.of(), "", null, id));
+        }
+    }
+
+    /** The call with this id is given up. A timer that has replaced it stays. */
+    public synchronized void dropTimer(String name, String id) {
+        if (timers.get(name) instanceof Timer timer && timer.id().equals(id)) {
+            Map<String, @Nullable String> removed = new HashMap<>();
+            removed.put(name, null);
+            note(JournalRecord.of(Map.of(), removed));
+        }
+    }
+
+    private void note(JournalRecord record) {
+        apply(record);
+        try {
+            if (journal != null) {
+                journal.append(record);
+            }
+        } catch (IOException e) {
+            LOG.warn("the next process may repeat a step, because the state can't be written: {}", e.toString());
+        }
+    }
+
+    private void apply(JournalRecord record) {
+        bytes += growth(record.state());
+        record.state().forEach((name, value) -> entries.compute(name, (_, _) -> value));
+        record.timers().forEach(this::setTimer);
+        if (!record.handled().isEmpty() && handled.add(record.handled()) && handled.size() > REMEMBERED) {
+            handled.removeFirst();
+        }
+        if (record.unsent() instanceof Unsent outputs) {
+            unsent.put(outputs.id(), outputs);
+        }
+        unsent.remove(record.sent());
+    }
+
+    private void setTimer(String name, @Nullable String id) {
+        if (timers.remove(name) instanceof Timer before) {
+            byTime.remove(before);
+        }
+        if (id != null) {
+            Timer timer = new Timer(KanbanId.time(id).orElse(0), name, id);
+            timers.put(name, timer);
+            byTime.add(timer);
+        }
+    }
+
+    private long growth(Map<String, @Nullable String> changes) {
+        return changes.entrySet().stream()
+                .mapToLong(change -> size(change.getValue()) - size(entries.get(change.getKey())))
+                .sum();
+    }
+
+    private List<JournalRecord> records() {
+        Map<String, @Nullable String> ids = new HashMap<>();
+        timers.forEach((name, timer) -> ids.put(name, timer.id()));
+        JournalRecord empty = JournalRecord.of(Map.of(), Map.of());
+        List<JournalRecord> all = new ArrayList<>();
+        // A line for each entry, so that no large state is held twice.
+        entries.forEach((name, value) -> all.add(JournalRecord.of(Map.of(name, value), Map.of())));
+        all.add(JournalRecord.of(Map.of(), ids));
+        handled.forEach(id -> all.add(empty.with(id, null)));
+        unsent.values().forEach(outputs -> all.add(empty.with("", outputs)));
+        return all;
+    }
+
+    private static long size(@Nullable String text) {
+        return text == null ? 0 : text.getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    private static void checkCount(String what, Map<String, ?> all, Map<String, @Nullable String> changes) {
+        int added = changes.entrySet().stream()
+                .mapToInt(change -> (change.getValue() == null ? 0 : 1) - (all.containsKey(change.getKey()) ? 1 : 0))
+                .sum();
+        if (all.size() + added > MAX_NAMES) {
+            throw new KanbanRefused("the state would have more than " + MAX_NAMES + " " + what
+                    + "; delete those that are no longer needed");
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.aion.messaging.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aion.client.testing.Handling;
+import io.aion.client.testing.Simulation;
+import io.aion.kanban.Kanban;
+import io.aion.messaging.Work;
+import io.aion.messaging.state.JournalRecord.StoredOutput;
+import io.aion.messaging.state.JournalRecord.Unsent;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** State and timers, beside the conformance cases. */
+class StoredStateTest {
+
+    private static void peak(Work work) {
+        Object peak = work.state().get("peak");
+        if (!work.timer().isEmpty()) {
+            work.state().delete("peak");
+            work.finish(Kanban.of(Map.of("peak", Objects.requireNonNull(peak))));
+            return;
+        }
+        if (peak == null) {
+            work.setTimer("close", work.time().plusSeconds(10));
+        }
+        long bar = (Long) Objects.requireNonNull(work.kanban().metadata().get("bar"));
+        work.state().set("peak", peak instanceof Long most ? Math.max(most, bar) : bar);
+    }
+
+    @Test
+    void aSimulationCallsTimersOnItsClock() {
+        Simulation run = new Simulation(StoredStateTest::peak);
+        // Its timer must not count.
+        assertThatThrownBy(() -> run.hand(Kanban.empty())).hasCauseInstanceOf(NullPointerException.class);
+        for (int bar : List.of(240, 180)) {
+            assertThat(run.advance(Duration.ofSeconds(9))).isEmpty();
+            assertThat(run.hand(Kanban.of(Map.of("bar", bar)))).isEmpty();
+        }
+        assertThat(run.state().get("peak")).isEqualTo(240L);
+        assertThat(run.advance(Duration.ofSeconds(1)))
+                .extracting(Kanban::metadata)
+                .containsExactly(Map.of("peak", 240L));
+        assertThat(run.state().names()).isEmpty();
+    }
+
+    @Test
+    void aValueComesBackTheSameOrIsRefused() {
+        List<Object> value = List.of(1.0, 1L, BigInteger.TWO.pow(70), "half an emoji: \ud83d");
+        Simulation run = new Simulation(work -> work.state().set("v", value));
+        run.hand(Kanban.empty());
+        assertThat(run.state().get("v")).isEqualTo(value);
+        for (Object wrong : List.of(Double.NaN, Instant.EPOCH)) {
+            Handling handling =
+                    Handling.of(Kanban.empty()).by(work -> work.state().set("v", wrong));
+            assertThat(handling.givenUp()).contains("the state's entry 'v'");
+        }
+    }
+
+    @Test
+    void theJournalStaysSmallAndKeepsAllThatCounts(@TempDir Path folder) throws IOException {
+        StoredState stored = new StoredState(new Journal(folder));
+        StateChanges first = new StateChanges(Map.of(), "", Instant.EPOCH);
+        first.setTimer("t", Instant.ofEpochMilli(5_000));
+        Unsent open = new Unsent("open", "f", "", 1, 2, List.of(new StoredOutput("default.1", "{}")));
+        stored.commit(first.record(false).with("", open));
+        for (int n = 0; n < 2_500; n++) {
+            stored.commit(JournalRecord.of(Map.of("n", "\"%1000d\"".formatted(n)), Map.of())
+                    .with("id" + n, null));
+        }
+        assertThat(Files.size(folder.resolve("journal"))).isLessThan(1_300_000);
+        StoredState again = new StoredState(new Journal(folder));
+        assertThat(again.entries()).isEqualTo(stored.entries());
+        assertThat(again.due(5_000)).isPresent().isEqualTo(stored.due(5_000));
+        assertThat(again.unsent()).containsExactly(open);
+        assertThat(List.of(again.knows("id500"), again.knows("id499"))).containsExactly(true, false);
+    }
+
+    @Test
+    void aSecondProcessCannotOverwriteTheState(@TempDir Path folder) throws IOException {
+        StoredState first = new StoredState(new Journal(folder));
+        StoredState second = new StoredState(new Journal(folder));
+        first.commit(JournalRecord.of(Map.of("n", "1"), Map.of()));
+        assertThatThrownBy(() -> second.commit(JournalRecord.of(Map.of("n", "2"), Map.of())))
+                .hasMessageContaining("Only one process");
+        assertThat(new StoredState(new Journal(folder)).entries()).isEqualTo(Map.of("n", "1"));
+    }
+}
