@@ -5,7 +5,6 @@ import io.aion.messaging.receiving.Delivery;
 import io.aion.messaging.receiving.KanbanReader;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +80,7 @@ final class ReceiveStream {
     /** What is not settled goes back now: nobody is left to settle it. */
     static void giveBack(@Nullable KanbanReader reader) {
         if (reader != null) {
-            reader.close(Duration.ZERO);
+            reader.abandon();
         }
     }
 }

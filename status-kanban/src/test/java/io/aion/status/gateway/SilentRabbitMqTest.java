@@ -1,16 +1,20 @@
 package io.aion.status.gateway;
 
+import static io.aion.testing.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
 import io.aion.messaging.BrokerAddress;
+import io.aion.messaging.ReaderSettings;
 import io.aion.messaging.SenderSettings;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.message.Target;
+import io.aion.messaging.receiving.KanbanReader;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.testing.OnRabbitMq;
+import io.aion.topology.Names;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -22,6 +26,30 @@ import org.junit.jupiter.api.Test;
 /** A RabbitMQ that hangs, or is very busy. */
 @OnRabbitMq
 class SilentRabbitMqTest {
+
+    /** All streams share one connection. Its loss would give every other microservice its unanswered kanban again. */
+    @Test
+    void aStreamThatEndsLeavesTheConnectionToTheOthers() throws Exception {
+        try (Wires wires = new Wires("a")) {
+            String url = wires.host().amqp();
+            int port = URI.create(url).getPort();
+            try (Hose hose = new Hose(port);
+                    BrokerConnection connection = BrokerConnection.openDirect(
+                            new BrokerAddress(url.replace(":" + port, ":" + hose.port())), "test")) {
+                KanbanReader reader = KanbanReader.open(
+                        connection,
+                        null,
+                        Names.beforeQueue("a", 1),
+                        ReaderSettings.DEFAULT,
+                        _ -> {},
+                        Clock.systemUTC());
+                await().until(reader::isReading);
+                hose.freezeAnswers();
+                ReceiveStream.giveBack(reader);
+                assertThat(connection.isOpen()).isTrue();
+            }
+        }
+    }
 
     /** With 10 s for each, as RabbitMQ's client waits, status-kanban would be killed before it has closed the last. */
     @Test
