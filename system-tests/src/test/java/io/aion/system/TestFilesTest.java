@@ -59,6 +59,49 @@ class TestFilesTest {
 
     @Test
     @Tag("more")
+    void aProgramHasAFreshStateInEachTestAndItsTimersGoByTheMadeUpTime(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("Sum.java"), """
+                void main() throws Exception {
+                    var client = io.aion.client.MicroserviceClient.connect();
+                    client.receive(work -> {
+                        long count = work.state().get("count") instanceof Long before ? before : 0;
+                        if (work.timer().isEmpty()) {
+                            work.state().set("count", count + 1);
+                            work.setTimer("silence", work.time().plusSeconds(600));
+                        } else if (count > 3) {
+                            throw new io.aion.messaging.GiveUp("too many");
+                        } else {
+                            work.finish(io.aion.kanban.Kanban.of(Map.of("count", count, "at", work.time().toString())));
+                        }
+                    });
+                    client.await();
+                }
+                """);
+        Files.writeString(folder.resolve("services.yml"), """
+                microservices:
+                  sum: {command: [java, -cp, '%s', $(AION_SERVICES_DIR)/Sum.java], nextService: {default: [{name: end}]}}
+                  end: {always: yes}
+                """.formatted(System.getProperty("java.class.path")));
+        Files.writeString(folder.resolve("services.test.yml"), """
+                called by a later kanban, and not yet again:
+                  given: [{to: sum}, {wait: 11m}, {to: sum}, {wait: 9m}]
+                  expect: {end: [{metadata: {count: 1, at: '2026-01-01T00:10:00Z'}}]}
+                called by the end of a wait:
+                  given: [{to: sum}, {to: sum}, {wait: 10m}]
+                  expect: {end: [{metadata: {count: 2}}]}
+                given up:
+                  given: [{to: sum, every: 1s, for: 4s}, {wait: 1h}]
+                  expect: {end: []}
+                  dead: {sum: [{}]}
+                """);
+
+        new Aionctl(folder, Map.of("TMPDIR", folder.toString()))
+                .run("test", folder.toString())
+                .exits(0);
+    }
+
+    @Test
+    @Tag("more")
     void aKilledCommandLeavesNoProcessAndNoFile(@TempDir Path folder) throws Exception {
         Files.writeString(folder.resolve("services.yml"), """
                 microservices:

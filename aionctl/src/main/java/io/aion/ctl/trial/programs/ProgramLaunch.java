@@ -48,6 +48,14 @@ record ProgramLaunch(Env env, ServicesFile file, Path servicesDir, Microservice 
         return sandbox.home().resolve(name() + ".log");
     }
 
+    /** The file with the state and the timers of its handler; missing while it has used neither. */
+    Path journal(Sandbox sandbox) {
+        return sandbox.home()
+                .resolve("Data")
+                .resolve(service.name() + "_" + number)
+                .resolve(".state/journal");
+    }
+
     /** In a session of its own, so that its children can be ended with it. */
     Process start(Sandbox sandbox) throws IOException {
         Path directory = directory(sandbox);

@@ -10,7 +10,9 @@ import io.aion.ctl.output.Ages;
 import io.aion.ctl.output.Table;
 import io.aion.ctl.trial.engine.Finished;
 import io.aion.ctl.trial.engine.Stage;
+import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
+import io.aion.kanban.KanbanId;
 import io.aion.kanban.KanbanLimits;
 import io.aion.kanban.Trail;
 import io.aion.messaging.message.DeadHeaders;
@@ -26,6 +28,7 @@ import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -51,6 +54,9 @@ final class ProgramStage implements Stage {
     private static final int MOST_STARTS = 7;
     /** A client gives its handler 10 s after SIGTERM. */
     private static final long STOP_SECONDS = 15;
+
+    /** As live, the clock calls a timer this much later, for a kanban that is still on its way. */
+    private static final Duration SLACK = Duration.ofSeconds(1);
 
     private static final String MARK = "end";
     private static final int LAST_LINES = 10;
@@ -80,6 +86,11 @@ final class ProgramStage implements Stage {
         try {
             if (!kanban.isEmpty()) {
                 send(kanban);
+                awaitAnswers(until, results);
+            }
+            // A client without timers may not know ticks.
+            if (process != null && Files.exists(launch.journal(sandbox.get()))) {
+                tick(last ? until : until.minus(SLACK));
                 awaitAnswers(until, results);
             }
             if (last && process != null) {
@@ -125,6 +136,18 @@ final class ProgramStage implements Stage {
                     .build();
             channel().basicPublish("", launch.queue(), properties, KanbanCodec.toJson(one.kanban(), KanbanLimits.GRPC));
         }
+    }
+
+    /** Has the program call the timers that are due by then. */
+    private void tick(Instant time) throws IOException {
+        String id = KanbanId.first(Clock.fixed(time, ZoneOffset.UTC));
+        unanswered.add(id);
+        BasicProperties properties = new BasicProperties.Builder()
+                .contentType(KanbanCodec.JSON)
+                .messageId(id)
+                .headers(Map.of(TrailHeaders.TICK, true))
+                .build();
+        channel().basicPublish("", launch.queue(), properties, KanbanCodec.toJson(Kanban.empty()));
     }
 
     private void awaitAnswers(Instant until, Results results) throws IOException, InterruptedException {
@@ -179,9 +202,15 @@ final class ProgramStage implements Stage {
         BasicProperties properties = message.getProperties();
         String routingKey = message.getEnvelope().getRoutingKey();
         if (message.getEnvelope().getExchange().equals(Names.DEAD)) {
-            if (unanswered.remove(properties.getMessageId())
-                    && given.get(properties.getMessageId()) instanceof Finished kanban) {
-                results.gaveUp(kanban, String.valueOf(properties.getHeaders().get(DeadHeaders.REASON)));
+            String id = properties.getMessageId();
+            String reason = TrailHeaders.text(properties, DeadHeaders.REASON);
+            if (unanswered.remove(id) && given.get(id) instanceof Finished kanban) {
+                results.gaveUp(kanban, reason);
+            } else if (!TrailHeaders.text(properties, TrailHeaders.TIMER).isEmpty()) {
+                Instant time = timeOf(id, until);
+                Names.Instance itself = new Names.Instance(launch.service().name(), launch.number());
+                results.gaveUp(
+                        new Finished(itself, id, id, time, time, Kanban.empty(), "", Duration.ZERO, null), reason);
             }
         } else if (Names.isReceipt(routingKey)) {
             Receipt.read(properties, message.getBody())
@@ -192,12 +221,15 @@ final class ProgramStage implements Stage {
             trail.parents().forEach(unanswered::remove);
             Finished parent =
                     trail.parents().isEmpty() ? null : given.get(trail.parents().getFirst());
+            // The output of a timer has a parent that nobody gave. One that the program begins by itself has the real
+            // time.
+            Instant time = trail.parents().isEmpty() ? until : timeOf(trail.flow(), until);
             results.finished(new Finished(
                     new Names.Instance(launch.service().name(), key.number()),
                     trail.id(),
                     trail.flow(),
-                    parent == null ? until : parent.time(),
-                    parent == null ? until : parent.at(),
+                    parent == null ? time : parent.time(),
+                    parent == null ? time : parent.at(),
                     KanbanCodec.decode(properties.getContentType(), message.getBody(), KanbanLimits.GRPC)
                             .kanban(),
                     key.device().isEmpty() ? "" : key.device() + "/",
@@ -206,11 +238,16 @@ final class ProgramStage implements Stage {
         }
     }
 
+    private static Instant timeOf(String flow, Instant otherwise) {
+        return Instant.ofEpochMilli(KanbanId.time(flow).orElse(otherwise.toEpochMilli()));
+    }
+
     private Channel channel() throws IOException {
         if (channel == null) {
             channel = sandbox.get().connection().createChannel();
             answers = channel.queueDeclare().getQueue();
-            // An earlier test may have left kanban in it.
+            // An earlier test may have left a state, and kanban in the queue.
+            Files.deleteIfExists(launch.journal(sandbox.get()));
             channel.queueDelete(launch.queue());
             channel.queueDeclare(launch.queue(), true, false, false, Map.of());
             channel.exchangeDelete(launch.exchange());
