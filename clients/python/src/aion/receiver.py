@@ -111,10 +111,15 @@ class Receiver:
                     await self._stopping.wait()
             except TimeoutError:
                 assert idle is not None
-                quiet = loop.time() - self._last if self._channel is not None and not len(self._window) else 0
+                quiet = self._quiet_for()
                 if quiet >= idle:
                     return
                 left = idle - quiet
+
+    def _quiet_for(self) -> float:
+        """Seconds for which the queue has been empty; 0 while this does not consume it."""
+        reading = self._channel is not None and self._consumer
+        return asyncio.get_running_loop().time() - self._last if reading and not len(self._window) else 0
 
     async def _until_settled(self, working: asyncio.Task[None]) -> None:
         """What the handler has is finished, confirmed and acknowledged; what waits for it is given back."""
@@ -191,9 +196,7 @@ class Receiver:
         if not self._state.pending or self._here.trial:
             await self._wake.wait()
             return
-        reading = self._channel is not None and self._consumer
-        quiet = reading and not len(self._window) and asyncio.get_running_loop().time() - self._last >= SLACK
-        if not (quiet and await self._catch_up(self._now() // 1000 - int(SLACK * 1000))):
+        if not (self._quiet_for() >= SLACK and await self._catch_up(self._now() // 1000 - int(SLACK * 1000))):
             with contextlib.suppress(TimeoutError):
                 async with asyncio.timeout(TICK):
                     await self._wake.wait()

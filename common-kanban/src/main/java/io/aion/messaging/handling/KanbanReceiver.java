@@ -29,9 +29,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -59,9 +59,8 @@ public final class KanbanReceiver implements AutoCloseable {
     private final Payloads payloads;
     private final Clock clock;
     private final KanbanOutputs outputs;
-    private final ReentrantLock handling = new ReentrantLock();
+    private final HandlerLock handling = new HandlerLock();
     private final CountDownLatch stopping = new CountDownLatch(1);
-    private final AtomicReference<Thread> busy = new AtomicReference<>();
     /** The kanban in the handler, if it is a repeated one. */
     private final AtomicReference<QueueDelivery> repeatedInHandler = new AtomicReference<>();
 
@@ -70,7 +69,10 @@ public final class KanbanReceiver implements AutoCloseable {
     private final CrashMarks marks;
     private final DurableState state;
     private final KanbanReader reader;
-    private boolean watchingClock;
+    /** The first kanban may come before the constructor has assigned the reader. */
+    private final CompletableFuture<Void> opened = new CompletableFuture<>();
+
+    private final AtomicBoolean watchingClock = new AtomicBoolean();
     private volatile boolean interrupted;
 
     private KanbanReceiver(
@@ -92,15 +94,10 @@ public final class KanbanReceiver implements AutoCloseable {
         progress = new ProgressSender(sender.sender(), settings);
         marks = new CrashMarks(settings.marks());
         state = new DurableState(settings);
-        // The first kanban may need the reader before it is assigned.
-        handling.lock();
-        try {
-            // Dead kanban get their own sender: a full queue "dead" must not block the outputs.
-            reader = KanbanReader.open(connection, null, queue, settings.reader(), this::received, clock);
-            watchClock();
-        } finally {
-            handling.unlock();
-        }
+        // Dead kanban get their own sender: a full queue "dead" must not block the outputs.
+        reader = KanbanReader.open(connection, null, queue, settings.reader(), this::received, clock);
+        watchClock();
+        opened.complete(null);
     }
 
     /**
@@ -173,32 +170,20 @@ public final class KanbanReceiver implements AutoCloseable {
         long begun = System.nanoTime();
         reader.close();
         // The reader does not know the call of a timer.
-        awaitEnd(settings.reader().stopWait().minusNanos(System.nanoTime() - begun));
-        Thread late = busy.get();
+        handling.awaitFree(settings.reader().stopWait().minusNanos(System.nanoTime() - begun));
+        Thread late = handling.owner();
         if (late != null) {
             interrupted = true;
             late.interrupt();
-            if (!awaitEnd(AFTER_INTERRUPT)) {
+            if (!handling.awaitFree(AFTER_INTERRUPT)) {
                 LOG.warn("the handler of {} goes on although it was interrupted; its kanban comes again", name());
             }
         }
         state.sync();
     }
 
-    private boolean awaitEnd(Duration limit) {
-        try {
-            if (handling.tryLock(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-                handling.unlock();
-                return true;
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        return false;
-    }
-
     private void received(QueueDelivery kanban) {
-        exclusively(() -> {
+        handling.run(() -> {
             if (state.knows(kanban)) {
                 kanban.handled();
                 return;
@@ -217,12 +202,11 @@ public final class KanbanReceiver implements AutoCloseable {
 
     /** Lets the clock call timers from now on, if there are any. */
     private void watchClock() {
-        if (!watchingClock && state.needsClock()) {
-            watchingClock = true;
+        if (state.needsClock() && watchingClock.compareAndSet(false, true)) {
             Thread.ofPlatform().daemon().name("timers-" + name()).start(() -> {
                 while (!isStopping()) {
                     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS));
-                    exclusively(() -> catchUp(clock.instant().minus(SLACK), () -> reader.isIdle(SLACK)));
+                    handling.run(() -> catchUp(clock.instant().minus(SLACK), () -> reader.isIdle(SLACK)));
                 }
             });
         }
@@ -230,6 +214,7 @@ public final class KanbanReceiver implements AutoCloseable {
 
     /** Sends stored outputs, and calls the timers that are due by then. */
     private void catchUp(Instant until, BooleanSupplier allowed) {
+        opened.join();
         while (!isStopping() && allowed.getAsBoolean()) {
             if (state.nextResend(reader).orElse(null) instanceof DurableState.Resend resend) {
                 publish(resend.parent(), resend.outputs(), resend.entered(), resend.left());
@@ -238,20 +223,6 @@ public final class KanbanReceiver implements AutoCloseable {
             } else {
                 return;
             }
-        }
-    }
-
-    private void exclusively(Runnable work) {
-        // After a reconnect, the next kanban may come on another thread while the handler still runs.
-        handling.lock();
-        busy.set(Thread.currentThread());
-        try {
-            work.run();
-        } finally {
-            busy.set(null);
-            handling.unlock();
-            // The interrupt was for the handler, not for this thread's next task.
-            boolean unused = Thread.interrupted();
         }
     }
 

@@ -1,0 +1,48 @@
+package io.aion.messaging.handling;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets one thread at a time into the handler. Timers have a thread of their own, and after a reconnect the next kanban may come on
+ * another thread while the handler still runs.
+ */
+final class HandlerLock {
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private volatile @Nullable Thread owner;
+
+    void run(Runnable work) {
+        lock.lock();
+        owner = Thread.currentThread();
+        try {
+            work.run();
+        } finally {
+            owner = null;
+            lock.unlock();
+            // The interrupt was for the handler, not for this thread's next task.
+            boolean unused = Thread.interrupted();
+        }
+    }
+
+    /** The thread that is in the handler, if any. */
+    @Nullable
+    Thread owner() {
+        return owner;
+    }
+
+    /** Whether the handler has returned within the limit. */
+    boolean awaitFree(Duration limit) {
+        try {
+            if (lock.tryLock(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+                lock.unlock();
+                return true;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return false;
+    }
+}
