@@ -39,7 +39,8 @@ record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit
     private static final int LONGEST_VALUE = 1_024;
     private static final int MOST_CONDITIONS = 16;
     private static final Pattern PLACE = Pattern.compile("(\\d{1,18})-((?:[0-9a-f]{2})*)");
-    private static final Set<String> KNOWN = Set.of("flow", "service", "key", "text", "from", "to", "limit", "next");
+    private static final Set<String> KNOWN =
+            Set.of("flow", "service", "key", "text", "from", "to", "limit", "next", "receipts");
 
     /**
      * Reads the parameters of the request.
@@ -62,6 +63,7 @@ record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit
                 case "service" -> conditions.selection = conditions.selection.ofServices(Set.of(notEmpty(name, value)));
                 case "key" -> conditions.key = notEmpty(name, value);
                 case "text" -> conditions.text = notEmpty(name, value);
+                case "receipts" -> conditions.selection = receipts(value, conditions.selection);
                 case "next" -> conditions.begin = place(value);
                 case "from" -> from = time(name, value, now);
                 case "to" -> to = time(name, value, now);
@@ -104,6 +106,14 @@ record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit
             throw new BadQuery(name + " is empty; give a value or leave it out");
         }
         return value;
+    }
+
+    private static Selection receipts(String value, Selection selection) {
+        return switch (value) {
+            case "true" -> selection;
+            case "false" -> selection.withoutReceipts();
+            default -> throw new BadQuery("receipts must be true or false, not \"" + value + "\"");
+        };
     }
 
     private static int limit(String value) {

@@ -16,30 +16,37 @@ import org.bson.conversions.Bson;
  * @param services empty for any
  * @param from the earliest {@link Fields#AT}
  * @param to the first {@link Fields#AT} that is too late
+ * @param receipts whether entries without a connection key count too, such as those of a handler without an output
  */
-public record Selection(String flow, Set<String> services, long from, long to, List<MetadataCondition> metadata) {
+public record Selection(
+        String flow, Set<String> services, long from, long to, boolean receipts, List<MetadataCondition> metadata) {
 
     /** The whole log. */
-    public static final Selection ALL = new Selection("", Set.of(), Long.MIN_VALUE, Long.MAX_VALUE, List.of());
+    public static final Selection ALL = new Selection("", Set.of(), Long.MIN_VALUE, Long.MAX_VALUE, true, List.of());
 
     /** Only those of this flow. */
     public Selection ofFlow(String id) {
-        return new Selection(id, services, from, to, metadata);
+        return new Selection(id, services, from, to, receipts, metadata);
     }
 
     /** Only those that one of these microservices finished. */
     public Selection ofServices(Set<String> names) {
-        return new Selection(flow, Set.copyOf(names), from, to, metadata);
+        return new Selection(flow, Set.copyOf(names), from, to, receipts, metadata);
     }
 
     /** Only those from this time on, in microseconds since the epoch. */
     public Selection since(long micros) {
-        return new Selection(flow, services, Math.max(from, micros), to, metadata);
+        return new Selection(flow, services, Math.max(from, micros), to, receipts, metadata);
     }
 
     /** Only those before this time, in microseconds since the epoch. */
     public Selection before(long micros) {
-        return new Selection(flow, services, from, Math.min(to, micros), metadata);
+        return new Selection(flow, services, from, Math.min(to, micros), receipts, metadata);
+    }
+
+    /** Only those with a connection key. */
+    public Selection withoutReceipts() {
+        return new Selection(flow, services, from, to, false, metadata);
     }
 
     /** Only those whose metadata meet this condition too. */
@@ -49,6 +56,7 @@ public record Selection(String flow, Set<String> services, long from, long to, L
                 services,
                 from,
                 to,
+                receipts,
                 Stream.concat(metadata.stream(), Stream.of(condition)).toList());
     }
 
@@ -67,6 +75,9 @@ public record Selection(String flow, Set<String> services, long from, long to, L
         if (to != Long.MAX_VALUE) {
             all.add(Filters.lt(Fields.AT, to));
         }
+        if (!receipts) {
+            all.add(Filters.exists(Fields.KEY));
+        }
         metadata.forEach(condition -> all.add(condition.filter()));
         return all.isEmpty() ? new Document() : Filters.and(all);
     }
@@ -76,6 +87,7 @@ public record Selection(String flow, Set<String> services, long from, long to, L
                 && kanban.at() < to
                 && (flow.isEmpty() || flow.equals(kanban.flow()))
                 && (services.isEmpty() || services.contains(kanban.service()))
+                && (receipts || kanban.bson().containsKey(Fields.KEY))
                 && (metadata.isEmpty() || matchesMetadata(kanban.document()));
     }
 

@@ -11,6 +11,7 @@ import io.aion.messaging.message.Micros;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.replicator.Entries;
 import io.aion.replicator.Stores;
+import io.aion.replicator.store.Fields;
 import io.aion.replicator.store.KanbanDocument;
 import io.aion.replicator.store.KanbanStore;
 import io.aion.spring.AionHome;
@@ -194,6 +195,23 @@ class KanbanLogTest {
         assertThat(search(Map.of("key", List.of("default"), "text", List.of("größe 400"))))
                 .containsExactly("k400");
         assertThat(search(Map.of("key", List.of("other")))).isEmpty();
+    }
+
+    @Test
+    void leavesOutReceiptsInBucketsAndAmongSingleKanban() {
+        for (int count : List.of(600, 2)) {
+            List<Document> documents = new ArrayList<>();
+            for (int i = 0; i < count; i++) {
+                Document document = Entries.document(trail(count + "-" + i, "f", 1_000 - count + i / 2), Map.of());
+                if (i > 0) {
+                    document.remove(Fields.KEY);
+                }
+                documents.add(document);
+            }
+            store.write(documents);
+        }
+
+        assertThat(search(Map.of("receipts", List.of("false")))).containsExactly("2-0", "600-0");
     }
 
     /** All pages: on a busy machine one may end before it is full. */

@@ -24,6 +24,7 @@ class KanbanQueryTest {
                         "service", List.of("watch"),
                         "from", List.of("90s"),
                         "limit", List.of("7"),
+                        "receipts", List.of("false"),
                         "meta.a%2Eb.$c", List.of("1")),
                 NOW);
         assertThat(query.limit()).isEqualTo(7);
@@ -33,6 +34,7 @@ class KanbanQueryTest {
                         Set.of("watch"),
                         910_000_000,
                         4_600_000_000L,
+                        false,
                         List.of(new MetadataCondition("a%2Eb.%24c", List.of("1", 1L)))));
     }
 
@@ -50,7 +52,7 @@ class KanbanQueryTest {
                 "limit|many|1 to 1000",
                 "from|yesterday|2026-01-31T10:20:30Z",
                 "flow|''|empty",
-                "serivce|a|flow, from, key, limit, next, service, text, to",
+                "serivce|a|flow, from, key, limit, next, receipts, service, text, to",
                 "next|2|the page before",
                 "text|''|empty",
                 "meta.|a|meta.<path>",

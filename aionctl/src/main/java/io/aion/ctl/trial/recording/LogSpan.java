@@ -39,6 +39,8 @@ public final class LogSpan implements Recording {
     private final Instant from;
     private final Instant to;
     private volatile Instant reached;
+    /** Most entries of a log are receipts. */
+    private volatile String withoutReceipts = "&receipts=false";
 
     /** @param conditions further parameters of the query, each with {@code &} before it */
     public LogSpan(AionApi api, String conditions, Instant from, Instant to) {
@@ -118,11 +120,24 @@ public final class LogSpan implements Recording {
         }
     }
 
+    private Json page(String query) {
+        try {
+            return api.get(ApiService.LOG, query + withoutReceipts);
+        } catch (Failure e) {
+            if (withoutReceipts.isEmpty() || !String.valueOf(e.getMessage()).contains("no condition \"receipts\"")) {
+                throw e;
+            }
+            // A device with an earlier AION.
+            withoutReceipts = "";
+            return api.get(ApiService.LOG, query);
+        }
+    }
+
     /** Oldest first; empty if they are too many, and a shorter slice is possible. */
     private Optional<List<Json>> entries(Instant start, Instant end, boolean mayRefuse) {
         String query = "/api/kanban?limit=" + PAGE + "&from=" + start + "&to=" + end + conditions;
         List<Json> entries = new ArrayList<>();
-        Json page = api.get(ApiService.LOG, query);
+        Json page = page(query);
         for (int pages = 1; ; pages++) {
             entries.addAll(page.at("kanban").items());
             if (page.at("next").isNull()) {
@@ -135,9 +150,7 @@ public final class LogSpan implements Recording {
             if (mayRefuse && tooMany) {
                 return Optional.empty();
             }
-            page = api.get(
-                    ApiService.LOG,
-                    query + "&next=" + AionApi.escaped(page.at("next").text()));
+            page = page(query + "&next=" + AionApi.escaped(page.at("next").text()));
         }
     }
 }
