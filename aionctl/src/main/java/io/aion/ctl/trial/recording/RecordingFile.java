@@ -4,7 +4,7 @@ import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.json.JsonReader;
-import java.io.BufferedReader;
+import io.aion.ctl.output.Table;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -13,13 +13,16 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A file in JSON Lines, as {@link RecordingWriter} writes it. A {@code dataPath} in it may be relative to the file's folder. */
+/** A file in JSON Lines or CSV, as {@link RecordingWriter} writes it. A {@code dataPath} in it may be relative to the file's folder. */
 public final class RecordingFile implements Recording {
 
-    private static final String HOW = "aionctl get kanban --save FILE.jsonl writes a recording";
+    private static final String HOW = "aionctl get kanban --save FILE writes a recording";
+
+    private static final String NO_TIME = "at must be a time with its zone, such as 2026-01-31T10:20:30Z";
 
     private final Path file;
     private final Instant from;
@@ -37,43 +40,58 @@ public final class RecordingFile implements Recording {
         this.to = to;
     }
 
+    /** Whether a file of that name is a table. */
+    static boolean isCsv(Path file) {
+        return file.toString().toLowerCase(Locale.ROOT).endsWith(".csv");
+    }
+
     /** Returns the time of the last entry, or {@link Instant#EPOCH} if there is none. */
     @Override
     public Instant read(Consumer<Json> entry) {
         Instant last = Instant.EPOCH;
-        try (BufferedReader lines = Files.newBufferedReader(file)) {
-            double size = Files.size(file);
-            long number = 0;
-            long read = 0;
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        CsvReader table = new CsvReader();
+        boolean csv = isCsv(file);
+        long number = 0;
+        try (TextLines lines = new TextLines(file)) {
+            for (String line = lines.next(); line != null; line = lines.next()) {
                 number++;
-                read += line.length() + 1;
-                progress = Math.min(1, read / size);
-                if (line.isBlank()) {
-                    continue;
-                }
+                progress = lines.progress();
                 Json json;
                 Instant at;
                 try {
-                    json = JsonReader.read(line.charAt(0) == '\uFEFF' ? line.substring(1) : line);
+                    json = (csv ? table.take(line) : jsonLine(line)).orElse(null);
+                    if (json == null) {
+                        continue;
+                    }
                     at = Entries.at(json);
                 } catch (IllegalArgumentException | DateTimeParseException e) {
-                    throw new Failure(
-                            ExitCode.WRONG_FILE,
-                            file + ":" + number + ": error: this is no recorded kanban (" + HOW + ")");
+                    throw wrong(number, e instanceof DateTimeParseException ? NO_TIME : String.valueOf(e.getMessage()));
                 }
                 if (!at.isBefore(from) && at.isBefore(to)) {
                     last = at.isAfter(last) ? at : last;
                     entry.accept(json);
                 }
             }
-            return last;
         } catch (CharacterCodingException e) {
-            throw new Failure(ExitCode.WRONG_FILE, file + " is not UTF-8 (" + HOW + ")");
+            throw new Failure(ExitCode.WRONG_FILE, file + " is not UTF-8 (save it as UTF-8)");
         } catch (IOException e) {
             String reason = e instanceof NoSuchFileException ? "there is no such file" : e.toString();
             throw new Failure(ExitCode.USAGE, "'" + file + "' can't be read: " + reason);
         }
+        if (table.isWithinCell()) {
+            throw wrong(number, "a quote is not closed");
+        }
+        return last;
+    }
+
+    private static Optional<Json> jsonLine(String line) {
+        return line.isBlank() ? Optional.empty() : Optional.of(JsonReader.read(line));
+    }
+
+    private Failure wrong(long line, String why) {
+        return new Failure(
+                ExitCode.WRONG_FILE,
+                file + ":" + line + ": error: this is no recorded kanban: " + Table.printable(why) + " (" + HOW + ")");
     }
 
     @Override

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -49,9 +48,9 @@ public final class RecordingWriter {
                 });
             }
             Path complete = lines;
-            if (file.toString().toLowerCase(Locale.ROOT).endsWith(".csv")) {
+            if (RecordingFile.isCsv(file)) {
                 complete = temporary();
-                Csv.write(new RecordingFile(lines), complete);
+                CsvWriter.write(new RecordingFile(lines), complete);
                 Files.delete(lines);
             }
             Files.move(complete, file, StandardCopyOption.REPLACE_EXISTING);

@@ -1,0 +1,136 @@
+package io.aion.ctl.trial.recording;
+
+import io.aion.ctl.json.Json;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * An entry of a recording as values by column, and back. A column of the metadata has the path of its value, such as {@code bar.max} or
+ * {@code rows.0.most}. A backslash stands before a dot within a name, and before an inner name that looks like a position in a list.
+ */
+final class CsvColumns {
+
+    /** Each row has these. */
+    static final List<String> FIRST = List.of("at", "service", "number", "key", "flow", "id");
+
+    /** A file has these if one of its kanban does. */
+    static final List<String> LAST = List.of(
+            "toService", "toDevice", "dataPath", "fileList", "priorSuccess", "startAt", "finishAt", "entered", "left");
+
+    private static final String METADATA = "metadata";
+    private static final Pattern POSITION = Pattern.compile("\\d{1,9}");
+    private static final Pattern SPECIAL = Pattern.compile("[\\\\.]");
+
+    private CsvColumns() {}
+
+    static Map<String, Json> of(Json entry) {
+        Map<String, Json> values = new LinkedHashMap<>();
+        Stream.concat(FIRST.stream(), LAST.stream())
+                .filter(name ->
+                        !List.of("", "[]", "false").contains(entry.at(name).text()) || FIRST.contains(name))
+                .forEach(name -> values.put(name, entry.at(name)));
+        entry.at(METADATA).fields().forEach((name, value) -> {
+            boolean taken = isOfEntry(name) || name.equals(METADATA);
+            flatten((taken ? METADATA + "." : "") + escaped(name), value, values);
+        });
+        return values;
+    }
+
+    /** The way to the value of a column within an entry: a name as a text, a position in a list as a number. */
+    static List<Object> path(String column) {
+        if (isOfEntry(column)) {
+            return List.of(column);
+        }
+        List<Object> path = new ArrayList<>(List.of(METADATA));
+        String rest = column.startsWith(METADATA + ".") ? column.substring(METADATA.length() + 1) : column;
+        StringBuilder name = new StringBuilder();
+        boolean escaped = false;
+        for (int i = 0; i <= rest.length(); i++) {
+            if (i == rest.length() || rest.charAt(i) == '.') {
+                boolean position =
+                        !escaped && path.size() > 1 && POSITION.matcher(name).matches();
+                path.add(position ? (Object) Integer.valueOf(name.toString()) : name.toString());
+                name.setLength(0);
+                escaped = false;
+            } else if (rest.charAt(i) == '\\' && i + 1 < rest.length()) {
+                escaped = true;
+                name.append(rest.charAt(++i));
+            } else {
+                name.append(rest.charAt(i));
+            }
+        }
+        return path;
+    }
+
+    /**
+     * Puts values together.
+     *
+     * @param values by their {@link #path}
+     * @throws IllegalArgumentException if they do not fit together
+     */
+    static Json entry(Map<List<Object>, Json> values) {
+        return joined(List.copyOf(values.entrySet()), 0);
+    }
+
+    /** @param values whose paths have the first {@code depth} steps in common */
+    private static Json joined(List<Map.Entry<List<Object>, Json>> values, int depth) {
+        if (values.size() == 1 && values.getFirst().getKey().size() == depth) {
+            return values.getFirst().getValue();
+        }
+        Map<String, List<Map.Entry<List<Object>, Json>>> byName = new LinkedHashMap<>();
+        TreeMap<Integer, List<Map.Entry<List<Object>, Json>>> byPosition = new TreeMap<>();
+        for (Map.Entry<List<Object>, Json> value : values) {
+            if (value.getKey().size() == depth) {
+                throw misfit(value.getKey(), depth, "has a value and parts of its own");
+            } else if (value.getKey().get(depth) instanceof Integer position) {
+                byPosition.computeIfAbsent(position, _ -> new ArrayList<>()).add(value);
+            } else {
+                byName.computeIfAbsent((String) value.getKey().get(depth), _ -> new ArrayList<>())
+                        .add(value);
+            }
+        }
+        if (byPosition.isEmpty()) {
+            Map<String, Json> fields = new LinkedHashMap<>();
+            byName.forEach((name, those) -> fields.put(name, joined(those, depth + 1)));
+            return new Json.Obj(fields);
+        }
+        if (!byName.isEmpty() || byPosition.lastKey() != byPosition.size() - 1) {
+            throw misfit(
+                    values.getFirst().getKey(), depth, "is a list, so its columns must count from 0 without a gap");
+        }
+        return new Json.Arr(byPosition.values().stream()
+                .map(those -> joined(those, depth + 1))
+                .toList());
+    }
+
+    private static IllegalArgumentException misfit(List<Object> path, int depth, String what) {
+        List<String> names =
+                path.subList(0, depth).stream().map(String::valueOf).toList();
+        return new IllegalArgumentException(String.join(".", names) + " " + what);
+    }
+
+    private static void flatten(String column, Json value, Map<String, Json> values) {
+        if (value.fields().isEmpty() && value.items().isEmpty()) {
+            values.put(column, value);
+        }
+        value.fields()
+                .forEach((name, inner) -> flatten(
+                        column + (POSITION.matcher(name).matches() ? ".\\" : ".") + escaped(name), inner, values));
+        for (int i = 0; i < value.items().size(); i++) {
+            flatten(column + "." + i, value.items().get(i), values);
+        }
+    }
+
+    private static String escaped(String name) {
+        return SPECIAL.matcher(name).replaceAll("\\\\$0");
+    }
+
+    private static boolean isOfEntry(String name) {
+        return FIRST.contains(name) || LAST.contains(name);
+    }
+}

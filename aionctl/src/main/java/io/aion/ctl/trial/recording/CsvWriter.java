@@ -1,0 +1,60 @@
+package io.aion.ctl.trial.recording;
+
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.json.Json;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes a recording as a table for a spreadsheet (RFC 4180): a row for each kanban, and a column for each field of the metadata. */
+final class CsvWriter {
+
+    private static final int MOST_COLUMNS = 1_000;
+    private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",;\r\n]");
+
+    private CsvWriter() {}
+
+    static void write(Recording recording, Path file) throws IOException {
+        Set<String> found = new LinkedHashSet<>(CsvColumns.FIRST);
+        recording.read(entry -> {
+            found.addAll(CsvColumns.of(entry).keySet());
+            if (found.size() > MOST_COLUMNS) {
+                throw new Failure(
+                        ExitCode.REFUSED,
+                        "the metadata has more than " + MOST_COLUMNS
+                                + " fields; choose one --service, or save as .jsonl");
+            }
+        });
+        List<String> columns = Stream.concat(
+                        found.stream().filter(column -> !CsvColumns.LAST.contains(column)),
+                        CsvColumns.LAST.stream().filter(found::contains))
+                .toList();
+        try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(file))) {
+            // Without this mark Excel takes UTF-8 for the system's code page.
+            out.print('\uFEFF');
+            out.print(row(columns.stream().map(column -> CsvValues.write(Json.of(column)))));
+            recording.read(entry -> {
+                Map<String, Json> values = CsvColumns.of(entry);
+                out.print(row(columns.stream()
+                        .map(column -> values.get(column) instanceof Json value ? CsvValues.write(value) : "")));
+            });
+            if (out.checkError()) {
+                throw new IOException("is the disk full?");
+            }
+        }
+    }
+
+    private static String row(Stream<String> cells) {
+        return cells.map(cell -> NEEDS_QUOTES.matcher(cell).find() ? '"' + cell.replace("\"", "\"\"") + '"' : cell)
+                .collect(Collectors.joining(",", "", "\r\n"));
+    }
+}

@@ -1,0 +1,166 @@
+package io.aion.ctl.trial.recording;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aion.ctl.json.Json;
+import io.aion.ctl.json.JsonReader;
+import io.aion.ctl.json.JsonWriter;
+import io.aion.ctl.trial.engine.Finished;
+import io.aion.testing.Seeds;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@SuppressWarnings("NullAway.Init") // set by JUnit
+class CsvRecordingTest {
+
+    private static final List<String> TEXTS = List.of(
+            "",
+            "'",
+            "''a",
+            "007",
+            "1",
+            "1.50",
+            "1e3",
+            "-2",
+            "=1+1",
+            " @a",
+            "TRUE",
+            "null",
+            "[]",
+            "{a",
+            "a,b",
+            "a;b",
+            "\"",
+            "\"a\"",
+            "a\r\nb",
+            "a\rb",
+            "\n",
+            " ",
+            "圧力",
+            "a.b",
+            "a\\",
+            "\\.",
+            "0",
+            "at",
+            "metadata",
+            "metadata.at",
+            "left");
+    private static final List<String> OTHERS =
+            List.of("0", "-1", "12.0", "0.1", "1E+30", "18446744073709551615", "true", "false", "null", "[]", "{}");
+    private static final Json ENTRY = JsonReader.read("""
+            {"at": "2026-11-22T10:00:00.000001Z", "service": "press", "number": 2, "key": "1", "flow": "f", "id": "i",
+             "toService": "to-bar", "dataPath": "day.files/1", "fileList": ["a,b.jpg"], "priorSuccess": true}""");
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void everyValueComesBackAsItWas() {
+        Seeds.once(random -> {
+            List<Json> entries = Stream.generate(() -> ENTRY.with("metadata", object(random, 2)))
+                    .limit(60)
+                    .toList();
+
+            assertThat(read(table(entries)))
+                    .isEqualTo(entries.stream().map(Entries::finished).toList());
+        });
+    }
+
+    @Test
+    void aSpreadsheetGetsNoFormulaAndNoNumberForAText() throws IOException {
+        Json metadata =
+                JsonReader.read("{\"=a\": \"=1+1\", \"part\": \"007\", \"bar\": {\"min\": -2.5}, \"note\": \"ok\"}");
+
+        List<String> rows = Files.readAllLines(table(List.of(ENTRY.with("metadata", metadata))));
+
+        assertThat(rows.getFirst()).contains("id,'=a,part,bar.min,note,toService");
+        assertThat(rows.getLast()).contains("i,'=1+1,'007,-2.5,ok,to-bar");
+    }
+
+    @Test
+    void aTableMadeByHandNeedsOnlyTimeAndSender() throws IOException {
+        for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16, StandardCharsets.UTF_16LE)) {
+            Path file = Files.writeString(
+                    folder.resolve("DAY.CSV"),
+                    "at,service,raw,on,名前\n\n2026-03-01T09:00:00+09:00,press,21000,TRUE,007",
+                    charset);
+
+            assertThat(read(file)).singleElement().satisfies(kanban -> {
+                assertThat(kanban.time()).isEqualTo(Instant.parse("2026-03-01T00:00:00Z"));
+                assertThat(kanban.kanban().metadata()).isEqualTo(Map.of("raw", 21_000L, "on", true, "名前", "007"));
+            });
+        }
+    }
+
+    @Test
+    void aWrongTableIsRefusedWithItsLine() {
+        String row = "\n2026-03-01T00:00:00Z,press,";
+        Map.of(
+                        "at;service\n",
+                        ":1: .*between commas",
+                        "at,service,a,a\n",
+                        ":1: .*same name",
+                        "at,service\n01.03.2026 09:00,press",
+                        ":2: .*at must be a time",
+                        "at,service,a" + row + "1,5",
+                        ":2: .*4 cells",
+                        "at,service,a" + row + "\"open\n",
+                        ":2: .*quote is not closed",
+                        "at,service,a,a.b" + row + "1,2",
+                        ":2: .*metadata.a has a value and parts",
+                        "at,service,a.1" + row + "1",
+                        ":2: .*without a gap")
+                .forEach((text, fault) -> assertThatThrownBy(
+                                () -> read(Files.writeString(folder.resolve("a.csv"), text)))
+                        .hasMessageFindingMatch(fault));
+    }
+
+    private Path table(List<Json> entries) {
+        Path table = folder.resolve("day.csv");
+        try {
+            Path lines = Files.write(
+                    folder.resolve("day.jsonl"),
+                    entries.stream().map(JsonWriter::line).toList());
+            new RecordingWriter(new RecordingFile(lines), table, false).write();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return table;
+    }
+
+    private static List<Finished> read(Path file) {
+        List<Finished> kanban = new ArrayList<>();
+        new RecordingFile(file).read(entry -> kanban.add(Entries.finished(entry)));
+        return kanban;
+    }
+
+    private static Json object(Random random, int depth) {
+        Json object = new Json.Obj(Map.of());
+        for (int i = random.nextInt(4); i > 0; i--) {
+            object = object.with(TEXTS.get(random.nextInt(TEXTS.size())), value(random, depth));
+        }
+        return object;
+    }
+
+    private static Json value(Random random, int depth) {
+        return switch (random.nextInt(depth == 0 ? 2 : 4)) {
+            case 0 -> Json.of(TEXTS.get(random.nextInt(TEXTS.size())));
+            case 1 -> JsonReader.read(OTHERS.get(random.nextInt(OTHERS.size())));
+            case 2 -> object(random, depth - 1);
+            default -> new Json.Arr(List.of(value(random, depth - 1), value(random, depth - 1)));
+        };
+    }
+}
