@@ -2,6 +2,8 @@ package io.aion.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aion.ctl.json.Json;
+import io.aion.ctl.json.JsonReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,6 +93,33 @@ class TryCommandTest extends CommandTest {
         assertThat(tried("to-bar", "raw", "", "--since", "10m").err()).contains("there is no kanban in this span");
         Files.writeString(home.resolve("day.jsonl"), "at,service\n");
         assertThat(tried("to-bar", "raw", "").err()).contains("day.jsonl:1: error: this is no recorded kanban");
+    }
+
+    @Test
+    void whatTheEarlierRuleGivesUpTooIsNoDifference() throws IOException {
+        aion.text("GET /api/file/revisions/7", FILE.formatted("to-bar", "rwa / 100", "too-high", ""));
+        Files.write(home.resolve("day.jsonl"), List.of(entry(0, "press", "{\"raw\": 1}")));
+
+        CommandResult result = tried("to-bar", "rwa / 50", "", "--against", "7");
+
+        assertThat(result.out()).contains("would give up 1: ", "gives up 1 without the change");
+        assertThat(result.code()).isZero();
+    }
+
+    @Test
+    void eventsEndWithTheResultAndSayWhenTheOutputsDiffer() throws IOException {
+        String out = tried("to-bar", "'raw > 15000 ? raw / 80 : raw / 100'", "", "--events")
+                .out();
+
+        Json toBar = JsonReader.read(out.lines().toList().getLast())
+                .at("result", "ran")
+                .items()
+                .getFirst();
+        assertThat(toBar.at("timeline").items())
+                .hasSize(60)
+                .filteredOn(mark -> mark.at("added").number(0) > 0)
+                .extracting(mark -> mark.at("first").text())
+                .containsExactly("2026-11-22T10:00:30Z");
     }
 
     private CommandResult tried(String name, String bar, String more, String... options) throws IOException {

@@ -142,6 +142,22 @@ class TrialTest {
                 .allMatch(kanban -> kanban.path("key").asString().equals("replayed"));
         assertThat(logged("too-high")).isEmpty();
         assertThat(logged("hourly")).hasSize(windows);
+        aTargetHandsOnToTheNextOneByItself(file);
+    }
+
+    private void aTargetHandsOnToTheNextOneByItself(String file) {
+        apply(file.replace("checker: {", "checker: {nextService: {default: [{name: foreman}]}, ")
+                .replace("[{name: foreman}]}\n", "[]}\n"));
+        assertThat(aionctl.run("replay", "--since", "6h", "--to", "checker", "-y")
+                        .exits(5)
+                        .err())
+                .contains("checker would hand the kanban on to foreman");
+
+        String said = aionctl.run("replay", "--since", "6h", "--to", "checker,foreman", "-y")
+                .exits(0)
+                .out();
+
+        assertThat(said.strip()).matches("1[78] kanban sent to checker");
     }
 
     private void recordingsHaveEveryKanban() throws IOException {

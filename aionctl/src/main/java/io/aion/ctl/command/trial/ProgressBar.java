@@ -4,7 +4,7 @@ import io.aion.ctl.Env;
 import io.aion.ctl.trial.compare.Report;
 import io.aion.ctl.trial.recording.Recording;
 
-/** Shows in a terminal how much of a recording has been read. */
+/** Shows how much of a recording has been read: in a terminal, or as lines of JSON. */
 final class ProgressBar implements AutoCloseable {
 
     private static final int WIDTH = 30;
@@ -13,16 +13,24 @@ final class ProgressBar implements AutoCloseable {
 
     private final Env env;
     private final Recording recording;
+    private final boolean asJson;
     private long shown = System.nanoTime();
 
-    ProgressBar(Env env, Recording recording) {
+    ProgressBar(Env env, Recording recording, boolean asJson) {
+        this.asJson = asJson;
         this.env = env;
         this.recording = recording;
     }
 
     void show(long kanban) {
-        if (env.errIsTerminal() && System.nanoTime() - shown > EVERY_NANOS) {
-            shown = System.nanoTime();
+        if (System.nanoTime() - shown < EVERY_NANOS) {
+            return;
+        }
+        shown = System.nanoTime();
+        if (asJson) {
+            env.out().println("{\"percent\":" + (int) (recording.progress() * 100) + ",\"kanban\":" + kanban + "}");
+            env.out().flush();
+        } else if (env.errIsTerminal()) {
             int done = (int) (recording.progress() * WIDTH);
             env.err()
                     .print(CLEAR + "█".repeat(done) + "░".repeat(WIDTH - done) + " " + Report.number(kanban)

@@ -46,7 +46,8 @@ public final class ReplayCommand extends AionCommand {
             paramLabel = "SERVICE",
             required = true,
             split = ",",
-            description = "The microservice at the end of the way. May be repeated.")
+            description =
+                    "A microservice that is to handle them for real. If it hands kanban on, name those that follow it too.")
     private Set<String> targets = new LinkedHashSet<>();
 
     @Mixin
@@ -87,7 +88,7 @@ public final class ReplayCommand extends AionCommand {
             Sending sending = new Sending(api, wiring, runs, programs, from);
             Pipeline pipeline = new Pipeline(wiring, runs, programs::stage, sending);
             Playback playback = new Playback(wiring, runs, programs);
-            try (ProgressBar bar = new ProgressBar(env(), recording)) {
+            try (ProgressBar bar = new ProgressBar(env(), recording, false)) {
                 pipeline.end(playback.play(recording, pipeline, kanban -> {
                     sending.begin = sending.begin == null ? kanban.time() : sending.begin;
                     bar.show(playback.given());
@@ -129,12 +130,18 @@ public final class ReplayCommand extends AionCommand {
             this.runs = runs;
             this.programs = programs;
             this.from = from;
-            targets.forEach(name -> counts.put("sent to " + name, 0L));
+            targets.stream()
+                    .filter(name -> !targets.containsAll(wiring.senders(name)))
+                    .forEach(name -> counts.put("sent to " + name, 0L));
         }
 
         @Override
         public void received(Instance receiver, Finished kanban) {
-            if (!targets.contains(receiver.service()) || kanban.time().isBefore(from)) {
+            // What one target hands on to another, it hands on again by itself.
+            boolean between = targets.contains(kanban.sender().service());
+            if (!targets.contains(receiver.service())
+                    || between
+                    || kanban.time().isBefore(from)) {
                 return;
             }
             Duration memory = memories.computeIfAbsent(kanban.sender().service(), name -> wiring.memory(name, runs));

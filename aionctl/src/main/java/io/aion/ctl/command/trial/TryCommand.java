@@ -3,13 +3,13 @@ package io.aion.ctl.command.trial;
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.command.file.LocalFile;
 import io.aion.ctl.command.kanban.PersonalDataNote;
-import io.aion.ctl.output.Ages;
-import io.aion.ctl.output.Table;
 import io.aion.ctl.trial.cases.SavedTest;
+import io.aion.ctl.trial.compare.Findings;
 import io.aion.ctl.trial.compare.Report;
 import io.aion.ctl.trial.compare.Scope;
 import io.aion.ctl.trial.compare.Tolerance;
@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -72,6 +73,15 @@ public final class TryCommand extends AionCommand {
     @Option(names = "--all", description = "Runs every rule, and every program that gets kanban.")
     private boolean all;
 
+    @Option(names = "--no-programs", description = "Runs no program of yours, except those that --run names.")
+    private boolean noPrograms;
+
+    @Option(
+            names = "--against",
+            paramLabel = "REVISION",
+            description = "Compares with this one of 'get revisions' instead of the file in effect.")
+    private @Nullable String revision;
+
     @Option(
             names = "--ignore",
             paramLabel = "FIELD",
@@ -91,6 +101,11 @@ public final class TryCommand extends AionCommand {
             description = "Appends a test of the first difference to this file, such as services.test.yml.")
     private @Nullable Path testFile;
 
+    @Option(
+            names = "--events",
+            description = "Prints JSON Lines, as the web page reads them: the progress, and at last the result.")
+    private boolean events;
+
     @Mixin
     private final WaitOption wait = new WaitOption();
 
@@ -106,10 +121,18 @@ public final class TryCommand extends AionCommand {
         LocalFile changed = LocalFile.of(env(), file, device.name().map(Set::of).orElse(Set.of()));
         Wiring after = Trials.part(changed.read().split(), device.name());
         Trials.requireKnown(named, after);
-        Wiring before = recordingFile == null ? Trials.inEffect(Trials.textInEffect(api), device.name()) : after;
-        Scope scope = Scope.of(before, after, forced(after, changed.folder()));
+        Optional<Wiring> before = earlierText(api).map(text -> Trials.inEffect(text, device.name()));
+        Scope scope = Scope.of(
+                before.orElse(after),
+                after,
+                forced(after, changed.folder()),
+                name -> !noPrograms || named.contains(name));
         if (scope.runs().isEmpty() && scope.watched().isEmpty()) {
             env().say("No rule, program or edge has changed. --all runs them nevertheless.");
+            if (events) {
+                Instant now = env().clock().instant();
+                new TrialOutcome(0, 0, now, now, Duration.ZERO, Findings.NONE).print(env(), true);
+            }
             return ExitCode.OK;
         }
         Recording recording = recordingFile == null
@@ -118,17 +141,27 @@ public final class TryCommand extends AionCommand {
         Trials.sayPrograms(env(), after, scope.runs());
         Report report = new Report(before, after, scope, new Tolerance(ignored, tolerance.abs()));
         try (Programs programs = wait.programs(env(), after, changed.folder())) {
-            compare(
+            TrialOutcome outcome = compare(
                     recording,
                     new Pipeline(after, scope.runs(), programs::stage, report),
                     new Playback(after, scope.runs(), programs),
                     report);
+            span.sayBegin(env(), outcome.from());
+            outcome.print(env(), events);
             programs.stop();
             if (testFile != null) {
-                save(testFile, new SavedTest(after, programs, ignored), recording, scope, report);
+                save(testFile, new SavedTest(after, programs, ignored), recording, scope, outcome.findings());
             }
+            return outcome.findings().differs() ? ExitCode.DIFFERENT : ExitCode.OK;
         }
-        return report.differs() ? ExitCode.DIFFERENT : ExitCode.OK;
+    }
+
+    /** A recording does not say which file has made it. */
+    private Optional<String> earlierText(AionApi api) {
+        if (revision != null) {
+            return Optional.of(api.text(ApiService.BROKER, "/api/file/revisions/" + AionApi.escaped(revision), true));
+        }
+        return recordingFile == null ? Optional.of(Trials.textInEffect(api)) : Optional.empty();
     }
 
     /** Those that run even if the file says the same of them as before. */
@@ -148,10 +181,10 @@ public final class TryCommand extends AionCommand {
         return forced;
     }
 
-    private void compare(Recording recording, Pipeline pipeline, Playback playback, Report report) {
+    private TrialOutcome compare(Recording recording, Pipeline pipeline, Playback playback, Report report) {
         long began = System.nanoTime();
         Instant end;
-        try (ProgressBar bar = new ProgressBar(env(), recording)) {
+        try (ProgressBar bar = new ProgressBar(env(), recording, events)) {
             end = playback.play(recording, pipeline, kanban -> {
                 report.recorded(kanban);
                 bar.show(playback.given());
@@ -161,24 +194,14 @@ public final class TryCommand extends AionCommand {
             }
             pipeline.end(end);
         }
-        report.end(end);
-        Instant begin = report.begin().orElse(end);
-        span.sayBegin(env(), begin);
-        env().out()
-                .println(Report.number(playback.given()) + " kanban of " + Ages.of(Duration.between(begin, end))
-                        + ", tried in " + Ages.of(Duration.ofNanos(System.nanoTime() - began))
-                        + ". Nothing is applied.");
-        if (playback.leftOut() > 0) {
-            env().out()
-                    .println(Report.number(playback.leftOut())
-                            + " more are left out, because their files or payloads are gone.");
-        }
-        report.lines().forEach(line -> env().out().println(Table.printable(line)));
-        env().out().flush();
+        Findings findings = report.end(end);
+        Duration took = Duration.ofNanos(System.nanoTime() - began);
+        return new TrialOutcome(
+                playback.given(), playback.leftOut(), report.begin().orElse(end), end, took, findings);
     }
 
-    private void save(Path into, SavedTest test, Recording recording, Scope scope, Report report) {
-        if (report.firstDifference().orElse(null) instanceof Instant time) {
+    private void save(Path into, SavedTest test, Recording recording, Scope scope, Findings findings) {
+        if (findings.firstDifference().orElse(null) instanceof Instant time) {
             Duration memory = scope.runs().stream()
                     .map(name -> test.wiring().memory(name, scope.runs()))
                     .max(Duration::compareTo)

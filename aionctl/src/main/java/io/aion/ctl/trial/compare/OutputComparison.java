@@ -1,8 +1,11 @@
 package io.aion.ctl.trial.compare;
 
 import io.aion.ctl.json.PlainValues;
-import io.aion.ctl.output.Ages;
 import io.aion.ctl.output.Table;
+import io.aion.ctl.trial.compare.Findings.Difference;
+import io.aion.ctl.trial.compare.Findings.Kind;
+import io.aion.ctl.trial.compare.Findings.Outputs;
+import io.aion.ctl.trial.compare.Findings.Type;
 import io.aion.ctl.trial.engine.Finished;
 import io.aion.ctl.trial.engine.Values;
 import io.aion.kanban.Kanban;
@@ -12,12 +15,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,9 +36,6 @@ final class OutputComparison {
 
     private record Waiting(List<Finished> before, List<Finished> after) {}
 
-    /** Differences of one kind, with the first of them. */
-    private record Group(long count, Instant time, String example) {}
-
     /** The outputs of one side. */
     private static final class Side {
         private final Map<String, Long> byKey = new TreeMap<>();
@@ -49,8 +48,8 @@ final class OutputComparison {
             work = work.plus(kanban.work());
         }
 
-        double meanMillis() {
-            return work.toNanos() / 1e6 / count;
+        Duration meanWork() {
+            return work.dividedBy(Math.max(1, count));
         }
     }
 
@@ -61,8 +60,9 @@ final class OutputComparison {
     private final TreeMap<Instant, Waiting> waiting = new TreeMap<>();
     private final Side before = new Side();
     private final Side after = new Side();
-    private final Map<String, Group> groups = new LinkedHashMap<>();
-    private final Map<String, Group> givenUp = new LinkedHashMap<>();
+    private final Map<Kind, Difference> groups = new LinkedHashMap<>();
+    private final Map<Kind, Difference> givenUp = new LinkedHashMap<>();
+    private final Timeline timeline = new Timeline();
     private int waitingCount;
     private long notCompared;
 
@@ -96,6 +96,7 @@ final class OutputComparison {
                 waitingCount--;
                 before.add(really ? kanban : other);
                 after.add(really ? other : kanban);
+                timeline.count(kanban.time(), 1, 0, 0);
                 if (those.before().isEmpty() && those.after().isEmpty()) {
                     waiting.remove(kanban.time());
                 }
@@ -109,58 +110,31 @@ final class OutputComparison {
     }
 
     void gaveUp(Finished kanban, String reason) {
-        count(givenUp, reason, kanban.time(), shown(kanban.kanban().metadata()));
+        count(
+                givenUp,
+                new Kind(Type.GIVEN_UP, reason),
+                kanban.time(),
+                shown(kanban.kanban().metadata()));
     }
 
     /** Counts all that still wait for a partner. */
-    void end() {
+    Outputs end() {
         waiting.values().forEach(this::settle);
         waiting.clear();
-    }
-
-    /** The own time of the earliest difference. */
-    Optional<Instant> firstDifference() {
-        return Stream.concat(groups.values().stream(), givenUp.values().stream())
-                .map(Group::time)
-                .min(Instant::compareTo);
-    }
-
-    long notCompared() {
-        return notCompared;
-    }
-
-    /** A summary, and below it each kind of difference with its first example. */
-    List<String> lines() {
-        List<String> lines = new ArrayList<>();
-        lines.add(summary());
-        groups.forEach((what, group) -> lines.add("  " + Report.number(group.count()) + " " + what + ", first at "
-                + group.time() + ": " + group.example()));
-        givenUp.forEach((reason, group) -> {
-            lines.add("would give up " + Report.number(group.count()) + ": " + reason);
-            lines.add("  first at " + group.time() + ": " + group.example());
-        });
-        if (!before.work.isZero() && !after.work.isZero()) {
-            lines.add("took " + Ages.millis(before.meanMillis()) + " ms for each kanban, would take "
-                    + Ages.millis(after.meanMillis()) + " ms");
-        }
-        return lines;
-    }
-
-    private String summary() {
-        String finished = "finished " + Report.number(before.count);
-        if (groups.isEmpty()) {
-            return finished + ", would finish the same";
-        }
-        Map<String, Long> more = new TreeMap<>(after.byKey);
+        SortedMap<String, Long> more = new TreeMap<>(after.byKey);
         before.byKey.forEach((key, count) -> more.merge(key, -count, Long::sum));
-        List<String> changes = more.entrySet().stream()
-                .filter(change -> change.getValue() != 0 && !more.keySet().equals(Set.of(Kanban.DEFAULT_KEY)))
-                .map(change -> Report.number(Math.abs(change.getValue()))
-                        + (change.getValue() > 0 ? " more " : " fewer ")
-                        + change.getKey())
-                .toList();
-        return finished + ", would finish " + Report.number(after.count)
-                + (changes.isEmpty() ? "" : ": " + String.join(", ", changes));
+        boolean hasKeys = !more.keySet().equals(Set.of(Kanban.DEFAULT_KEY));
+        more.values().removeIf(count -> count == 0 || !hasKeys);
+        return new Outputs(
+                before.count,
+                after.count,
+                more,
+                List.copyOf(groups.values()),
+                List.copyOf(givenUp.values()),
+                notCompared,
+                before.meanWork(),
+                after.meanWork(),
+                timeline.marks());
     }
 
     private void settle(Waiting those) {
@@ -171,9 +145,9 @@ final class OutputComparison {
             if (was != null && would != null) {
                 settle(was, would);
             } else if (was != null) {
-                settleAlone(was, before, "missing");
+                settleAlone(was, before, Type.MISSING);
             } else if (would != null) {
-                settleAlone(would, after, "new");
+                settleAlone(would, after, Type.NEW);
             }
         }
     }
@@ -185,10 +159,11 @@ final class OutputComparison {
         }
         before.add(was);
         after.add(would);
+        timeline.count(was.time(), 0, 1, 1);
         if (!was.key().equals(would.key())) {
             count(
                     groups,
-                    "with the key " + would.key() + " instead of " + was.key(),
+                    new Kind(Type.KEY, would.key(), was.key()),
                     was.time(),
                     shown(would.kanban().metadata()));
         }
@@ -197,26 +172,28 @@ final class OutputComparison {
         for (String path : tolerance.differences(was.kanban(), would.kanban())) {
             String example = (old.containsKey(path) ? shown(old.get(path)) : "(none)") + " -> "
                     + (now.containsKey(path) ? shown(now.get(path)) : "(none)");
-            count(groups, "with another " + path, was.time(), example);
+            count(groups, new Kind(Type.FIELD, path), was.time(), example);
         }
     }
 
-    private void settleAlone(Finished kanban, Side side, String what) {
+    private void settleAlone(Finished kanban, Side side, Type type) {
         if (atTheBegin.test(kanban) || atTheEnd.test(kanban)) {
             passedOver.accept(kanban, side == before);
             notCompared++;
             return;
         }
         side.add(kanban);
-        String key = kanban.key().equals(Kanban.DEFAULT_KEY) ? "" : " with the key " + kanban.key();
-        count(groups, what + key, kanban.time(), shown(kanban.kanban().metadata()));
+        timeline.count(kanban.time(), 0, side == before ? 1 : 0, side == after ? 1 : 0);
+        Kind kind = new Kind(type, kanban.key().equals(Kanban.DEFAULT_KEY) ? "" : kanban.key());
+        count(groups, kind, kanban.time(), shown(kanban.kanban().metadata()));
     }
 
-    private static void count(Map<String, Group> into, String what, Instant time, String example) {
+    private static void count(Map<Kind, Difference> into, Kind its, Instant time, String example) {
+        Kind kind = into.size() < MOST_GROUPS || into.containsKey(its) ? its : new Kind(Type.OTHER, "");
         into.merge(
-                into.size() < MOST_GROUPS || into.containsKey(what) ? what : "of further kinds",
-                new Group(1, time, example),
-                (first, _) -> new Group(first.count() + 1, first.time(), first.example()));
+                kind,
+                new Difference(kind, 1, time, example),
+                (first, _) -> new Difference(kind, first.count() + 1, first.first(), first.example()));
     }
 
     private static String shown(@Nullable Object value) {

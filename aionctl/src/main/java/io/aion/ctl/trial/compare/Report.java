@@ -1,6 +1,8 @@
 package io.aion.ctl.trial.compare;
 
-import io.aion.ctl.output.Ages;
+import io.aion.ctl.trial.compare.Findings.Outputs;
+import io.aion.ctl.trial.compare.Findings.Ran;
+import io.aion.ctl.trial.compare.Findings.Watched;
 import io.aion.ctl.trial.engine.Finished;
 import io.aion.ctl.trial.engine.Pipeline;
 import io.aion.ctl.trial.engine.Wiring;
@@ -9,14 +11,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a trial finds: for each microservice in its {@link Scope}, what would happen beside what did happen. */
+/** Collects the {@link Findings} of a trial: for each microservice in its {@link Scope}, what would happen beside what did happen. */
 public final class Report implements Pipeline.Observer {
 
     /** What is finished so close to the end of the span may have its counterpart just behind it. */
@@ -27,14 +31,15 @@ public final class Report implements Pipeline.Observer {
     private final Scope scope;
     private final Map<String, OutputComparison> outputs = new LinkedHashMap<>();
     private final Map<String, String> oldNames = new HashMap<>();
+    private final Map<String, EarlierRefusals> refusals = new HashMap<>();
     private final Map<String, Long> got = new HashMap<>();
     private final Map<String, Long> wouldGet = new HashMap<>();
     private @Nullable Instant begin;
     private Instant end = Instant.MAX;
 
-    /** Has seen nothing yet. */
-    public Report(Wiring before, Wiring after, Scope scope, Tolerance tolerance) {
-        this.before = before;
+    /** @param earlier the file that has handled the recorded kanban, if it is known */
+    public Report(Optional<Wiring> earlier, Wiring after, Scope scope, Tolerance tolerance) {
+        before = earlier.orElse(after);
         this.after = after;
         this.scope = scope;
         after.services()
@@ -49,7 +54,10 @@ public final class Report implements Pipeline.Observer {
                                 tolerance,
                                 kanban -> begin != null && kanban.time().isBefore(begin.plus(memory)),
                                 kanban -> kanban.at().isAfter(end.minus(UNDER_WAY)),
-                                (kanban, really) -> count(kanban, really, -1)));
+                                this::discount));
+                if (earlier.isPresent() && before.isRule(oldName(name))) {
+                    refusals.put(oldName(name), new EarlierRefusals(before, oldName(name)));
+                }
             }
         }
     }
@@ -59,7 +67,14 @@ public final class Report implements Pipeline.Observer {
         if (begin == null) {
             begin = kanban.time();
         }
-        count(kanban, true, 1);
+        Finished then = asBefore(kanban);
+        Set<String> receivers = new HashSet<>();
+        for (Instance receiver : before.receivers(then)) {
+            got.merge(receiver.service(), 1L, Long::sum);
+            if (receivers.add(receiver.service()) && refusals.get(receiver.service()) instanceof EarlierRefusals rule) {
+                rule.give(then);
+            }
+        }
         if (outputs.get(kanban.sender().service()) instanceof OutputComparison its) {
             its.add(kanban, true);
         }
@@ -85,51 +100,29 @@ public final class Report implements Pipeline.Observer {
     }
 
     /** Ends the trial at the time up to which the recording is complete. */
-    public void end(Instant time) {
+    public Findings end(Instant time) {
         end = time;
-        outputs.values().forEach(OutputComparison::end);
+        Map<String, Outputs> compared = new LinkedHashMap<>();
+        outputs.forEach((name, its) -> compared.put(name, its.end()));
+        List<Ran> ran = new ArrayList<>();
+        compared.forEach((name, its) -> {
+            long gaveUp = refusals.get(oldName(name)) instanceof EarlierRefusals rule ? rule.end(time) : 0;
+            ran.add(new Ran(name, wouldGet.getOrDefault(name, 0L), its, gaveUp, memory(name)));
+        });
+        return new Findings(
+                ran,
+                scope.watched().stream()
+                        .map(name -> new Watched(
+                                name,
+                                got.getOrDefault(oldName(name), 0L),
+                                wouldGet.getOrDefault(name, 0L),
+                                scope.heldBack().contains(name)))
+                        .toList());
     }
 
     /** The own time of the first recorded kanban; empty if there was none. */
     public Optional<Instant> begin() {
         return Optional.ofNullable(begin);
-    }
-
-    /** The own time of the first output that differs. */
-    public Optional<Instant> firstDifference() {
-        return outputs.values().stream()
-                .flatMap(its -> its.firstDifference().stream())
-                .min(Instant::compareTo);
-    }
-
-    /** Whether anything would be different. */
-    public boolean differs() {
-        return firstDifference().isPresent() || scope.watched().stream().anyMatch(name -> got(name) != wouldGet(name));
-    }
-
-    /** For a person: the name of each microservice, and beside it what it would do. */
-    public List<String> lines() {
-        Map<String, List<String>> said = new LinkedHashMap<>();
-        outputs.forEach((name, its) -> {
-            List<String> lines = its.lines();
-            if (its.notCompared() > 0) {
-                lines.add("  " + number(its.notCompared()) + " at the ends of the span not compared"
-                        + (memory(name).isZero() ? "" : ": it needs the " + Ages.of(memory(name)) + " before"));
-            }
-            said.put(name, lines);
-        });
-        for (String name : scope.watched()) {
-            String instead = got(name) == wouldGet(name) ? ", as before" : " instead of " + number(got(name));
-            said.put(name, List.of("would get " + number(wouldGet(name)) + " kanban" + instead + " (did not run)"));
-        }
-        int width = said.keySet().stream().mapToInt(String::length).max().orElse(0) + 3;
-        List<String> lines = new ArrayList<>();
-        said.forEach((name, its) -> {
-            for (int i = 0; i < its.size(); i++) {
-                lines.add(("%-" + width + "s%s").formatted(i == 0 ? name : "", its.get(i)));
-            }
-        });
-        return lines;
     }
 
     /** With a comma between thousands. */
@@ -140,23 +133,22 @@ public final class Report implements Pipeline.Observer {
     /** The earlier rule may have looked further back than the new one. */
     private Duration memory(String name) {
         Duration now = after.memory(name, scope.runs());
-        Duration then = before.memory(oldNames.getOrDefault(name, name), scope.runs());
+        Duration then = before.memory(oldName(name), scope.runs());
         return now.compareTo(then) > 0 ? now : then;
     }
 
-    /** At its receivers, by the file that was in effect or by the new one. */
-    private void count(Finished kanban, boolean really, long by) {
-        Instance sender = kanban.sender();
-        Instance then = new Instance(oldNames.getOrDefault(sender.service(), sender.service()), sender.number());
-        (really ? before.receivers(kanban.from(then)) : after.receivers(kanban))
-                .forEach(receiver -> (really ? got : wouldGet).merge(receiver.service(), by, Long::sum));
+    /** An output that is not compared does not count at its receivers either. */
+    private void discount(Finished kanban, boolean really) {
+        (really ? before.receivers(asBefore(kanban)) : after.receivers(kanban))
+                .forEach(receiver -> (really ? got : wouldGet).merge(receiver.service(), -1L, Long::sum));
     }
 
-    private long got(String name) {
-        return got.getOrDefault(oldNames.getOrDefault(name, name), 0L);
+    private Finished asBefore(Finished kanban) {
+        return kanban.from(
+                new Instance(oldName(kanban.sender().service()), kanban.sender().number()));
     }
 
-    private long wouldGet(String name) {
-        return wouldGet.getOrDefault(name, 0L);
+    private String oldName(String name) {
+        return oldNames.getOrDefault(name, name);
     }
 }

@@ -6,24 +6,39 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * What a change concerns.
  *
  * @param runs the microservices that run in a trial: changed rules and programs, named ones, and the rules that follow them
  * @param watched those that do not run, but have changed or may get other kanban
+ * @param heldBack the programs among those that would run if they were allowed to
  */
-public record Scope(Set<String> runs, Set<String> watched) {
+public record Scope(Set<String> runs, Set<String> watched, Set<String> heldBack) {
 
-    /** @param named those that run in any case, if they can */
-    public static Scope of(Wiring before, Wiring after, Set<String> named) {
+    /**
+     * Compares the files.
+     *
+     * @param named those that count as changed in any case
+     * @param allowed whether a program of that name may run
+     */
+    public static Scope of(Wiring before, Wiring after, Set<String> named, Predicate<String> allowed) {
+        Set<String> heldBack = new LinkedHashSet<>();
         Set<String> runs = new LinkedHashSet<>();
         Set<String> watched = new LinkedHashSet<>();
         for (Microservice service : after.services().values()) {
             Optional<Microservice> old = earlier(before, service);
             if (named.contains(service.name())
                     || old.filter(was -> worksAlike(was, service)).isEmpty()) {
-                (after.canRun(service.name()) ? runs : watched).add(service.name());
+                String name = service.name();
+                // The log does not have what a source reads.
+                boolean program = after.isProgram(name)
+                        && (named.contains(name) || !after.senders(name).isEmpty());
+                if (program && !allowed.test(name)) {
+                    heldBack.add(name);
+                }
+                (after.isRule(name) || (program && allowed.test(name)) ? runs : watched).add(name);
             }
             if (old.filter(was -> !was.nextService().equals(service.nextService()))
                     .isPresent()) {
@@ -38,7 +53,7 @@ public record Scope(Set<String> runs, Set<String> watched) {
         watched.removeAll(runs);
         // A microservice that has only a new name is no loss.
         after.services().values().forEach(service -> watched.remove(service.renamedFrom()));
-        return new Scope(runs, watched);
+        return new Scope(runs, watched, heldBack);
     }
 
     /** The same microservice in the earlier file, also under its former name. */

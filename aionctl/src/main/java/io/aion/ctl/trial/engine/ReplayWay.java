@@ -20,11 +20,13 @@ public record ReplayWay(List<String> sources, List<String> runs) {
 
     /** @throws Failure for a target that would let the replay reach more than was named */
     public static ReplayWay to(Set<String> targets, Wiring wiring) {
-        targets.forEach(name -> check(wiring.file().microservice(name).orElseThrow(), wiring));
+        targets.forEach(name -> check(wiring.file().microservice(name).orElseThrow(), targets, wiring));
         // A schedule is a source: its times are those of the log.
-        Predicate<String> between =
-                name -> wiring.canRun(name) && !wiring.senders(name).isEmpty();
+        Predicate<String> between = name -> !targets.contains(name)
+                && wiring.canRun(name)
+                && !wiring.senders(name).isEmpty();
         Set<String> before = new HashSet<>(wiring.before(targets, between));
+        before.removeAll(targets);
         List<String> all =
                 wiring.sendersFirst().stream().filter(before::contains).toList();
         return new ReplayWay(
@@ -32,9 +34,11 @@ public record ReplayWay(List<String> sources, List<String> runs) {
                 all.stream().filter(between).toList());
     }
 
-    private static void check(Microservice target, Wiring wiring) {
+    private static void check(Microservice target, Set<String> targets, Wiring wiring) {
         String name = target.name();
+        // A target runs for real, so nothing keeps its outputs from the next microservices.
         Set<String> next = wiring.after(Set.of(name), _ -> false);
+        next.removeAll(targets);
         if (target.readyMade()
                 .filter(chosen -> MACHINES.contains(chosen.name()))
                 .isPresent()) {
@@ -44,12 +48,16 @@ public record ReplayWay(List<String> sources, List<String> runs) {
             throw new Failure(
                     ExitCode.REFUSED,
                     name + " would hand the kanban on to " + String.join(", ", next)
-                            + "; name the microservice at the end of the way, and the replay runs those before it");
+                            + "; name only the microservices at the end of the way, and the replay runs its own copy of those before them."
+                            + " If " + name + " must handle them for real too, name it and all that follow it");
         }
         if (target.isRule() || wiring.senders(name).isEmpty()) {
             throw new Failure(
                     ExitCode.REFUSED,
-                    name + (target.isRule() ? " is a rule, which has no effect" : " has no sender on this device"));
+                    name
+                            + (target.isRule()
+                                    ? " is a rule, and a replay leaves live rules alone"
+                                    : " has no sender on this device"));
         }
     }
 }

@@ -1,0 +1,49 @@
+package io.aion.ctl.command.trial;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.json.JsonWriter;
+import io.aion.ctl.output.Ages;
+import io.aion.ctl.output.Table;
+import io.aion.ctl.trial.compare.Findings;
+import io.aion.ctl.trial.compare.FindingsJson;
+import io.aion.ctl.trial.compare.FindingsText;
+import io.aion.ctl.trial.compare.Report;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * What {@code try} prints at its end.
+ *
+ * @param kanban how many recorded ones went to a microservice that ran
+ * @param leftOut how many lack their files or payloads
+ * @param from the own time of the first recorded kanban
+ */
+record TrialOutcome(long kanban, long leftOut, Instant from, Instant to, Duration took, Findings findings) {
+
+    void print(Env env, boolean asJson) {
+        if (asJson) {
+            env.out().println(JsonWriter.line(Json.NULL.with("result", json())));
+        } else {
+            env.out()
+                    .println(Report.number(kanban) + " kanban of " + Ages.of(Duration.between(from, to)) + ", tried in "
+                            + Ages.of(took) + ". Nothing is applied.");
+            if (leftOut > 0) {
+                env.out()
+                        .println(Report.number(leftOut)
+                                + " more are left out, because their files or payloads are gone.");
+            }
+            FindingsText.lines(findings).forEach(line -> env.out().println(Table.printable(line)));
+        }
+        env.out().flush();
+    }
+
+    private Json json() {
+        return FindingsJson.of(findings)
+                .with("kanban", Json.of(kanban))
+                .with("leftOut", Json.of(leftOut))
+                .with("from", Json.of(from.toString()))
+                .with("to", Json.of(to.toString()))
+                .with("tookMillis", Json.of(took.toMillis()));
+    }
+}

@@ -1,0 +1,100 @@
+package io.aion.ctl.trial.compare;
+
+import static io.aion.ctl.trial.compare.Report.number;
+
+import io.aion.ctl.output.Ages;
+import io.aion.ctl.trial.compare.Findings.Difference;
+import io.aion.ctl.trial.compare.Findings.Kind;
+import io.aion.ctl.trial.compare.Findings.Outputs;
+import io.aion.ctl.trial.compare.Findings.Ran;
+import io.aion.ctl.trial.compare.Findings.Watched;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** {@link Findings} for a person. */
+public final class FindingsText {
+
+    private FindingsText() {}
+
+    /** The name of each microservice, and beside it what it would do. */
+    public static List<String> lines(Findings findings) {
+        Map<String, List<String>> said = new LinkedHashMap<>();
+        findings.ran().forEach(one -> said.put(one.name(), lines(one)));
+        findings.watched().forEach(one -> said.put(one.name(), List.of(line(one))));
+        int width = said.keySet().stream().mapToInt(String::length).max().orElse(0) + 3;
+        List<String> lines = new ArrayList<>();
+        said.forEach((name, its) -> {
+            for (int i = 0; i < its.size(); i++) {
+                lines.add(("%-" + width + "s%s").formatted(i == 0 ? name : "", its.get(i)));
+            }
+        });
+        return lines;
+    }
+
+    /** What it would finish, in one line. */
+    static String summary(Outputs outputs) {
+        String finished = "finished " + number(outputs.finished());
+        if (outputs.differences().isEmpty()) {
+            return finished + ", would finish the same";
+        }
+        String changes = outputs.moreByKey().entrySet().stream()
+                .map(change -> number(Math.abs(change.getValue()))
+                        + (change.getValue() > 0 ? " more " : " fewer ")
+                        + change.getKey())
+                .collect(Collectors.joining(", "));
+        return finished + ", would finish " + number(outputs.wouldFinish()) + (changes.isEmpty() ? "" : ": " + changes);
+    }
+
+    private static List<String> lines(Ran ran) {
+        Outputs outputs = ran.outputs();
+        List<String> lines = new ArrayList<>(List.of(summary(outputs)));
+        for (Difference one : outputs.differences()) {
+            lines.add("  " + number(one.count()) + " " + words(one.kind()) + ", " + example(one));
+        }
+        for (Difference one : outputs.givenUp()) {
+            lines.add("would give up " + number(one.count()) + ": " + words(one.kind()));
+            lines.add("  " + example(one));
+        }
+        if (ran.gaveUpBefore() > 0) {
+            lines.add("gives up " + number(ran.gaveUpBefore()) + " without the change");
+        }
+        if (!outputs.took().isZero() && !outputs.wouldTake().isZero()) {
+            lines.add("took " + millis(outputs.took()) + " for each kanban, would take " + millis(outputs.wouldTake()));
+        }
+        if (outputs.notCompared() > 0) {
+            lines.add("  " + number(outputs.notCompared()) + " at the ends of the span not compared"
+                    + (ran.memory().isZero() ? "" : ": it needs the " + Ages.of(ran.memory()) + " before"));
+        }
+        return lines;
+    }
+
+    private static String line(Watched one) {
+        return "would get " + number(one.wouldGet()) + " kanban"
+                + (one.got() == one.wouldGet() ? ", as before" : " instead of " + number(one.got()))
+                + (one.changedProgram() ? " (has changed, but did not run)" : " (did not run)");
+    }
+
+    private static String words(Kind kind) {
+        String key = kind.subject().isEmpty() ? "" : " with the key " + kind.subject();
+        return switch (kind.type()) {
+            case NEW -> "new" + key;
+            case MISSING -> "missing" + key;
+            case KEY -> "with the key " + kind.subject() + " instead of " + kind.earlier();
+            case FIELD -> "with another " + kind.subject();
+            case GIVEN_UP -> kind.subject();
+            case OTHER -> "of further kinds";
+        };
+    }
+
+    private static String example(Difference one) {
+        return "first at " + one.first() + ": " + one.example();
+    }
+
+    private static String millis(Duration time) {
+        return Ages.millis(time.toNanos() / 1e6) + " ms";
+    }
+}
