@@ -13,6 +13,7 @@ import io.aion.broker.api.QueueController;
 import io.aion.broker.api.RolloutController;
 import io.aion.broker.api.ServiceController;
 import io.aion.broker.api.StandingBy;
+import io.aion.broker.api.TrialController;
 import io.aion.broker.api.WaitingController;
 import io.aion.broker.api.WorkerController;
 import io.aion.broker.api.data.DataController;
@@ -24,6 +25,7 @@ import io.aion.broker.desired.DesiredFile;
 import io.aion.broker.desired.DesiredSettings;
 import io.aion.broker.desired.ServicesDir;
 import io.aion.broker.fleet.FleetStore;
+import io.aion.broker.fleet.LogTrials;
 import io.aion.broker.fleet.ProgramApply;
 import io.aion.broker.fleet.ProgramSweeper;
 import io.aion.broker.fleet.Workers;
@@ -36,6 +38,7 @@ import io.aion.broker.rabbit.TopologySettings;
 import io.aion.broker.reconciler.AwaitedRestart;
 import io.aion.broker.reconciler.InstanceReconciler;
 import io.aion.broker.runtime.InstanceRuntime;
+import io.aion.broker.runtime.TrialRunner;
 import io.aion.broker.topology.Capacity;
 import io.aion.broker.topology.Stranded;
 import io.aion.messaging.BrokerAddress;
@@ -61,6 +64,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /** Everything of the service broker; what composes it imports this class. */
@@ -82,6 +86,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
     ProgramController.class,
     ProgramApply.class,
     RolloutController.class,
+    TrialController.class,
     LeadershipController.class,
     QueueController.class,
     DataController.class,
@@ -183,8 +188,19 @@ public class ServiceBrokerConfiguration {
     }
 
     @Bean
-    Workers workers(DesiredFile file, FleetStore store, ServiceBrokerProperties properties, Clock clock) {
-        return new Workers(file, store, properties.rolloutStep(), clock, System::nanoTime);
+    TrialRunner trialRunner(
+            ServiceBrokerProperties properties, AionHome home, ServicesDir servicesDir, Environment environment) {
+        return new TrialRunner(
+                Path.of(properties.aionctl()),
+                home.root(),
+                servicesDir.folder(),
+                () -> "http://127.0.0.1:" + environment.getProperty("local.server.port"));
+    }
+
+    @Bean
+    Workers workers(
+            DesiredFile file, FleetStore store, TrialRunner trials, ServiceBrokerProperties properties, Clock clock) {
+        return new Workers(file, store, LogTrials.by(trials), properties.rolloutStep(), clock, System::nanoTime);
     }
 
     @Bean

@@ -52,6 +52,8 @@ import org.springframework.util.unit.DataSize;
  *     Empty: the folder of the file in AION's folder. {@code make run} sets the folder of its services.yml
  * @param readyMadeDir folder with the programs of the ready-made microservices. The default is that of the Debian package;
  *     {@code make run} and {@code aion run} set their own
+ * @param aionctl the script that AION starts for a trial on the web page or in a roll-out. The default is that of the Debian
+ *     package; {@code make run} and {@code aion run} set their own
  * @param runtime where microservices run: as processes on this machine ({@code local}), or as pods in the cluster of
  *     this process ({@code kubernetes})
  * @param original the port for the original's aionctl and workers
@@ -82,6 +84,7 @@ public record ServiceBrokerProperties(
         @DefaultValue("") String servicesConfigMap,
         @DefaultValue("") String servicesDir,
         @DefaultValue(Launches.READY_MADE_DIR) String readyMadeDir,
+        @DefaultValue("/usr/lib/aion/scripts/aionctl") String aionctl,
         @DefaultValue("local") Runtime runtime,
         @DefaultValue Original original,
         @DefaultValue Kubernetes kubernetes,

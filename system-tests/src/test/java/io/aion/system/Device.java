@@ -227,7 +227,7 @@ final class Device implements AutoCloseable {
                 .orElseThrow(() -> new AssertionError("no process of " + service + ": " + instance));
     }
 
-    private String call(String method, String path, byte[] body) {
+    String call(String method, String path, byte[] body) {
         try {
             HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + api + path))
                     .header(

@@ -19,6 +19,8 @@ import io.aion.broker.fleet.rollout.RolloutState.Release;
 import io.aion.broker.fleet.rollout.RolloutView;
 import io.aion.broker.fleet.rollout.RolloutWords;
 import io.aion.broker.fleet.rollout.StepVerdict;
+import io.aion.broker.fleet.rollout.TrialVerdict;
+import io.aion.broker.fleet.rollout.TrialVerdict.Outcome;
 import io.aion.services.split.DevicePart;
 import io.aion.services.split.SplitFile;
 import io.aion.spring.Problem;
@@ -52,6 +54,7 @@ final class RolloutOwner {
     private final DesiredFile file;
     private final FleetStore store;
     private final WorkerHolds holds;
+    private final LogTrials trials;
     private final boolean staged;
     private final long slotNanos;
     private final Clock clock;
@@ -70,13 +73,21 @@ final class RolloutOwner {
     private long judgedAt;
     private long worseSince;
     private @Nullable Watch watch;
+    private @Nullable StepTrial trial;
 
     /** The step and phase that have lasted since a time. */
     private record Watch(List<String> devices, Phase phase, long since) {}
 
     /** @param step shortest time of a step; zero for no roll-outs */
     RolloutOwner(
-            DesiredFile file, FleetStore store, WorkerHolds holds, Duration step, Clock clock, LongSupplier nanos) {
+            DesiredFile file,
+            FleetStore store,
+            WorkerHolds holds,
+            LogTrials trials,
+            Duration step,
+            Clock clock,
+            LongSupplier nanos) {
+        this.trials = trials;
         this.file = file;
         this.store = store;
         this.holds = holds;
@@ -95,6 +106,9 @@ final class RolloutOwner {
         boolean due = watch == null || nanos.getAsLong() - judgedAt >= slotNanos / VERDICTS_IN_A_SLOT;
         if (due && planned instanceof RolloutState state && state.rollout() instanceof Rollout now && now.judged()) {
             advance(state, now);
+        }
+        if (watch == null || planned == null || !planned.active()) {
+            endTrial();
         }
     }
 
@@ -141,7 +155,10 @@ final class RolloutOwner {
                 state.earlier().revision(),
                 Duration.ofNanos(left).toSeconds(),
                 split.workers().keySet().stream().filter(this::isHeld).toList(),
-                now.state() == State.RUNNING && hasWaitedLong());
+                now.state() == State.RUNNING
+                        && hasWaitedLong()
+                        && trialVerdict().outcome() != Outcome.RUNNING,
+                now.active() ? trialVerdict().text() : "");
     }
 
     /** See {@link Workers#steer}. */
@@ -225,6 +242,11 @@ final class RolloutOwner {
         Phase phase = RolloutPlan.phase(now, workers);
         if (watch == null || watch.phase() != phase || !watch.devices().equals(step)) {
             watch = new Watch(step, phase, judgedAt);
+            endTrial();
+        }
+        long slots = (judgedAt - watch.since()) / slotNanos;
+        if (trial == null && now.active() && phase == Phase.UNTRIED && slots >= ActivityHistory.STEP) {
+            trial = StepTrial.start(trials, state, now, workers, changes).orElse(null);
         }
         List<ComparedWorker> changed = new ArrayList<>();
         List<ComparedWorker> others = new ArrayList<>();
@@ -246,16 +268,25 @@ final class RolloutOwner {
                     .collect(Collectors.toSet());
             verdict = verdict.onlyFailures(concerned);
         }
-        Rollout next = RolloutPlan.next(
-                now,
-                workers,
-                verdict,
-                (judgedAt - watch.since()) / slotNanos,
-                (judgedAt - worseSince) / slotNanos,
-                clock.instant());
+        Rollout next =
+                RolloutPlan.next(now, workers, verdict, slots, (judgedAt - worseSince) / slotNanos, clock.instant());
+        if (next.equals(now)) {
+            next = RolloutPlan.afterTrial(now, workers, verdict, trialVerdict(), clock.instant());
+        }
         if (!next.equals(now)) {
             watch = null;
             set(state.with(next));
+        }
+    }
+
+    private TrialVerdict trialVerdict() {
+        return trial == null ? TrialVerdict.NONE : trial.verdict();
+    }
+
+    private void endTrial() {
+        if (trial != null) {
+            trial.result().cancel(true);
+            trial = null;
         }
     }
 

@@ -63,14 +63,16 @@ public final class Workers {
     /**
      * Knows of no report yet.
      *
+     * @param trials judge a step of a roll-out that gets no kanban
      * @param step shortest time of a step of a roll-out; zero gives all workers each change at once
      * @param clock dates a roll-out, and a change by hand
      * @param nanos measures times, as {@link System#nanoTime()} does
      */
-    public Workers(DesiredFile file, FleetStore store, Duration step, Clock clock, LongSupplier nanos) {
+    public Workers(
+            DesiredFile file, FleetStore store, LogTrials trials, Duration step, Clock clock, LongSupplier nanos) {
         this.nanos = nanos;
         holds = new WorkerHolds(file, store.ledger());
-        rollouts = new RolloutOwner(file, store, holds, step, clock, nanos);
+        rollouts = new RolloutOwner(file, store, holds, trials, step, clock, nanos);
         this.file = file;
         workers = store.workerList();
         this.clock = clock;

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -217,7 +218,16 @@ class ProgramApplyTest {
 
     private ProgramApply programApply() {
         return new ProgramApply(
-                file, settings, fleet, new Workers(file, fleet, Duration.ZERO, Clock.systemUTC(), () -> 0));
+                file,
+                settings,
+                fleet,
+                new Workers(
+                        file,
+                        fleet,
+                        (_, _, _, _) -> new CompletableFuture<>(),
+                        Duration.ZERO,
+                        Clock.systemUTC(),
+                        () -> 0));
     }
 
     private void restartWith(String text) throws IOException {

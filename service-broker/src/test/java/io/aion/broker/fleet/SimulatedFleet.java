@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aion.broker.desired.CannotApply;
 import io.aion.broker.desired.DesiredFile;
 import io.aion.broker.desired.DesiredSettings;
+import io.aion.broker.fleet.rollout.RolloutState.Release;
 import io.aion.broker.fleet.rollout.RolloutView;
+import io.aion.broker.fleet.rollout.TrialResult;
 import io.aion.services.split.Worker.MasterAddress;
 import io.aion.spring.WorkerHealth;
 import io.aion.spring.WorkerReport;
@@ -16,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +28,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -61,6 +66,8 @@ final class SimulatedFleet implements AutoCloseable {
     final Set<String> away = new HashSet<>();
     final Set<String> refusing = new HashSet<>();
     final Set<String> idle = new HashSet<>();
+    /** The trials that the master has started, by worker. A test gives their results. */
+    final Map<String, CompletableFuture<TrialResult>> trials = new TreeMap<>();
     /** What all workers have in common. */
     Consumer<Load> surroundings = _ -> {};
     /** Seconds from a new part to its first kanban. */
@@ -96,7 +103,8 @@ final class SimulatedFleet implements AutoCloseable {
         DesiredSettings settings = new DesiredSettings(folder, 1 << 20, 20, Duration.ofHours(1));
         FleetStore store = new FleetStore(folder);
         file = DesiredFile.open(settings.file(), settings, store, _ -> List.of(), () -> true, Clock.systemUTC());
-        workers = new Workers(file, store, Duration.ofMinutes(1), Clock.systemUTC(), () -> seconds * 1_000_000_000);
+        workers = new Workers(
+                file, store, this::tryOnLog, Duration.ofMinutes(1), Clock.systemUTC(), () -> seconds * 1_000_000_000);
     }
 
     @Override
@@ -180,6 +188,12 @@ final class SimulatedFleet implements AutoCloseable {
             });
         }
         return time;
+    }
+
+    private Future<TrialResult> tryOnLog(String worker, Release target, String earlier, Instant until) {
+        CompletableFuture<TrialResult> trial = new CompletableFuture<>();
+        trials.put(worker, trial);
+        return trial;
     }
 
     private Press press(String name) {

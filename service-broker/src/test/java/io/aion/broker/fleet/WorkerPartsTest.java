@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,7 +55,13 @@ class WorkerPartsTest {
         DesiredSettings settings = new DesiredSettings(folder, 1 << 20, 5, Duration.ofHours(1));
         FleetStore store = new FleetStore(folder);
         file = DesiredFile.open(settings.file(), settings, store, _ -> List.of(), () -> true, Clock.systemUTC());
-        workers = new Workers(file, store, Duration.ofMinutes(1), Clock.systemUTC(), System::nanoTime);
+        workers = new Workers(
+                file,
+                store,
+                (_, _, _, _) -> new CompletableFuture<>(),
+                Duration.ofMinutes(1),
+                Clock.systemUTC(),
+                System::nanoTime);
     }
 
     @AfterEach

@@ -136,6 +136,22 @@ public final class RolloutPlan {
         };
     }
 
+    /**
+     * The roll-out after a trial of its current step, which no kanban has tried; an equal one if the trial decides nothing.
+     *
+     * @param verdict on the live kanban. Any that was given up outweighs a trial without differences
+     */
+    public static Rollout afterTrial(
+            Rollout rollout, List<AffectedWorker> workers, StepVerdict verdict, TrialVerdict trial, Instant now) {
+        boolean well = !verdict.worse() && verdict.givenUp().isEmpty();
+        return switch (trial.outcome()) {
+            case HARM -> rollout.active() ? rollout.ended(State.STOPPED, verdict, trial.text(), now) : rollout;
+            case SAME ->
+                rollout.state() == State.RUNNING && well ? pass(rollout, workers, verdict, trial.text(), now) : rollout;
+            case RUNNING, OPEN -> rollout;
+        };
+    }
+
     private static Rollout endIfProven(
             Rollout rollout, List<AffectedWorker> workers, StepVerdict verdict, Instant now) {
         List<AffectedWorker> judged =

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param away affected workers that are not connected
  * @param held workers that keep their part, whatever the roll-out does
  * @param untried whether the step has waited for kanban for as long as a step lasts at most. It goes on waiting
+ * @param trial for a person: how the trial of a step without kanban stands; empty without one
  */
 public record RolloutView(
         String state,
@@ -39,11 +40,12 @@ public record RolloutView(
         Map<String, Long> givenUp,
         List<String> away,
         List<String> held,
-        boolean untried) {
+        boolean untried,
+        String trial) {
 
     /** While the last change has needed none. */
     public static final RolloutView NONE = new RolloutView(
-            "none", "", "", "", null, null, 0, List.of(), List.of(), Map.of(), List.of(), List.of(), false);
+            "none", "", "", "", null, null, 0, List.of(), List.of(), Map.of(), List.of(), List.of(), false, "");
 
     /** @param state {@code waiting}, {@code running}, {@code passed}, {@code skipped} or {@code stopped} */
     public record StepView(String name, String state, int size, List<String> devices, String note) {}
@@ -57,7 +59,10 @@ public record RolloutView(
             String previous,
             long secondsLeft,
             List<String> held,
-            boolean untried) {
+            boolean untried,
+            String trial) {
+        String sentence =
+                trial.isEmpty() ? "" : trial.substring(0, 1).toUpperCase(Locale.ROOT) + trial.substring(1) + ".";
         List<StepView> steps = new ArrayList<>();
         for (Step step : rollout.steps()) {
             steps.add(
@@ -65,7 +70,7 @@ public record RolloutView(
         }
         return new RolloutView(
                 rollout.accepted() ? "done" : rollout.state().name().toLowerCase(Locale.ROOT),
-                RolloutWords.summary(rollout, workers),
+                (RolloutWords.summary(rollout, workers) + " " + sentence).strip(),
                 revision,
                 previous,
                 rollout.startedAt(),
@@ -79,7 +84,8 @@ public record RolloutView(
                         .map(AffectedWorker::name)
                         .toList(),
                 held,
-                untried);
+                untried,
+                sentence);
     }
 
     private static String state(Rollout rollout, int step) {

@@ -28,6 +28,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -112,7 +113,16 @@ class OriginalToolsTest {
                 new InetSocketAddress("127.0.0.1", 0),
                 file,
                 new ProgramApply(
-                        file, settings, store, new Workers(file, store, Duration.ZERO, Clock.systemUTC(), () -> 0)),
+                        file,
+                        settings,
+                        store,
+                        new Workers(
+                                file,
+                                store,
+                                (_, _, _, _) -> new CompletableFuture<>(),
+                                Duration.ZERO,
+                                Clock.systemUTC(),
+                                () -> 0)),
                 workers,
                 List::of,
                 acts::get);
