@@ -1,8 +1,6 @@
 # `aionctl test examples/workers/all.yml` runs the file as if one device had all its microservices.
-what a press has judged reaches the office:
+a reading of a press passes its load-watch, and reaches the office:
   given:
     - {from: host-sensor, metadata: {rates: {cpu.busy: 0.05}}}
-  answers:
-    load-watch: {}
   expect:
-    recorder: [{from: load-watch}]
+    recorder: [{from: load-watch, key: default, metadata: {rates: {cpu.busy: 0.05}}}]
