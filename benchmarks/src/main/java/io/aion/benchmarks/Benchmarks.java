@@ -74,6 +74,7 @@ public final class Benchmarks {
                         number(more, 3));
             case "chain-link" -> ChainLink.run(more.get(0), number(more, 1));
             case "rules" -> new RuleRate(benchmarks.url, more.getFirst()).run();
+            case "press-day" -> PressDay.write(more.get(0), number(more, 1), number(more, 2));
             case "loss" -> new Loss(benchmarks.broker).run();
             case "job" ->
                 OnDemand.pods(benchmarks.factory(), benchmarks.broker, more.getFirst(), more.subList(1, more.size()));

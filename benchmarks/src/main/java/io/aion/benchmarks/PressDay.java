@@ -1,0 +1,80 @@
+package io.aion.benchmarks;
+
+import com.rabbitmq.client.AMQP.BasicProperties;
+import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanCodec;
+import io.aion.kanban.KanbanId;
+import io.aion.kanban.Trail;
+import io.aion.log.LogEntry;
+import io.aion.messaging.message.Receipt;
+import io.aion.messaging.message.TrailHeaders;
+import io.aion.replicator.store.KanbanDocument;
+import io.aion.replicator.store.KanbanStore;
+import io.aion.topology.Names;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.bson.Document;
+
+/**
+ * Writes into a log store what the press leaves there at ten readings a second: each reading, the output of {@code to-bar}, and a receipt
+ * of each of the three rules behind it. Running the rules for real would take as long as their day.
+ */
+final class PressDay {
+
+    private static final int BATCH = 2_000;
+    private static final List<String> RULES = List.of("per-10s", "too-high", "silent");
+
+    private PressDay() {}
+
+    /** @param begin in seconds since the epoch */
+    static void write(String url, int begin, int readings) {
+        try (KanbanStore store = Log.open(url)) {
+            List<Document> batch = new ArrayList<>();
+            for (int n = 0; n < readings; n++) {
+                add(Instant.ofEpochSecond(begin).plusMillis(100L * n), n, batch);
+                if (batch.size() >= BATCH || n == readings - 1) {
+                    store.write(batch);
+                    batch.clear();
+                }
+            }
+        }
+    }
+
+    /** The pressure is too high for a while in each hour. */
+    private static void add(Instant time, int n, List<Document> batch) {
+        long raw = 80 * Math.round(175 + 70 * Math.sin(n / 5_730.0));
+        long sent = time.toEpochMilli() * 1_000;
+        Trail reading = Trail.first(KanbanId.first(Clock.fixed(time, ZoneOffset.UTC)), "press", 1, sent);
+        Trail inBar = after(reading, "to-bar");
+        batch.add(finished(reading, Map.of("raw", raw, "strokes", n / 20)));
+        batch.add(finished(inBar, Map.of("raw", raw, "strokes", n / 20, "bar", raw / 80 - 62.5)));
+        for (String rule : RULES) {
+            Trail handled = after(inBar, rule);
+            BasicProperties properties = TrailHeaders.write(handled, Receipt.CONTENT_TYPE);
+            batch.add(document(handled, properties, Names.receiptKey(1), Receipt.write(List.of(handled))));
+        }
+    }
+
+    private static Trail after(Trail parent, String service) {
+        String id = KanbanId.derived(parent.id(), service, 1, 0);
+        long at = parent.sent();
+        return new Trail(id, parent.flow(), List.of(parent.id()), service, 1, at + 3_000, at + 2_000, at + 2_100, "");
+    }
+
+    private static Document finished(Trail trail, Map<String, Object> metadata) {
+        return document(
+                trail,
+                TrailHeaders.write(trail, KanbanCodec.JSON),
+                Names.afterKey(Kanban.DEFAULT_KEY, 1),
+                KanbanCodec.toJson(Kanban.of(metadata)));
+    }
+
+    private static Document document(Trail trail, BasicProperties properties, String key, byte[] body) {
+        LogEntry entry = new LogEntry(0, 0, properties, Names.after(trail.service()), key, body);
+        return KanbanDocument.of(entry, trail.sent()).getFirst().document();
+    }
+}

@@ -1,0 +1,40 @@
+"""handler.py COUNT FILE: handles so many readings as to-bar does, and writes into FILE how many that were a second.
+
+handler.py COUNT: sends so many.
+"""
+
+import asyncio
+import sys
+import time
+from pathlib import Path
+
+import aion
+
+AT_ONCE = 32
+
+
+async def send(count: int) -> None:
+    """They wait in the handler's queue."""
+    async with aion.Client() as client:
+        for first in range(0, count, AT_ONCE):
+            readings = range(first, min(count, first + AT_ONCE))
+            await asyncio.gather(*(client.send(aion.Kanban(metadata={"raw": 14_000, "strokes": n // 20})) for n in readings))
+
+
+async def handle(count: int, result: Path) -> None:
+    """From the first kanban to the last, so that no start counts."""
+    times: list[float] = []
+    async with aion.Client() as client:
+
+        async def handler(work: aion.Work) -> None:
+            work.finish({**work.kanban.metadata, "bar": work.kanban.metadata["raw"] * 0.0125 - 62.5})
+            times.append(time.monotonic())
+            if len(times) == count:
+                result.write_text(f"{(count - 1) / (times[-1] - times[0]):.0f}")
+                client.stop()
+
+        await client.receive(handler)
+
+
+if __name__ == "__main__":
+    asyncio.run(handle(int(sys.argv[1]), Path(sys.argv[2])) if sys.argv[2:] else send(int(sys.argv[1])))
