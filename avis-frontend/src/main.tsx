@@ -11,6 +11,7 @@ import "./picks.css";
 import "./devices.css";
 import "./disk.css";
 import "./file.css";
+import "./trial.css";
 import "./signin.css";
 import "./queue.css";
 import "./history.css";

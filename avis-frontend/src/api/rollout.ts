@@ -44,6 +44,8 @@ export interface Rollout {
   held: string[];
   /** Whether the step has waited for kanban for minutes. */
   untried: boolean;
+  /** How the trial of such a step stands; empty without one. */
+  trial?: string;
 }
 
 export const rollout = async () => (await (await call("api/rollout")).json()) as Rollout;

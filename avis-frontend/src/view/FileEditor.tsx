@@ -1,12 +1,15 @@
-import { useEffect, useMemo, useState } from "react";
+import { useEffect, useMemo, useRef, useState } from "react";
+import { flushSync } from "react-dom";
 import { whyFailed } from "../api/calls";
 import { draftOn, keepDraft } from "../api/drafts";
 import { apply, changedMeanwhile, storedFaults, type Difference, type StoredFile } from "../api/file";
+import type { TrialRequest } from "../api/trial";
 import { closed, opened } from "../model/breaks";
 import { plansOf } from "../model/difference";
 import { answerOfFile, draftOf, meets, type Draft } from "../model/edited";
 import { partOf } from "../model/file";
 import { faultsNow } from "../model/rules";
+import { answerOfTrial, triableDevices } from "../model/trial";
 import { useWords } from "../words";
 import { ChangeGraph } from "./ChangeGraph";
 import { ChangeList } from "./ChangeList";
@@ -15,8 +18,10 @@ import { Commands } from "./Commands";
 import { Revisions } from "./Revisions";
 import { toPipeline } from "./route";
 import { useTell } from "./tell";
+import { TrialView } from "./TrialView";
 import { useAsked } from "./useAsked";
 import { useDifference } from "./useDifference";
+import { useTrial } from "./useTrial";
 
 const EXAMPLE = `microservices:
   clock:                # writes a line every 5 s
@@ -46,6 +51,7 @@ export function FileEditor({ part, stored, failure: lost, changes, again }: File
   const [said, setSaid] = useState("");
   const [failure, setFailure] = useState("");
   const [place, setPlace] = useState<{ line: number; focus: boolean } | null>(null);
+  const [toTry, setToTry] = useState<TrialRequest | null>(null);
 
   const now = meets(draft, stored, textOf);
   if (now !== "conflict" && now !== draft) setDraft(now);
@@ -67,7 +73,9 @@ export function FileEditor({ part, stored, failure: lost, changes, again }: File
   const read = useAsked(`faults ${writes}`, async () => (writes ? [] : storedFaults()), 0).value;
   const faults = useMemo(() => (writes ? (compared ? faultsNow(compared.difference.faults, compared.text, text) : []) : (read ?? [])), [writes, compared, text, read]);
   const wrong = faults.some(({ severity }) => severity === "ERROR");
-  useTell(answerOfFile({ stored, same, checked: writes ? current && { faults, changes: plansOf(current).flatMap((plan) => plan.changes).length } : { faults, changes: 0 }, failure: lost }, words));
+  const trial = useTrial(toTry, words.trial.brokeOff);
+  const checked = writes ? current && { faults, changes: plansOf(current).flatMap((plan) => plan.changes).length } : { faults, changes: 0 };
+  useTell(trial ? answerOfTrial(trial, words) : answerOfFile({ stored, same, checked, failure: lost }, words));
 
   const [led, setLed] = useState<string | null>(null);
   if (part !== led) {
@@ -106,13 +114,20 @@ export function FileEditor({ part, stored, failure: lost, changes, again }: File
     await again();
     setBusy(false);
   };
+  const [device] = current && applies ? triableDevices(current) : [];
+  const tryButton = useRef<HTMLButtonElement>(null);
+  const leaveTrial = (applying: boolean) => {
+    flushSync(() => setToTry(null));
+    tryButton.current?.focus();
+    if (applying) void submit();
+  };
   const other = useMemo(
     () => (comparing ? { text: before.text, buttons: { keep: words.file.keep, take: words.file.take } } : null),
     [comparing, before, words],
   );
 
-  return (
-    <div className="file-desk">
+  const desk = (
+    <div className="file-desk" hidden={trial !== null}>
       <section className="file-text" aria-label={words.file.title}>
         {now === "conflict" && (
           <p className="act notice" role="alert">
@@ -158,6 +173,15 @@ export function FileEditor({ part, stored, failure: lost, changes, again }: File
               )}
               <button type="button" disabled={!applies} onClick={() => void submit()}>
                 {words.file.apply}
+              </button>
+              <button
+                type="button"
+                className="plain"
+                ref={tryButton}
+                disabled={device === undefined}
+                onClick={() => setToTry({ text, since: "24h", device: device ?? "", run: [] })}
+              >
+                {words.trial.tryIt}
               </button>
               {!same && (
                 <button type="button" className="plain" onClick={() => put(textOf(stored.text))}>
@@ -229,5 +253,13 @@ export function FileEditor({ part, stored, failure: lost, changes, again }: File
         <Revisions version={stored.text} />
       </aside>
     </div>
+  );
+  return (
+    <>
+      {desk}
+      {trial && compared && (
+        <TrialView trial={trial} difference={compared.difference} ask={setToTry} back={() => leaveTrial(false)} apply={applies ? () => leaveTrial(true) : null} />
+      )}
+    </>
   );
 }

@@ -43,6 +43,11 @@ export function RolloutPanel({ rollout, changes, changed }: RolloutPanelProps) {
               </a>
             </p>
           )}
+          {rollout.trial && (
+            <p className="why" lang="en">
+              {readable(rollout.trial)}
+            </p>
+          )}
           <p className="do quiet">{stopped ? words.rollout.mendIt : words.rollout.stopsByItself}</p>
         </div>
       )}

@@ -5,6 +5,7 @@ import { diskInEnglish } from "./disk";
 import { fileInEnglish } from "./file";
 import { fleetInEnglish } from "./fleet";
 import { historyInEnglish } from "./history";
+import { trialInEnglish } from "./trial";
 import { picksInEnglish } from "./picks";
 import { queueInEnglish } from "./queue";
 import { rolloutInEnglish } from "./rollout";
@@ -206,6 +207,7 @@ export const en: Words = {
   rollout: rolloutInEnglish,
   screen: screenInEnglish,
   history: historyInEnglish,
+  trial: trialInEnglish,
 
   device: "Device",
   devices: devicesInEnglish,

@@ -5,6 +5,7 @@ import { diskInJapanese } from "./disk";
 import { fileInJapanese } from "./file";
 import { fleetInJapanese } from "./fleet";
 import { historyInJapanese } from "./history";
+import { trialInJapanese } from "./trial";
 import { picksInJapanese } from "./picks";
 import { queueInJapanese } from "./queue";
 import { rolloutInJapanese } from "./rollout";
@@ -206,6 +207,7 @@ export const ja: Words = {
   rollout: rolloutInJapanese,
   screen: screenInJapanese,
   history: historyInJapanese,
+  trial: trialInJapanese,
 
   device: "デバイス",
   devices: devicesInJapanese,

@@ -6,6 +6,7 @@ import type { DiskWords } from "./disk";
 import type { FileWords } from "./file";
 import type { FleetWords } from "./fleet";
 import type { HistoryWords } from "./history";
+import type { TrialWords } from "./trial";
 import type { PickWords } from "./picks";
 import type { QueueWords } from "./queue";
 import type { RolloutWords } from "./rollout";
@@ -210,6 +211,7 @@ export interface Words {
   rollout: RolloutWords;
   screen: ScreenWords;
   history: HistoryWords;
+  trial: TrialWords;
 
   /** This device, with a page for each of the first three. */
   device: string;

@@ -1,0 +1,70 @@
+import { change } from "./calls";
+
+/** Outputs that differ in the same way. `Findings` in aionctl says what each field of this file means. */
+export interface TrialDifference {
+  type: "NEW" | "MISSING" | "KEY" | "FIELD" | "GIVEN_UP" | "OTHER";
+  subject: string;
+  earlier: string;
+  count: number;
+  first: string;
+  example: string;
+}
+
+export interface TrialMark {
+  first: string;
+  last: string;
+  same: number;
+  gone: number;
+  added: number;
+}
+
+export interface TriedService {
+  name: string;
+  finished: number;
+  wouldFinish: number;
+  differences: TrialDifference[];
+  givenUp: TrialDifference[];
+  gaveUpBefore: number;
+  notCompared: number;
+  tookMicros: number;
+  wouldTakeMicros: number;
+  timeline: TrialMark[];
+}
+
+export interface TrialResult {
+  kanban: number;
+  leftOut: number;
+  from: string;
+  to: string;
+  tookMillis: number;
+  differs: boolean;
+  ran: TriedService[];
+  watched: { name: string; got: number; wouldGet: number; changedProgram: boolean }[];
+}
+
+export interface TrialRequest {
+  text: string;
+  /** An age, such as `24h`. */
+  since: string;
+  /** A worker; empty for this device. */
+  device: string;
+  /** The user's programs that may run. */
+  run: string[];
+}
+
+export type TrialEvent = { percent: number; kanban: number } | { result: TrialResult } | { failure: string };
+
+/** Runs a trial, and hands on each event. Aborting the signal ends the trial on the device too. */
+export async function runTrial({ text, since, device, run }: TrialRequest, signal: AbortSignal, hear: (event: TrialEvent) => void) {
+  const query = new URLSearchParams([["since", since], ["device", device], ...run.map((name) => ["run", name])]);
+  const response = await change(`api/file/trial?${query}`, "POST", text, "application/yaml", { signal });
+  const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
+  let rest = "";
+  // A connection that breaks is an end without a result.
+  const next = () => reader?.read().catch(() => undefined);
+  for (let piece = await next(); piece && !piece.done; piece = await next()) {
+    const lines = (rest + piece.value).split("\n");
+    rest = lines.pop() ?? "";
+    for (const line of lines) if (line) hear(JSON.parse(line) as TrialEvent);
+  }
+}

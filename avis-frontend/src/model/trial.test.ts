@@ -1,0 +1,34 @@
+import { describe, expect, it } from "vitest";
+import type { TrialDifference, TrialResult, TriedService } from "../api/trial";
+import { en } from "../words/en";
+import { answerOfTrial, placeOf } from "./trial";
+
+const SPAN = { from: "2026-01-01T00:00:00Z", to: "2026-01-01T10:00:00Z" };
+const three = (type: TrialDifference["type"]): TrialDifference[] => [{ type, subject: "bar", earlier: "", count: 3, first: SPAN.from, example: "" }];
+const rule = (name: string, own: Partial<TriedService> = {}): TriedService => ({
+  ...{ name, finished: 4, wouldFinish: 4, differences: [], givenUp: [], timeline: [] },
+  ...{ gaveUpBefore: 0, notCompared: 0, tookMicros: 0, wouldTakeMicros: 0, ...own },
+});
+function said(own: Partial<TrialResult>) {
+  const result = { ...SPAN, kanban: 9, leftOut: 0, tookMillis: 1, differs: false, ran: [], watched: [], ...own };
+  const { tone, strong } = answerOfTrial({ request: { text: "", since: "24h", device: "", run: [] }, event: { result } }, en);
+  return `${tone}: ${strong}`;
+}
+
+describe("the sentence of a trial", () => {
+  it("puts kanban that would be given up first, unless they are today as well", () => {
+    const alarm = rule("too-high", { wouldFinish: 14, differences: three("NEW") });
+    expect(said({ ran: [alarm, rule("to-bar", { givenUp: three("GIVEN_UP") })] })).toBe("bad: With this change, to-bar would have given up 3 kanban.");
+    expect(said({ ran: [rule("to-bar", { givenUp: three("GIVEN_UP"), gaveUpBefore: 3 }), alarm] })).toContain("too-high would have finished 14 kanban instead of 4");
+  });
+
+  it("says that all is the same only of what ran", () => {
+    expect(said({ ran: [rule("to-bar")] })).toMatch(/^ok: /);
+    expect(said({ ran: [rule("to-bar")], watched: [{ name: "detector", got: 4, wouldGet: 4, changedProgram: true }] })).toMatch(/^note: /);
+    expect(said({ kanban: 0, ran: [rule("to-bar", { finished: 0 })] })).toMatch(/^note: /);
+  });
+});
+
+it("keeps a window that began before the span on the line", () => {
+  expect(placeOf({ first: "2025-12-31T23:00:00Z", last: "2026-01-01T01:00:00Z", same: 1, gone: 0, added: 0 }, SPAN)).toEqual({ left: 0, width: 10 });
+});

@@ -1,0 +1,55 @@
+import type { Difference } from "../api/file";
+import type { TrialEvent, TrialMark, TrialRequest, TrialResult, TriedService } from "../api/trial";
+import type { Words } from "../words/words";
+import type { Answer } from "./answer";
+import { plansOf } from "./difference";
+
+/** A trial and the newest thing that it has said; nothing while it starts. */
+export interface Trial {
+  request: TrialRequest;
+  event: TrialEvent | null;
+}
+
+export const resultOf = ({ event }: Trial) => (event && "result" in event ? event.result : null);
+export const hasEnded = ({ event }: Trial) => event !== null && !("percent" in event);
+
+export const givenUpBy = ({ givenUp }: TriedService) => givenUp.reduce((sum, { count }) => sum + count, 0);
+
+/** The first microservice that would give up more kanban than it does today. */
+export const harmedIn = ({ ran }: TrialResult) => ran.find((one) => givenUpBy(one) > one.gaveUpBefore);
+
+export const untriedPrograms = ({ watched }: TrialResult) => watched.filter(({ changedProgram }) => changedProgram).map(({ name }) => name);
+
+/** The sentence at the top. Kanban that would be given up come first. */
+export function answerOfTrial(trial: Trial, { trial: words, format: { count } }: Words): Answer {
+  const tell = (tone: Answer["tone"], strong: string): Answer => ({ tone, strong, quiet: words.nothingApplied, about: null });
+  const result = resultOf(trial);
+  if (!result) return hasEnded(trial) ? tell("note", words.failed) : tell("rest", words.running);
+  const harmed = harmedIn(result);
+  if (harmed) return tell("bad", words.wouldGiveUp(harmed.name, count(givenUpBy(harmed))));
+  const changed = result.ran.filter(({ differences }) => differences.length > 0);
+  const counted = changed.find(({ finished, wouldFinish }) => finished !== wouldFinish);
+  if (counted) return tell("rest", words.wouldFinish(counted.name, count(counted.wouldFinish), count(counted.finished)));
+  if (changed[0]) return tell("rest", words.otherValues(changed[0].name));
+  const receiver = result.watched.find(({ got, wouldGet }) => got !== wouldGet);
+  if (receiver) return tell("rest", words.wouldGet(receiver.name, count(receiver.wouldGet), count(receiver.got)));
+  if (result.differs) return tell("rest", words.fewerGivenUp);
+  if (result.kanban === 0 && result.ran.every(({ finished }) => finished === 0)) return tell("note", words.nothingRan);
+  return untriedPrograms(result).length > 0 ? tell("note", words.rulesAlike) : tell("ok", words.alike);
+}
+
+/** Where a mark lies on a line of the whole span, in per cent. */
+export function placeOf({ first, last }: TrialMark, { from, to }: Pick<TrialResult, "from" | "to">): { left: number; width: number } {
+  const length = Math.max(1, Date.parse(to) - Date.parse(from));
+  const share = (time: string) => Math.min(100, Math.max(0, ((Date.parse(time) - Date.parse(from)) / length) * 100));
+  return { left: share(first), width: share(last) - share(first) };
+}
+
+/** The same trial in a terminal. */
+export const commandOf = ({ since, device, run }: TrialRequest) =>
+  [`aionctl try -f new.yml --since ${since}`, device && `--device ${device}`, ...run.map((name) => `--run ${name}`)].filter(Boolean).join(" ");
+
+/** The devices whose microservices a file changes. An empty name stands for this device. */
+export function triableDevices(difference: Pick<Difference, "changes" | "workers">): string[] {
+  return plansOf(difference).flatMap(({ workers }) => (workers.length > 0 ? workers : [""]));
+}

@@ -1,0 +1,122 @@
+import type { TrialResult, TriedService } from "../api/trial";
+import { visible } from "../model/readable";
+import { givenUpBy, placeOf } from "../model/trial";
+import { useWords } from "../words";
+
+/** The result of a trial: when the outputs differ, and how. */
+export function TrialFindings({ result }: { result: TrialResult }) {
+  const { trial: words, format } = useWords();
+  const { ran, watched } = result;
+  const changed = ran.filter(({ differences }) => differences.length > 0);
+  if (ran.length + watched.length === 0) return <p>{words.noRuleChanged}</p>;
+  return (
+    <>
+      <p className="quiet">
+        {words.tried(format.count(result.kanban), format.moment(Date.parse(result.from)), format.time(result.tookMillis))}{" "}
+        {result.leftOut > 0 && words.leftOut(format.count(result.leftOut))}
+      </p>
+      {changed.length > 0 && (
+        <div>
+          <h2>{words.where}</h2>
+          {changed.map((service) => (
+            <Pasts key={service.name} service={service} result={result} />
+          ))}
+          <p className="past-ends quiet">
+            <span>{format.moment(Date.parse(result.from))}</span>
+            <span>{format.moment(Date.parse(result.to))}</span>
+          </p>
+        </div>
+      )}
+      {ran.length > 0 && (
+        <table className="tried">
+          <caption>{words.eachWouldDo}</caption>
+          <thead>
+            <tr>
+              {words.columns.map((title) => (
+                <th key={title} scope="col">
+                  {title}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {ran.map((service) => (
+              <Row key={service.name} service={service} />
+            ))}
+          </tbody>
+        </table>
+      )}
+      {watched.length > 0 && (
+        <table className="tried receivers">
+          <caption>
+            {words.wouldLeave} <span className="quiet">{words.didNotRun}</span>
+          </caption>
+          <tbody>
+            {watched.map(({ name, got, wouldGet }) => (
+              <tr key={name}>
+                <th scope="row">{name}</th>
+                <td className={got === wouldGet ? "quiet" : "now"}>
+                  {got === wouldGet ? words.asMany(format.count(got)) : words.insteadOf(format.count(wouldGet), format.count(got))}
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+    </>
+  );
+}
+
+/** Both pasts, one above the other. What only one of them has is dark and tall. */
+function Pasts({ service: { name, timeline }, result }: { service: TriedService; result: TrialResult }) {
+  const { trial: words } = useWords();
+  return (
+    <div className="pasts" role="img" aria-label={words.pastsOf(name)}>
+      <b>{name}</b>
+      {(["gone", "added"] as const).map((own) => (
+        <div key={own}>
+          <span>{words.past[own]}</span>
+          <div className="past">
+            {timeline
+              .filter((mark) => mark.same + mark[own] > 0)
+              .map((mark) => {
+                const { left, width } = placeOf(mark, result);
+                return <i key={mark.first} className={mark[own] > 0 ? "differs" : undefined} style={{ left: `${left}%`, width: `${width}%` }} />;
+              })}
+          </div>
+        </div>
+      ))}
+    </div>
+  );
+}
+
+function Row({ service }: { service: TriedService }) {
+  const { trial: words, format } = useWords();
+  const { name, finished, wouldFinish, differences, givenUp, gaveUpBefore, notCompared, tookMicros, wouldTakeMicros } = service;
+  const kinds = [...givenUp, ...differences];
+  const harm = givenUpBy(service) > gaveUpBefore;
+  return (
+    <tr>
+      <th scope="row">{name}</th>
+      <td data-label={words.columns[1]}>{format.count(finished)}</td>
+      <td data-label={words.columns[2]} className={finished === wouldFinish ? undefined : "now"}>
+        {format.count(wouldFinish)}
+      </td>
+      <td>
+        {differences.length === 0 && !harm && <p className="quiet">{words.same}</p>}
+        {kinds.map((kind, index) => (
+          <details key={index}>
+            <summary className={kind.type === "GIVEN_UP" && harm ? "bad" : undefined}>
+              {words.difference[kind.type](format.count(kind.count), visible(kind.subject), visible(kind.earlier))}
+            </summary>
+            <p className="quiet">{words.firstAt(format.stamp(Date.parse(kind.first)))}</p>
+            <code>{visible(kind.example)}</code>
+          </details>
+        ))}
+        {gaveUpBefore > 0 && <p className="quiet">{words.givesUpToday(format.count(gaveUpBefore))}</p>}
+        {tookMicros > 0 && wouldTakeMicros > 0 && <p>{words.takes(format.time(wouldTakeMicros / 1_000), format.time(tookMicros / 1_000))}</p>}
+        {notCompared > 0 && <p className="quiet">{words.notCompared(format.count(notCompared))}</p>}
+      </td>
+    </tr>
+  );
+}
