@@ -103,7 +103,7 @@ class WorkerTrialTest {
                 "--aion.send-anything.device.port=" + FreePorts.next(),
                 "--aion.send-anything.original.port=0",
                 "--aion.service-broker.aionctl=" + Programs.root().resolve("scripts/aionctl"),
-                "--aion.service-broker.rollout-step=6s",
+                "--aion.service-broker.rollout-step=12s",
                 "--aion.service-broker.new-queue-pause=0s");
     }
 
