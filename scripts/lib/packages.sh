@@ -124,7 +124,7 @@ rabbitmq_package_start() {
   start_daemon "$state/run/rabbitmq.pid" "$state/log/rabbitmq.out" "$(program rabbitmq-server)"
 }
 await_rabbitmq_package() {
-  if until_true 120 rabbitmq_answers_or_ended && running "$state/run/rabbitmq.pid"; then return 0; fi
+  if until_true "${AION_READY_LIMIT:-120}" rabbitmq_answers_or_ended && running "$state/run/rabbitmq.pid"; then return 0; fi
   last_lines "$state/log/rabbitmq.out" || true
   return 1
 }

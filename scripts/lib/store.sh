@@ -66,7 +66,7 @@ embedded_store_up() {
   # shellcheck disable=SC2086 # several options
   start_daemon "$state/run/store.pid" "$state/log/store.log" nice -n 3 "$java" ${AION_STORE_JAVA_OPTS:-$small} -jar "$store_jar" \
     --port "$(port store)" --data "$state/store" --ready-file "$state/run/store.ready"
-  until_true 60 store_ready_or_ended || true
+  until_true "${AION_READY_LIMIT:-60}" store_ready_or_ended || true
   [ -s "$state/run/store.ready" ] || {
     stop "$state/run/store.pid" 5
     fail "The embedded store did not start." "$(tell_log "$state/log/store.log")"
