@@ -2,9 +2,7 @@ package io.aion.status.rules;
 
 import io.aion.cache.Cache;
 import io.aion.cache.Payloads;
-import io.aion.kanban.KanbanId;
 import io.aion.kanban.KanbanLimits;
-import io.aion.kanban.Trail;
 import io.aion.messaging.GiveUp;
 import io.aion.messaging.ReaderSettings;
 import io.aion.messaging.ReceiverSettings;
@@ -115,7 +113,7 @@ final class RuleInstance implements AutoCloseable {
     }
 
     private void handle(Work work) throws InterruptedException {
-        long time = flowStart(work.trail());
+        long time = work.trail().time(clock).toEpochMilli();
         try {
             if (stateful != null) {
                 stateful.receive(work.kanban(), work.trail(), time);
@@ -128,10 +126,5 @@ final class RuleInstance implements AutoCloseable {
         } catch (Refusal e) {
             throw new GiveUp(e.reason());
         }
-    }
-
-    /** A flow whose id is not one of AION's counts from when this kanban was sent. */
-    private long flowStart(Trail trail) {
-        return KanbanId.time(trail.flow()).orElseGet(() -> trail.sent() > 0 ? trail.sent() / 1000 : clock.millis());
     }
 }
