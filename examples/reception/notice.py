@@ -1,4 +1,4 @@
-"""Tells the desk when something large moves in front of the tablet. It recognises nobody and keeps no picture."""
+"""Tells the desk when something large moves in front of the tablet. It hands each frame on, and keeps none."""
 
 import io
 
@@ -36,6 +36,7 @@ class Notice:
             self._told = taken
             work.finish({"noticed": True})
         self._before = now
+        work.finish(work.kanban.metadata, key="frame")
 
 
 aion.run(Notice().handle)

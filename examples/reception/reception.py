@@ -5,21 +5,11 @@ The desk is open to everybody. So it may only name somebody of people.json, and 
 
 import json
 from pathlib import Path
-from typing import Any
 
 import aion
-from aion.static import StaticKanban
+from topics import show
 
 people = json.loads(Path(__file__).with_name("people.json").read_bytes())
-static = StaticKanban(aion.Environment.current().kanban_url)
-
-
-def show(topic: str, metadata: dict[str, Any]) -> None:
-    """Makes this the only static kanban of the topic."""
-    older = static.list(topic)
-    static.keep(topic, aion.Kanban(metadata=metadata))
-    for one in older:
-        static.delete(topic, one.id)
 
 
 def handle(work: aion.Work) -> None:

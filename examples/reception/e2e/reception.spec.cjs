@@ -1,27 +1,10 @@
-const { readFileSync } = require("node:fs");
 const { expect, test } = require("@playwright/test");
-const axe = require("axe-core");
+const { FIRST_START, PHONE, api, looksRight, neverIdle, openDesk, says } = require("./desk.cjs");
 
-const ports = Number(process.env.PORTS);
-const DESK = `http://localhost:${ports}/`;
-const PHONE = `http://localhost:${ports + 1}/phone.html`;
 const PASSWORD = "correct horse";
-const FIRST_START = { timeout: 150_000 }; // it installs packages
-
-function api(path, options) {
-  const token = readFileSync(`${process.env.AION_HOME}/token`, "utf8").trim();
-  return fetch(`http://127.0.0.1:${ports + 80}/api/${path}`, { headers: { Authorization: `Bearer ${token}`, "Content-Type": "application/json" }, ...options });
-}
-
-const says = (page, name) => expect(page.getByRole("heading", { name })).toBeVisible();
 
 async function press(page, ...keys) {
   for (const key of keys) await page.keyboard.press(key);
-}
-
-async function openDesk(page) {
-  await expect(() => page.goto(DESK)).toPass(FIRST_START);
-  await expect(page.locator(".person")).toHaveCount(4, FIRST_START);
 }
 
 async function signIn(phone) {
@@ -32,29 +15,12 @@ async function signIn(phone) {
   await says(phone, "Nobody is waiting");
 }
 
-/** No finding of axe in light and dark, and nothing beyond the sides of a phone or a tablet. */
-async function looksRight(page, name) {
-  await page.evaluate(axe.source);
-  for (const [colorScheme, width, height] of [["light", 1024, 768], ["dark", 1024, 768], ["light", 360, 700], ["dark", 360, 700]]) {
-    await page.emulateMedia({ colorScheme });
-    await page.setViewportSize({ width, height });
-    const { violations } = await page.evaluate(() => window.axe.run());
-    expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html)}`)).toEqual([]);
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width);
-    if (process.env.PICTURES) await page.screenshot({ path: `${process.env.PICTURES}/${name}-${colorScheme}-${width}.png` });
-  }
-}
-
 test.beforeAll(async () => {
   expect((await api("users/anna", { method: "PUT", body: JSON.stringify({ role: "viewer", password: PASSWORD }) })).status).toBe(200);
 });
 
 test("a whole visit by keyboard, without permission for the camera", async ({ page: desk, browser }) => {
-  // The desk must not become free while a slow machine looks at it.
-  await desk.addInitScript(() => {
-    const real = window.setTimeout;
-    window.setTimeout = (then, ms, ...rest) => (ms === 30_000 ? 0 : real(then, ms, ...rest));
-  });
+  await neverIdle(desk);
   await desk.context().grantPermissions(["geolocation"]); // denies all others
   await openDesk(desk);
   const phone = await browser.newPage();

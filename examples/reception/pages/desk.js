@@ -4,6 +4,7 @@ const IDLE_MS = 30000; // without movement or touch, until the desk is free for 
 const ANSWER_MS = 120000; // until the visitor is told that nobody answers
 const DOUBLE_TAP_MS = 1000; // after the screen has changed, a tap on the same spot is meant for the button that was there before
 const SAME_SPOT_PX = 40;
+const CAMERA_ON = "The camera notices visitors, and recognises those who have asked for that. No picture is kept.";
 const TEXTS = {
   calling: (name) => [`Calling ${name}`, "One moment, please."],
   coming: (name) => [`${name} is coming`, "Please wait here."],
@@ -23,7 +24,12 @@ let unanswered, shown, timer, sending, changed, lastTap;
 function show(id, then, ms) {
   for (const section of document.querySelectorAll("section")) section.hidden = section.id !== id;
   if (id !== shown || id === "visit") $(`#${id} h1`).focus();
-  if (id !== shown) changed = Date.now();
+  if (id !== shown) {
+    changed = Date.now();
+    // The next visitor must not see what this one has typed or was told.
+    $("form").reset();
+    $("#note").textContent = "";
+  }
   shown = id;
   clearTimeout(timer);
   if (then) timer = setTimeout(then, ms);
@@ -31,6 +37,12 @@ function show(id, then, ms) {
 
 function offerPeople() {
   if (!visit.id) show("choose", () => show("welcome"), IDLE_MS);
+}
+
+/** Somebody is there, so the desk waits longer. */
+function stay() {
+  if (shown === "remember") show(shown, () => show("welcome"), IDLE_MS);
+  else offerPeople();
 }
 
 function showVisit() {
@@ -50,16 +62,21 @@ function giveUp() {
 }
 
 /** The screen changes when the static kanban does, so a reload and a second tab show the same. */
-async function tell(metadata) {
+const tell = (metadata) => ask("reception", metadata);
+
+/** Resolves with the metadata of the answer, or with nothing after it has shown why there is none. */
+async function ask(service, metadata) {
   if (sending) return;
   sending = true;
   try {
-    await page.ask("reception", metadata, { from: "reception", timeout: 10000 });
+    const reply = await page.ask(service, metadata, { from: service, timeout: 10000 });
     $("#problem").textContent = "";
+    return reply?.metadata;
   } catch (error) {
     $("#problem").textContent = error.message;
+  } finally {
+    sending = false;
   }
-  sending = false;
 }
 
 /** The second tap of a double tap must not press the button that the first one has brought there. */
@@ -90,15 +107,16 @@ function startCamera() {
   script.onload = () =>
     AionCamera.send({
       token: new URLSearchParams(location.search).get("token"),
-      onStatus: (sentence, state) => ($("#camera").textContent = state === "sending" ? "The camera only notices movement. No picture is kept." : sentence),
+      onStatus: (sentence, state) => ($("#camera").textContent = state === "sending" ? CAMERA_ON : sentence),
     });
   document.head.append(script);
 }
 
 document.addEventListener("click", ignoreDoubleTap, true);
-$("#begin").onclick = $("#choose").onkeydown = $("#choose").onpointerdown = offerPeople;
+$("#begin").onclick = offerPeople;
+for (const section of [$("#choose"), $("#remember")]) section.onkeydown = section.onpointerdown = stay;
 $("#end").onclick = () => tell({});
-page.follow("notice", offerPeople);
+page.follow("notice", ({ metadata }) => metadata.noticed && stay());
 page.static.follow("people", (entries) => {
   $("#people").textContent = "";
   $("#people").append(...(newest(entries).people ?? []).map(personButton));

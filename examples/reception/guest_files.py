@@ -1,0 +1,54 @@
+"""What the desk keeps of a guest: one file, and a static kanban that names it.
+
+`aionctl erase person` finds the file by that static kanban, also when the log no longer reaches back to the consent.
+Nothing is held in memory, so a guest whose file is gone is not recognised in the next frame.
+"""
+
+import contextlib
+import json
+import uuid
+from collections.abc import Iterator
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any
+
+import aion
+from aion.static import StaticKanban
+from recognition import Guest
+
+TOPIC = "guests"
+
+
+class GuestFiles:
+    """The guests in one folder. Its methods raise OSError and StaticError."""
+
+    def __init__(self, folder: Path, static: StaticKanban) -> None:
+        self._folder = folder
+        self._static = static
+
+    def known_to(self, model: str) -> list[Guest]:
+        """Those whom this model has described."""
+        return [Guest(kept["guest"], kept["embedding"]) for _, kept in self._files() if kept["model"] == model]
+
+    def remember(self, guest: Guest, model: str, consent: str) -> None:
+        """`consent` is the text that the guest has agreed to."""
+        file = self._folder / f"{uuid.uuid4()}.json"
+        # First, so that no crash leaves a file that an erasure can't find.
+        self._static.keep(TOPIC, aion.Kanban(metadata={"guest": guest.name}, file_list=(str(file),)))
+        self._folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+        agreed = datetime.now(UTC).isoformat(timespec="seconds")
+        file.write_text(json.dumps({"guest": guest.name, "consent": consent, "agreed": agreed, "model": model, "embedding": list(guest.embedding)}))
+
+    def forget(self, name: str) -> None:
+        """Deletes all guests of this name."""
+        for file, kept in self._files():
+            if kept["guest"] == name:
+                file.unlink(missing_ok=True)
+        for entry in self._static.list(TOPIC):
+            if entry.kanban.metadata.get("guest") == name:
+                self._static.delete(TOPIC, entry.id)
+
+    def _files(self) -> Iterator[tuple[Path, dict[str, Any]]]:
+        for file in self._folder.glob("*.json"):
+            with contextlib.suppress(FileNotFoundError, ValueError):  # erased just now, or cut short by a power failure
+                yield file, json.loads(file.read_bytes())

@@ -1,0 +1,113 @@
+"""Greets guests who have agreed to that. Of everybody else it holds only the newest frame, in memory.
+
+A photo deceives it, and it can mistake one person for another. It must not open doors.
+"""
+
+import logging
+import os
+import threading
+import time
+from collections.abc import Callable
+from pathlib import Path
+
+import aion
+import topics
+from aion.log import to_standard_output
+from aion.static import StaticError
+from guest_files import GuestFiles
+from recognition import FaceModel, Greeting, Guest, recognised
+
+MAX_NAME = 60  # characters, as in pages/index.html
+SAME_MOMENT = 5.0  # seconds between a consent and the frame that shows who gave it
+RETRY = 60.0  # seconds between two attempts to get the model
+
+log = logging.getLogger("guests")
+
+
+class Guests:
+    """Handles the camera's frames and the requests of the page. Without a model it drops the frames, so that the desk goes on."""
+
+    def __init__(self, files: GuestFiles, consent: str) -> None:
+        self.model: FaceModel | None = None
+        self._files = files
+        self._consent = consent
+        self._greeting = Greeting()
+        self._frame, self._taken = b"", 0.0
+
+    def handle(self, work: aion.Work) -> None:
+        """A request is `{"guest": NAME, "consent": TEXT}` or `{"guest": NAME, "forget": true}`."""
+        request, name = work.kanban.metadata, work.kanban.metadata.get("guest")
+        if "frame" in work.payloads:
+            self._look(work)
+        elif not (isinstance(name, str) and name.strip() and len(name) <= MAX_NAME):
+            work.finish({"refused": "no name"})
+        elif request.get("forget"):
+            self._files.forget(name)
+            self._greeting = Greeting()
+            work.finish({"forgotten": True})
+        elif request.get("consent") != self._consent:
+            work.finish({"refused": "no consent"})
+        else:
+            refusal = self._remember(name, work)
+            work.finish({"refused": refusal} if refusal else {"remembered": True})
+
+    def _look(self, work: aion.Work) -> None:
+        try:
+            self._frame, self._taken = work.payload("frame"), work.kanban.metadata["at"]
+        except aion.PayloadGone:
+            return
+        name = None
+        # While nobody has agreed, no face is looked at.
+        if self.model and (guests := self._files.known_to(self.model.name)):
+            name = recognised(self.model.embeddings(self._frame), guests, self.model.limit)
+        if self._greeting.update(name, work.kanban.metadata["clock"]):
+            work.finish({"guest": self._greeting.name}, key="greeting")
+
+    def _remember(self, name: str, work: aion.Work) -> str:
+        """Returns why not, as a key of REFUSALS in pages/guests.js, or an empty text."""
+        if not self.model:
+            return "unavailable"
+        # A request that has waited, or is sent again, must not take the face of whoever stands there now.
+        asked = int(work.flow.replace("-", "")[:12], 16) / 1000  # a flow's id begins with its time
+        faces = self.model.embeddings(self._frame) if abs(asked - self._taken) <= SAME_MOMENT else []
+        if len(faces) != 1:
+            return "several faces" if faces else "no face"
+        try:
+            self._files.remember(Guest(name, faces[0]), self.model.name, self._consent)
+        except (OSError, StaticError) as error:
+            work.log.warning("a guest can't be remembered: %s", error)
+            return "unavailable"
+        return ""
+
+
+def main(load_model: Callable[[], FaceModel]) -> None:
+    """`load_model` raises OSError with a sentence."""
+    if not (consent := os.environ.get("CONSENT")):
+        raise SystemExit("guests needs the text that a guest agrees to; set CONSENT in 'env'")
+    here = aion.Environment.current()
+    to_standard_output(here.service, here.number)
+    guests = Guests(GuestFiles(here.data_path / "faces", topics.static), consent)
+
+    def prepare() -> None:
+        told = False
+        while True:
+            try:
+                guests.model = guests.model or load_model()
+                topics.show("consent", {"text": consent})
+                log.info("compares faces with %s", guests.model.name)
+                return
+            except (OSError, StaticError) as error:
+                if not told:
+                    log.warning("the desk greets nobody, and tries again each minute: %s", error)
+                told = True
+                time.sleep(RETRY)
+
+    topics.show("consent", {})
+    threading.Thread(target=prepare, daemon=True).start()
+    aion.run(guests.handle)
+
+
+if __name__ == "__main__":
+    from sface import SFace
+
+    main(lambda: SFace(Path(__file__).parent / os.environ.get("MODELS", "models")))

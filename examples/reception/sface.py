@@ -1,0 +1,78 @@
+"""OpenCV's models for faces: YuNet (MIT licence) finds them, and SFace (Apache 2.0) describes them."""
+
+import hashlib
+import http.client
+import os
+import urllib.request
+from pathlib import Path
+from typing import NamedTuple
+
+import cv2
+import numpy as np
+from recognition import NEAR, Embedding
+
+
+class ModelFile(NamedTuple):
+    """A file on Hugging Face."""
+
+    repository: str
+    name: str
+    sha256: str
+
+
+YUNET = ModelFile(
+    "opencv/face_detection_yunet", "face_detection_yunet_2023mar.onnx", "8f2383e4dd3cfbb4553ea8718107fc0423210dc964f9f4280604804ed2552fa4"
+)
+SFACE = ModelFile(
+    "opencv/face_recognition_sface", "face_recognition_sface_2021dec.onnx", "0ba9fbfa01b5270c96627c4ef784da859931e02f04419c829e83484087c34e79"
+)
+
+
+class SFace:
+    """A FaceModel. Downloads the files that the folder lacks. Raises OSError."""
+
+    name = SFACE.name
+    # OpenCV's 1.128 is for one pair of faces. The desk compares a visitor with every guest, and a wrong name is worse than none.
+    limit = 1.0
+
+    def __init__(self, folder: Path) -> None:
+        cv2.setNumThreads(1)
+        try:
+            self._detector = cv2.FaceDetectorYN.create(str(downloaded(YUNET, folder)), "", (320, 320))
+            self._recogniser = cv2.FaceRecognizerSF.create(str(downloaded(SFACE, folder)), "")
+        except cv2.error:
+            raise OSError(f"OpenCV can't read {YUNET.name} or {SFACE.name} in {folder}; delete them, or copy them again") from None
+
+    def embeddings(self, jpeg: bytes) -> list[Embedding]:
+        """Each has the length 1."""
+        picture = cv2.imdecode(np.frombuffer(jpeg, np.uint8), cv2.IMREAD_COLOR)
+        if picture is None:
+            return []
+        height, width = picture.shape[:2]
+        self._detector.setInputSize((width, height))
+        _, faces = self._detector.detect(picture)
+        # A row begins with left, top, width and height.
+        near = [face for face in (() if faces is None else faces) if face[2] >= NEAR * max(width, height)]
+        features = (self._recogniser.feature(self._recogniser.alignCrop(picture, face))[0] for face in near)
+        return [(feature / np.linalg.norm(feature)).tolist() for feature in features]
+
+
+def downloaded(model: ModelFile, folder: Path) -> Path:
+    """Its path in the folder. A download gets there whole or not at all. Raises OSError."""
+    file = folder / model.name
+    if file.exists():
+        return file
+    url = f"{os.environ.get('HF_ENDPOINT', 'https://huggingface.co')}/{model.repository}/resolve/main/{model.name}"
+    try:
+        with urllib.request.urlopen(url, timeout=60) as answer:
+            content = answer.read()
+        if hashlib.sha256(content).hexdigest() != model.sha256:
+            raise OSError("it has another content than expected")
+        folder.mkdir(parents=True, exist_ok=True)
+        with open(file.with_suffix(".part"), "wb") as unfinished:
+            unfinished.write(content)
+            unfinished.flush()
+            os.fsync(unfinished.fileno())
+        return Path(unfinished.name).replace(file)
+    except (OSError, http.client.HTTPException) as error:
+        raise OSError(f"{url} can't be downloaded: {error}; without internet, copy that file into {folder}") from None

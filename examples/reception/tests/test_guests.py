@@ -1,0 +1,64 @@
+"""The refusals that the test in the browser can't bring about."""
+
+import os
+import tempfile
+import time
+import unittest
+from pathlib import Path
+
+from aion import ids
+from aion.static import StaticKanban
+from aion.testing import hand
+
+os.environ |= {"AION_AMQP_URL": "amqp://unused", "SERVICE_NAME": "guests"}  # read when guests is imported
+from guest_files import GuestFiles
+from guests import Guests
+
+
+class OneFace:
+    name, limit = "one face", 1.0
+
+    def embeddings(self, jpeg):
+        return [[1.0]]
+
+
+class GuestsTest(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.guests = Guests(GuestFiles(self.folder, StaticKanban("")), "the text")
+
+    def frame(self):
+        outcome = hand(self.guests.handle, {"at": time.time(), "clock": 1}, payloads={"frame": b"jpeg"})
+        self.assertIsNone(outcome.failure)
+        return [output.metadata for output in outcome.outputs]
+
+    def refusal(self, name="a guest", seconds_ago=0):
+        flow = ids.first_id(int((time.time() - seconds_ago) * 1e6))
+        [answer] = hand(self.guests.handle, {"guest": name, "consent": "the text"}, id=flow).outputs
+        self.assertEqual(list(self.folder.iterdir()), [])
+        return answer.metadata["refused"]
+
+    def test_without_a_model_frames_flow_and_nobody_is_remembered(self):
+        self.assertEqual(self.frame(), [])
+        self.assertEqual(self.refusal(), "unavailable")
+
+    def test_an_old_consent_does_not_take_the_face_of_the_next_visitor(self):
+        self.guests.model = OneFace()
+        self.frame()
+        self.assertEqual(self.refusal(seconds_ago=60), "no face")
+
+    def test_no_file_is_written_that_an_erasure_could_not_find(self):
+        self.guests.model = OneFace()
+        self.frame()
+        self.assertEqual(self.refusal(), "unavailable")  # there is no static kanban
+
+    def test_a_name_is_a_short_text(self):
+        self.assertEqual({self.refusal(name) for name in (None, " ", ["a"], "a" * 61)}, {"no name"})
+
+    def test_files_of_another_model_and_broken_ones_greet_nobody(self):
+        self.guests.model = OneFace()
+        (self.folder / "1.json").write_text('{"guest": "old", "model": "another", "embedding": [1]}')
+        (self.folder / "2.json").write_text('{"guest": "cut')
+        self.assertEqual(self.frame() + self.frame(), [])
+        (self.folder / "3.json").write_text('{"guest": "known", "model": "one face", "embedding": [1]}')
+        self.assertEqual(self.frame() + self.frame(), [{"guest": "known"}])

@@ -1,0 +1,19 @@
+"""The static kanban that the pages follow."""
+
+import os
+from typing import Any
+
+import aion
+from aion.static import StaticKanban
+
+static = StaticKanban(aion.Environment.current().kanban_url)
+
+
+def show(topic: str, metadata: dict[str, Any]) -> None:
+    """Makes this the only static kanban of the topic."""
+    if os.environ.get("AION_TRIAL"):  # `aionctl test` has neither pages nor static kanban
+        return
+    older = static.list(topic)
+    static.keep(topic, aion.Kanban(metadata=metadata))
+    for one in older:
+        static.delete(topic, one.id)
