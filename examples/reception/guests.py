@@ -82,9 +82,7 @@ class Guests:
 
 def main(load_model: Callable[[], FaceModel]) -> None:
     """`load_model` raises OSError with a sentence."""
-    if not (consent := os.environ.get("CONSENT")):
-        raise SystemExit("guests needs the text that a guest agrees to; set CONSENT in 'env'")
-    here = aion.Environment.current()
+    here, consent = aion.Environment.current(), os.environ.get("CONSENT", "")
     to_standard_output(here.service, here.number)
     guests = Guests(GuestFiles(here.data_path / "faces", topics.static), consent)
 
@@ -103,7 +101,10 @@ def main(load_model: Callable[[], FaceModel]) -> None:
                 time.sleep(RETRY)
 
     topics.show("consent", {})
-    threading.Thread(target=prepare, daemon=True).start()
+    if consent:
+        threading.Thread(target=prepare, daemon=True).start()
+    else:
+        log.info("looks at no face, because 'env' has no CONSENT")
     aion.run(guests.handle)
 
 

@@ -40,8 +40,11 @@ class SFace:
         try:
             self._detector = cv2.FaceDetectorYN.create(str(downloaded(YUNET, folder)), "", (320, 320))
             self._recogniser = cv2.FaceRecognizerSF.create(str(downloaded(SFACE, folder)), "")
+            # A model that can't run must fail here, or each frame would go to dead.
+            self._detector.detect(np.zeros((320, 320, 3), np.uint8))
+            self._recogniser.feature(np.zeros((112, 112, 3), np.uint8))
         except cv2.error:
-            raise OSError(f"OpenCV can't read {YUNET.name} or {SFACE.name} in {folder}; delete them, or copy them again") from None
+            raise OSError(f"OpenCV can't run {YUNET.name} or {SFACE.name} in {folder}; delete them, or copy them again") from None
 
     def embeddings(self, jpeg: bytes) -> list[Embedding]:
         """Each has the length 1."""

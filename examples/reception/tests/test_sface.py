@@ -98,5 +98,5 @@ class SFaceTest(unittest.TestCase):
     def test_a_broken_file_is_one_sentence(self):
         write_models(self.folder)
         (self.folder / SFACE.name).write_text("version https://git-lfs.github.com/spec/v1")
-        with self.assertRaisesRegex(OSError, "OpenCV can't read .*; delete them"):
+        with self.assertRaisesRegex(OSError, "OpenCV can't run .*; delete them"):
             SFace(self.folder)
