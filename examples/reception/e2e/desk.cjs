@@ -39,4 +39,13 @@ const neverIdle = (desk) =>
     window.setTimeout = (then, ms, ...rest) => (ms === 30_000 ? 0 : real(then, ms, ...rest));
   });
 
-module.exports = { FIRST_START, PHONE, api, looksRight, neverIdle, openDesk, says };
+/** Waits until `notice` has handled nine more frames. At most three are in the pipeline, so six have passed `guests` too. */
+const framesPass = (desk) =>
+  desk.evaluate(async () => {
+    let frames = 0;
+    const page = window.aion.connect();
+    await new Promise((resolve) => page.follow("notice", ({ connectionKey }) => connectionKey === "frame" && ++frames === 9 && resolve()));
+    page.close();
+  });
+
+module.exports = { FIRST_START, PHONE, api, framesPass, looksRight, neverIdle, openDesk, says };

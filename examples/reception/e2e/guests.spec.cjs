@@ -1,7 +1,7 @@
 const { execFileSync } = require("node:child_process");
 const { existsSync, readFileSync, readdirSync } = require("node:fs");
 const { expect, test } = require("@playwright/test");
-const { FIRST_START, api, looksRight, neverIdle, openDesk, says } = require("./desk.cjs");
+const { FIRST_START, api, framesPass, looksRight, neverIdle, openDesk, says } = require("./desk.cjs");
 
 const FOLDER = `${process.env.AION_HOME}/Data/guests_1/faces`;
 const FIRST = "First <b>Guest</b>";
@@ -33,12 +33,8 @@ async function stand(desk, ...names) {
   await desk.evaluate(async (files) => {
     window.people = await Promise.all(files.map(async (file) => createImageBitmap(new Blob([Uint8Array.from(atob(file), (one) => one.charCodeAt(0))]))));
     window.draw();
-    // At most three frames are in the pipeline, so the ninth proves that six are through.
-    let frames = 0;
-    const page = window.aion.connect();
-    await new Promise((resolve) => page.follow("notice", ({ connectionKey }) => connectionKey === "frame" && ++frames === 9 && resolve()));
-    page.close();
   }, files);
+  await framesPass(desk);
 }
 
 async function agree(desk, name) {

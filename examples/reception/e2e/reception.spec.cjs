@@ -1,5 +1,5 @@
 const { expect, test } = require("@playwright/test");
-const { FIRST_START, PHONE, api, looksRight, neverIdle, openDesk, says } = require("./desk.cjs");
+const { FIRST_START, PHONE, api, framesPass, looksRight, neverIdle, openDesk, says } = require("./desk.cjs");
 
 const PASSWORD = "correct horse";
 
@@ -66,10 +66,8 @@ test("the camera notices a visitor", async ({ page: desk }) => {
     }, 100);
     navigator.mediaDevices.getUserMedia = async () => pen.canvas.captureStream();
   });
-  let frames = 0;
-  desk.on("websocket", (socket) => socket.on("framesent", () => frames++));
   await openDesk(desk);
-  await expect.poll(() => frames, FIRST_START).toBeGreaterThan(8);
+  await framesPass(desk);
   await expect(desk.getByRole("status")).toContainText("No picture is kept");
   await says(desk, "Welcome");
   await desk.evaluate(() => (window.visitor = true));
