@@ -114,4 +114,7 @@ test("only a guest who has agreed is greeted, until erase person", async ({ page
     await stand(desk, "s5-3");
     await expect(greeting).toBeEmpty();
   });
+
+  // Otherwise `notice` takes the first frame of the next test for a movement.
+  await stand(desk);
 });
