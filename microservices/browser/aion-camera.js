@@ -98,8 +98,7 @@
 
   /**
    * Keeps a WebSocket open.
-   * @param {string} path
-   * @param {Options} options
+   * @param {string} path @param {Options} options
    * @param {Record<string, (message: any, socket: WebSocket) => unknown>} handlers one for each type of message, and `picture` for binary ones
    */
   function connect(path, options, handlers) {
@@ -186,10 +185,7 @@
 
   /**
    * Opens what the settings ask for, and plays the camera in `video`.
-   * @param {Settings} settings
-   * @param {HTMLVideoElement} video
-   * @param {string} workletUrl
-   * @param {(bytes: Uint8Array) => unknown} onSamples
+   * @param {Settings} settings @param {HTMLVideoElement} video @param {string} workletUrl @param {(bytes: Uint8Array) => unknown} onSamples
    */
   async function openDevices(settings, video, workletUrl, onSamples) {
     const facingMode = settings.camera === "back" ? "environment" : "user";
@@ -339,7 +335,7 @@
     if (!window.createImageBitmap) return refuse(options, "old");
     const video = Object.assign(document.createElement("video"), { muted: true, playsInline: true, autoplay: true });
     let /** @type {Metadata} */ metadata, /** @type {number} */ shownAt, /** @type {WebSocket | null} */ unanswered;
-    let /** @type {{timestamp: number, metadata: Metadata}[]} */ announced = [];
+    let /** @type {{timestamp: number, metadata: Metadata}[]} */ announced = [], /** @type {number | undefined} */ undrawn;
     let playedAt = 0; // while it is 0, the pictures come on the WebSocket
 
     /** @param {CanvasImageSource} picture @param {number} width @param {number} height @param {Metadata} about */
@@ -354,9 +350,14 @@
     /** @type {VideoFrameRequestCallback} */
     function played(_, { rtpTimestamp }) {
       video.requestVideoFrameCallback(played);
-      const frame = announced.find((one) => one.timestamp === rtpTimestamp) || announced[announced.length - 1];
+      undrawn = rtpTimestamp;
+      drawVideo();
+    }
+    /** A frame and its metadata come on two ways, and either may be first. */
+    function drawVideo() {
+      const frame = announced.find((one) => one.timestamp === undrawn);
       if (!frame) return;
-      playedAt = performance.now();
+      [playedAt, undrawn] = [performance.now(), undefined];
       draw(video, video.videoWidth, video.videoHeight, frame.metadata);
     }
     /** @type {PeerUse} */
@@ -379,8 +380,8 @@
       video(frame) {
         announced = [...announced.slice(-30), frame];
         if (video.paused) video.play().catch(() => {});
-        const earliest = Math.max(1, performance.now() - STALL_MS / 3); // a frame may overtake its metadata
-        setTimeout(() => playedAt < earliest && link.failWebRtc(), STALL_MS);
+        setTimeout((/** @type {number} */ since) => playedAt < since && link.failWebRtc(), STALL_MS, performance.now());
+        drawVideo();
       },
       async picture({ blob }, socket) {
         if (playedAt) return (unanswered = socket);

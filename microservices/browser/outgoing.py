@@ -51,34 +51,33 @@ class Viewer(MediaStreamTrack):
         self.connected = asyncio.Event()
         self.on_picture_loss: Callable[[], None] = lambda: None
         self._peer = peer
-        self._packets: asyncio.Queue[av.Packet] = asyncio.Queue(MAX_WAITING)
+        self._waiting: asyncio.Queue[tuple[dict[str, Any], av.Packet]] = asyncio.Queue(MAX_WAITING)
         self._notices: deque[dict[str, Any]] = deque(maxlen=MAX_WAITING)
         self._noticed = asyncio.Event()
         self._has_key_frame = False
-        self._last_pts: int | None = None
-        self._origin: int | None = None
+        self._sent: dict[str, Any] | None = None  # the metadata of the last packet
         peer.send(self, lambda: self.on_picture_loss())
 
     def put(self, frame: Encoded) -> None:
         """Never waits."""
-        timestamp = None
-        if packet := frame.packet:
-            self._has_key_frame = (self._has_key_frame or packet.is_keyframe) and not self._packets.full()
-            if not self._has_key_frame:
-                return self.on_picture_loss()
-            self._packets.put_nowait(packet)
-            timestamp = None if self._origin is None else (self._origin + (packet.pts or 0)) % 2**32
-        self._notices.append({"metadata": frame.metadata, "timestamp": timestamp})
-        self._noticed.set()
+        if frame.packet is None:
+            return self._notice(frame.metadata, None)
+        self._has_key_frame = (self._has_key_frame or frame.packet.is_keyframe) and not self._waiting.full()
+        if not self._has_key_frame:
+            return self.on_picture_loss()
+        self._waiting.put_nowait((frame.metadata, frame.packet))
 
     async def recv(self) -> av.Packet:
         """aiortc calls this once it is connected, and again when it has sent the last packet."""
         self.connected.set()
-        if self._last_pts is not None:
-            self._origin = self._peer.last_timestamp() - self._last_pts
-        packet = await self._packets.get()
-        self._last_pts = packet.pts
+        if self._sent is not None:
+            self._notice(self._sent, self._peer.last_timestamp())
+        self._sent, packet = await self._waiting.get()
         return packet
+
+    def _notice(self, metadata: dict[str, Any], timestamp: int | None) -> None:
+        self._notices.append({"metadata": metadata, "timestamp": timestamp})
+        self._noticed.set()
 
     async def tell_metadata(self, page: ServerConnection) -> None:
         """Tells the page of each frame. By the RTP timestamp, it draws the boxes on the frame that they belong to."""
