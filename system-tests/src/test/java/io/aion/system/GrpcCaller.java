@@ -10,6 +10,7 @@ import io.aion.kanbanpb.StatusKanban;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import java.nio.channels.ClosedChannelException;
 import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -104,6 +105,10 @@ final class GrpcCaller implements AutoCloseable {
 
     /** Only what passes: another fault is one of the test. */
     private void retry(StatusRuntimeException e) {
+        // grpc-java says UNKNOWN instead of UNAVAILABLE if it is writing in the moment that the server dies.
+        if (e.getCause() instanceof ClosedChannelException) {
+            return;
+        }
         switch (e.getStatus().getCode()) {
             case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED -> {}
             default -> throw e;
