@@ -74,6 +74,9 @@ run_go() { "$tools/go/conformance" "$kit/cases.json" "$@"; }
 prepare() { "prepare_$1"; }
 run_cases() { "run_$1" "${@:2}"; }
 
+# rounds LANGUAGE...: which languages share an AION and run side by side, with commas; conformance-amqp.sh has others.
+rounds() { local IFS=,; echo "$*"; }
+
 # servers_up, servers_down: servers of the kit's own, beside those of scripts/servers; conformance-amqp.sh has one.
 servers_up() { :; }
 servers_down() { :; }
@@ -131,7 +134,7 @@ free_base() {
 
 # inside LANGUAGES [CASE...]: in scripts/run, which has started AION; the clients run side by side.
 inside() {
-  local named=$1 language management status=0 running=()
+  local named=$1 language management running=()
   shift
   read -r -a able <<<"${named//,/ }"
   management=$(sed -n 's/^aion.rabbitmq.management-url=//p' "$AION_PROPERTIES")
@@ -154,8 +157,6 @@ inside() {
     running+=($!)
   done
   step "Cases by ${named//,/, }" "$AION_STATE/log/conformance.log" ended "${running[@]}" || true
-  table "${able[@]}" || status=$?
-  return "$status"
 }
 
 # A service's own exchange `after.` is made last, so none is missing; then the bindings have to be there, too.
@@ -172,7 +173,7 @@ ended() {
 # table LANGUAGE...: what was found, a row for each case; fails if anything differs or is missing.
 table() {
   local language files=()
-  for language in "$@"; do files+=("$AION_STATE/log/$language.found"); done
+  for language in "$@"; do files+=("$tools"/log/*/"$language.found"); done
   awk -F '\t' -v languages="$*" -v kit="$cases_file" '
     BEGIN { count = split(languages, name, " ") }
     # In the order of the kit.
