@@ -94,6 +94,8 @@ final class ReceiveWindow {
         if (from != subscription || closing) {
             return Admission.IGNORED;
         }
+        // The first message can overtake the thread that is about to call subscribed().
+        reading = true;
         lastActivity = System.nanoTime();
         if (slot.id != null) {
             if (handledIds.contains(slot.id)) {

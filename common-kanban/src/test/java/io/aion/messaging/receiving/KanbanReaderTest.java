@@ -12,6 +12,8 @@ import io.aion.topology.Names;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class KanbanReaderTest extends SharedScene {
@@ -41,6 +43,24 @@ class KanbanReaderTest extends SharedScene {
             delivery.handled();
         }
         assertThat(scene.host.countMessages(queue)).isZero();
+    }
+
+    /** A waiting kanban and the answer to the subscription arrive together, on two threads; so it takes several rounds. */
+    @Test
+    void aReaderThatPassesAKanbanOnSaysThatItReads() throws Exception {
+        String queue = scene.before("reading", 1);
+        for (int round = 0; round < 30; round++) {
+            scene.fill(queue, round, round + 1);
+            CompletableFuture<KanbanReader> opened = new CompletableFuture<>();
+            CompletableFuture<Boolean> reading = new CompletableFuture<>();
+            try (KanbanReader reader = scene.reader(queue, ReaderSettings.DEFAULT, delivery -> {
+                reading.complete(opened.join().isReading());
+                delivery.handled();
+            })) {
+                opened.complete(reader);
+                assertThat(reading.get(1, TimeUnit.MINUTES)).isTrue();
+            }
+        }
     }
 
     @Test
