@@ -91,7 +91,12 @@ def main():
     language, rest = sys.argv[2], sys.argv[3:]
     if rest[:1] == ["--services"]:
         return services(table, language, *rest[1:])
-    cases = [case for case in table["cases"] if (not rest or case["id"] in rest) and language not in case.get("without", {})]
+    cases = []
+    for case in (case for case in table["cases"] if not rest or case["id"] in rest):
+        if language in case.get("without", {}):
+            print("n/a", 0, case["id"], case["without"][language], sep="\t", flush=True)
+        else:
+            cases.append(case)
     # The longest first, and those that wait for one another last: so the end is not one long case alone.
     cases.sort(key=lambda case: case.get("wiring", "shared") in table["shared"])
     locks = {}

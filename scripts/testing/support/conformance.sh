@@ -179,7 +179,7 @@ table() {
     # In the order of the kit.
     FILENAME == kit { if (/^      "id": /) { gsub(/^.*: "|",$/, ""); order[++known] = $0 } next }
     FNR == 1 { for (file = 1; FILENAME !~ "/" name[file] "\\.found$"; file++); }
-    { found[$3]; at[$3, file] = $1; if ($1 == "ok") good[file]++; else why[$3, file] = $4; if ($1 == "lacks") lacks[file]++ }
+    { found[$3]; at[$3, file] = $1; if ($1 == "ok") good[file]++; else why[$3, file] = $4; said[$1, file]++ }
     END {
       width = 4
       for (row = 1; row <= known; row++) if (order[row] in found) id[++rows] = order[row]
@@ -195,9 +195,9 @@ table() {
       for (f = 1; f <= count; f++) {
         for (row = 1; row <= rows; row++) {
           if ((id[row], f) in why) printf "%s, %s: %s\n", name[f], id[row], why[id[row], f]
-          if (at[id[row], f] !~ /^(ok|lacks)$/) bad++
+          if (at[id[row], f] !~ /^(ok|lacks|n\/a)$/) bad++
         }
-        printf "%s: %d of %d%s\n", name[f], good[f], rows, lacks[f] ? ", " lacks[f] " known to be lacking" : ""
+        printf "%s: %d of %d%s\n", name[f], good[f], rows - said["n/a", f], said["lacks", f] ? ", " said["lacks", f] " known to be lacking" : ""
       }
       exit rows == 0 || bad > 0
     }' "$cases_file" "${files[@]}"
