@@ -17,10 +17,10 @@ const PRESS = `
     nextService: {default: [{name: press}]}
   press:
     readyMade: {compute: {key: "$exists(machine) ? 'past' : 'now'"}}
-    nextService: {now: [{name: too-high}], past: [{name: nowhere}]}
+    nextService: {now: [{name: over-limit}], past: [{name: nowhere}]}
   nowhere:
     readyMade: {compute: {where: "false"}}
-  too-high:
+  over-limit:
     readyMade: {alarm: {when: bar > 180, text: Pressure is above 180 bar}}
   drive:
     readyMade: {compute: {set: {turns: speed * 2}}}
@@ -30,7 +30,7 @@ pages:
     access: open
     title: Press 9
     show:
-      - {alarms: [too-high]}
+      - {alarms: [over-limit]}
       - {curve: press.bar, label: Pressure, unit: bar, limit: 180}
       - {curve: press.oil, label: Oil temperature, unit: °C, limit: 70}
       - {value: press.order, label: Order}
