@@ -57,7 +57,11 @@ export type TrialEvent = { percent: number; kanban: number } | { result: TrialRe
 /** Runs a trial, and hands on each event. Aborting the signal ends the trial on the device too. */
 export async function runTrial({ text, since, device, run }: TrialRequest, signal: AbortSignal, hear: (event: TrialEvent) => void) {
   const query = new URLSearchParams([["since", since], ["device", device], ...run.map((name) => ["run", name])]);
-  const response = await change(`api/file/trial?${query}`, "POST", text, "application/yaml", { signal });
+  const connection = new AbortController();
+  const response = await change(`api/file/trial?${query}`, "POST", text, "application/yaml", { signal: connection.signal });
+  // Not before the answer has begun: Chromium may then leave the connection open, and the trial would go on.
+  if (signal.aborted) connection.abort();
+  signal.addEventListener("abort", () => connection.abort());
   const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
   let rest = "";
   // A connection that breaks is an end without a result.
