@@ -63,7 +63,10 @@ def aion(version: str, port: int) -> float:
         with ThreadPoolExecutor(16) as callers:
             list(callers.map(post, range(KANBAN)))
         link.away = False
-        return arrivals.rate()
+        rate = arrivals.rate()
+        # The last confirms are still on their way. Without them, those kanban would come again in the next row.
+        time.sleep(20 * ROUND_TRIP)
+        return rate
 
 
 with server("mqtt"):
