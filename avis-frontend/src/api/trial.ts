@@ -59,7 +59,7 @@ export async function runTrial({ text, since, device, run }: TrialRequest, signa
   const query = new URLSearchParams([["since", since], ["device", device], ...run.map((name) => ["run", name])]);
   const connection = new AbortController();
   const response = await change(`api/file/trial?${query}`, "POST", text, "application/yaml", { signal: connection.signal });
-  // Not before the answer has begun: Chromium may then leave the connection open, and the trial would go on.
+  // Abort only once the answer has begun. After an earlier abort, Chromium may keep the connection, and the trial goes on.
   if (signal.aborted) connection.abort();
   signal.addEventListener("abort", () => connection.abort());
   const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
