@@ -19,7 +19,7 @@ limit_of() {
     process | cpu | rules) echo 300 ;;
     hop | fast-hop | stream | loss | limit | receivers | gateway-kills | files | bad-link | forward | own-pages | live | camera | workers | modbus-units | far-broker | far-database) echo 600 ;;
     trial | trial-log | rate | cycles | cycles-clients | cycles-chain | clients) echo 900 ;;
-    first | store | sweep | page | breaks | ready-made) echo 1800 ;;
+    first | store | sweep | page | breaks | ready-made | csv-rows) echo 1800 ;;
     pods | away | cloud-away) echo 4800 ;;
   esac
 }

@@ -9,6 +9,7 @@ import io.aion.kanban.Trail;
 import io.aion.log.LogEntry;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.replicator.query.KanbanLog;
+import io.aion.replicator.store.Extent;
 import io.aion.replicator.store.KanbanDocument;
 import io.aion.replicator.store.KanbanStore;
 import io.aion.replicator.store.StoreSettings;
@@ -64,15 +65,18 @@ final class Log {
             }
         }
         Histogram warm = histogram();
+        Extent extent;
         try (KanbanStore store = open(url)) {
+            extent = store.extent();
             trace(store, Math.min(300, traces), histogram());
             trace(store, traces, warm);
         }
         System.out.printf(
                 Locale.ROOT,
-                "| %s | %,d | %.0f /s | %s (%d) | %s (%d) | %s |%n",
+                "| %s | %,d | %.0f B | %.0f /s | %s (%d) | %s (%d) | %s |%n",
                 label,
                 flows * FLOW,
+                (double) extent.bytes() / extent.kanban(),
                 perSecond,
                 millis(cold),
                 cold.getTotalCount(),
