@@ -120,6 +120,8 @@ rabbitmq_package_start() {
   export RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="-kernel inet_dist_use_interface {127,0,0,1}"
   # Erlang fills its table of processes at the start. A device needs a few thousand, not RabbitMQ's million.
   export RABBITMQ_MAX_NUMBER_OF_PROCESSES=131072
+  # RabbitMQ binds each of Erlang's schedulers to a core. On a shared device, a kanban then waits for that core while another is free.
+  export RABBITMQ_SCHEDULER_BIND_TYPE=u
   find_moved_queues "$data/$RABBITMQ_NODENAME"
   start_daemon "$state/run/rabbitmq.pid" "$state/log/rabbitmq.out" "$(program rabbitmq-server)"
 }
