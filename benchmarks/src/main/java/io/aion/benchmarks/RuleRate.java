@@ -19,14 +19,14 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The three rules of {@code benchmarks/rules}, and three microservices in Java in their places, in turn. The board measures both:
- * the median of the last hops to each, plus the mean time in its handler.
+ * the median of the last hops to each, plus the mean time in its handler. For the rate, the source sends as fast as it can.
  */
 final class RuleRate {
 
     private static final int PER_SECOND = 1_000;
     private static final int COUNT = PER_SECOND * Integer.getInteger("seconds", 5);
-    private static final int ROUNDS = Math.min(3, Integer.getInteger("rounds", 3));
-    private static final int WARM_UP = Math.min(1, Integer.getInteger("warmup", 1));
+    private static final int ROUNDS = Integer.getInteger("rounds", 5);
+    private static final int WARM_UP = Integer.getInteger("warmup", 2);
     private static final List<String> STAGES = List.of("compute", "window", "alarm");
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -52,31 +52,46 @@ final class RuleRate {
                 if (round == 0) {
                     figures.clear();
                 }
-                round("rules", rules);
-                round("java", java);
+                hops("rules", rules);
+                hops("java", java);
+            }
+            for (int round = 0; round < ROUNDS; round++) {
+                rate("rules", rules);
+                rate("java", java);
             }
         }
-        System.out.printf("| offered %d/s, %d rounds of %d | rules | Java | ratio |%n", PER_SECOND, ROUNDS, COUNT);
+        System.out.printf("| %d rounds of %d | rules | Java | ratio |%n", ROUNDS, COUNT);
         System.out.println("|---|---|---|---|");
-        row("handled a second", "rate", "%.0f");
-        STAGES.forEach(stage -> row("hop and handler of " + stage + ", ms", stage, "%.2f"));
+        row("through all three, at most a second", "rate", "%.0f");
+        STAGES.forEach(stage -> row("hop and handler of " + stage + " at " + PER_SECOND + "/s, ms", stage, "%.2f"));
     }
 
-    private void round(String side, MicroserviceClient source) throws InterruptedException {
-        Map<String, JsonNode> before = board();
+    private void rate(String side, MicroserviceClient source) throws InterruptedException {
         long start = System.nanoTime();
-        for (int i = 0; i < COUNT; i++) {
-            LockSupport.parkNanos(start + i * (1_000_000_000L / PER_SECOND) - System.nanoTime());
-            var unused = source.send(Kanban.of(Map.of("raw", 12_000 + i % 10_000)));
-        }
-        BoundedWait.until(() -> handledAll(side, before), Duration.ofSeconds(60), side + " has handled all");
+        send(side, source, 0);
         figures(side, "rate").add(COUNT * 1e9 / (System.nanoTime() - start));
+    }
+
+    private void hops(String side, MicroserviceClient source) throws InterruptedException {
+        Map<String, JsonNode> before = board();
+        send(side, source, 1_000_000_000L / PER_SECOND);
         Map<String, JsonNode> after = board();
         for (String stage : STAGES) {
             String name = side + "-" + stage;
             double work = (number(after, name, "workMicros") - number(before, name, "workMicros")) / COUNT / 1_000;
             figures(side, stage).add(number(after, name, "hopP50Ms") + work);
         }
+    }
+
+    /** Returns when the board has counted the last kanban. */
+    private void send(String side, MicroserviceClient source, long nanosApart) throws InterruptedException {
+        Map<String, JsonNode> before = board();
+        long start = System.nanoTime();
+        for (int i = 0; i < COUNT; i++) {
+            LockSupport.parkNanos(start + i * nanosApart - System.nanoTime());
+            var unused = source.send(Kanban.of(Map.of("raw", 12_000 + i % 10_000)));
+        }
+        BoundedWait.until(() -> handledAll(side, before), Duration.ofSeconds(60), side + " has handled all");
     }
 
     private boolean handledAll(String side, Map<String, JsonNode> before) {
