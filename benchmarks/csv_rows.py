@@ -30,7 +30,7 @@ def save(name: str, rows: int) -> None:
     draft = INBOX / "draft"
     with draft.open("w") as file:
         file.write("part;mm;gauge\n")
-        file.writelines(f"P-{n % VALUES:05};{20 + n % 97},{n % 1000:03};left\n" for n in range(rows))
+        file.writelines(f"P-{n % VALUES:05};{20 + n % 97},{n % 100:02};left\n" for n in range(rows))
     draft.rename(INBOX / name)
 
 
