@@ -78,6 +78,16 @@ class TryCommandTest extends CommandTest {
     }
 
     @Test
+    void aFileWithNothingToRunDoesNotAskForAllAgain() throws IOException {
+        Files.writeString(Path.of(file()), "microservices: {results: {readyMade: {webhook: {listen: 8093}}}}");
+        String day = home.resolve("day.jsonl").toString();
+
+        CommandResult result = run("try", "-f", file(), "--recording", day, "--all");
+
+        assertThat(result.out() + result.err()).contains("no rule or program").doesNotContain("--all");
+    }
+
+    @Test
     void whatWouldBeGivenUpIsNamedWithItsReason() throws IOException {
         assertThat(tried("to-bar", "rwa / 100", "").out()).containsPattern("would give up 60: .*rwa");
     }

@@ -128,7 +128,10 @@ public final class TryCommand extends AionCommand {
                 forced(after, changed.folder()),
                 name -> !noPrograms || named.contains(name));
         if (scope.runs().isEmpty() && scope.watched().isEmpty()) {
-            env().say("No rule, program or edge has changed. --all runs them nevertheless.");
+            String why = all
+                    ? "The file has no rule or program that a trial can run. Other ready-mades never run in one."
+                    : "No rule, program or edge has changed. --all runs them nevertheless.";
+            env().say(why);
             if (events) {
                 Instant now = env().clock().instant();
                 new TrialOutcome(0, 0, now, now, Duration.ZERO, Findings.NONE).print(env(), true);
