@@ -2,6 +2,8 @@
 # Tests of AION on a cluster, in their order. Sourced by scripts/system-test, which sets `cluster`, the folder of its scripts.
 
 servers=(rabbitmq:4.3-management redis:8.0 ferretdb:1 envoyproxy/envoy:v1.40-latest)
+# The component in MongoDB's place when the master first starts; empty for the manifests' own MongoDB.
+other_store=ferretdb
 started=no
 forwards=()
 
@@ -52,7 +54,7 @@ what_is_missing_is_said_before_anything_is_changed() {
   quietly aion build-master HOST=master WITH="ferretdb servicemonitor"
   refused aion apply-master
   has "$output" PodMonitor
-  quietly aion build-master HOST=master WITH="ferretdb envoy"
+  quietly aion build-master HOST=master WITH="$other_store envoy"
   refused env KUBECONFIG=/none "$here/k8s" apply master
   has "$output" "Kubernetes does not answer"
   quietly aion build-worker HOST=nobody WITH=ferretdb
@@ -237,6 +239,25 @@ kanban_go_through_and_into_the_log() {
   has "$(http_get "$log" "/api/kanban?service=from_outside&limit=100")" '"/kanban/1"'
   no_forwards
 }
+# That of examples/press. A rule has no pod: status-kanban runs it.
+a_rule_computes_without_a_pod() {
+  local token
+  services_are "$outside
+  to-bar:
+    readyMade: {compute: {where: raw != null, set: {bar: raw * 0.0125 - 62.5}}}"
+  token=$(on master cat /var/lib/aion/prj/token)
+  forward aion-statuskanban 11081
+  until_true 60 curl -sS --fail -o /dev/null -H "Authorization: Bearer $token" -H 'Content-Type: application/json' \
+    -d '{"metadata":{"raw":15000}}' "http://127.0.0.1:$forwarded/api/services/to-bar/1/kanban" || bad "status-kanban takes no kanban for to-bar"
+  forward aion-kanban-replicator 11082
+  until_true 60 computed || bad "$(http_get "$forwarded" "/api/kanban?service=to-bar")" "$(k logs deployment/aion-statuskanban --tail=20)"
+  nothing_of to-bar || bad "$(k get pods)"
+  to_broker
+  until_true 60 says to-bar '"state":"running"' || bad "$(api /to-bar)"
+  no_forwards
+}
+computed() { [[ $(http_get "$forwarded" "/api/kanban?service=to-bar") == *'"bar":125'* ]]; }
+
 kanban_flow_at_200_a_second() {
   kanban flow 1001 6000
   no_forwards
