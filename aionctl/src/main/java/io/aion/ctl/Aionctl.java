@@ -16,6 +16,7 @@ public final class Aionctl {
 
     /** Runs one command and ends the process. */
     public static void main(String[] args) {
+        HeapWatch.start();
         PrintStream out = utf8(FileDescriptor.out);
         PrintStream err = utf8(FileDescriptor.err);
         Env env = new Env(
