@@ -106,6 +106,8 @@ func (b *broker) manage(method, path, body string) []byte {
 	request, err := http.NewRequest(method, b.management+path, strings.NewReader(body))
 	b.must(err)
 	request.Header.Set("Content-Type", "application/json")
+	// RabbitMQ closes an idle connection after some seconds. Go does not repeat a PUT or DELETE that meets that moment.
+	request.Close = true
 	answer, err := http.DefaultClient.Do(request)
 	b.must(err)
 	defer answer.Body.Close()
