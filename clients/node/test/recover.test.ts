@@ -69,6 +69,8 @@ broker('what waits while the connection is lost and made again is handled, in or
   const came: string[] = [];
   scene.receiving(async (work) => {
     came.push(work.id);
+    // Once the output of k1 is refused, no further kanban begins. So k2 and k3 must be here before it goes.
+    if (work.id === 'k1') await eventually('all are handed out', async () => (await scene.count('before.watch.001')) === 0);
     if (work.id === 'k3') await ends;
     work.finish();
   });
