@@ -214,7 +214,7 @@ broker('SIGTERM: the handler ends, the process too, with 0', async (scene) => {
   await eventually('it has begun', () => one.output.includes('begun'));
   assert.equal(await one.end('SIGTERM'), 0);
   assert.equal((await scene.next()).id, derivedId('a', 'watch', 1, 0));
-  // RabbitMQ puts a kanban back only after it has confirmed that the channel is closed.
+  // The process may end before RabbitMQ has put b back.
   await eventually('b waits again', async () => (await scene.count('before.watch.001')) === 1);
   const line = JSON.parse(one.output.split('\n').find((text) => text.includes('begun'))!);
   assert.deepEqual({ ...line, time: '' }, { time: '', level: 'info', message: 'begun', service: 'watch', number: 1, kanban: 'a', flow: 'f' });
