@@ -13,6 +13,7 @@
   <modules>
     <module>common-testing</module>
     <module>common-kanban</module>
+    <module>common-pipeline</module>
     <module>embedded-store</module>
     <module>common-spring</module>
     <module>service-broker</module>
@@ -107,6 +108,11 @@
       <dependency>
         <groupId>io.aion</groupId>
         <artifactId>common-kanban</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.aion</groupId>
+        <artifactId>common-pipeline</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

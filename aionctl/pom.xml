@@ -25,7 +25,7 @@
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
-    <!-- The parser of services.yml and the rules, for `check`, `test`, `try` and `new service`. Its exclusions are what they do without. -->
+    <!-- Kanban and their names, without the protobuf form. -->
     <dependency>
       <groupId>io.aion</groupId>
       <artifactId>common-kanban</artifactId>
@@ -35,6 +35,11 @@
           <artifactId>protobuf-java</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <!-- The parser of services.yml and the rules, for `check`, `test`, `try` and `new service`. -->
+    <dependency>
+      <groupId>io.aion</groupId>
+      <artifactId>common-pipeline</artifactId>
     </dependency>
     <!-- Reads services.test.yml with the line of every value. -->
     <dependency>
@@ -96,9 +101,6 @@
                     <include>io/aion/kanban/*.class</include>
                     <include>io/aion/messaging/*.class</include>
                     <include>io/aion/messaging/message/*.class</include>
-                    <include>io/aion/rules/*.class</include>
-                    <include>io/aion/services/**/*.class</include>
-                    <include>io/aion/services/keys/ready-made/**</include>
                     <include>io/aion/topology/*.class</include>
                   </includes>
                 </filter>

@@ -16,6 +16,10 @@
       <artifactId>common-kanban</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.aion</groupId>
+      <artifactId>common-pipeline</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>

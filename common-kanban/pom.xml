@@ -8,7 +8,7 @@
     <version>${revision}</version>
   </parent>
   <artifactId>common-kanban</artifactId>
-  <description>The message library: kanban, codec, topology names, services.yml, sending and receiving over RabbitMQ.</description>
+  <description>The message library: kanban, codec, topology names, sending and receiving over RabbitMQ, the cache, and the Java client.</description>
 
   <dependencies>
     <!-- Null-marked packages. -->
@@ -25,16 +25,6 @@
     <dependency>
       <groupId>com.rabbitmq</groupId>
       <artifactId>amqp-client</artifactId>
-    </dependency>
-    <!-- YAML 1.1 with line and column of every node. -->
-    <dependency>
-      <groupId>org.yaml</groupId>
-      <artifactId>snakeyaml</artifactId>
-    </dependency>
-    <!-- The expressions of rules: the language that users of Node-RED know, in one small jar. -->
-    <dependency>
-      <groupId>com.dashjoin</groupId>
-      <artifactId>jsonata</artifactId>
     </dependency>
     <!-- The protobuf form of a kanban. -->
     <dependency>
@@ -60,15 +50,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource><directory>src/main/resources</directory></resource>
-      <!-- The parser checks a ready-made's settings by the schema that its program reads too. -->
-      <resource>
-        <directory>../microservices</directory>
-        <includes><include>*/settings.json</include></includes>
-        <targetPath>io/aion/services/keys/ready-made</targetPath>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>io.github.ascopes</groupId>
@@ -112,6 +93,12 @@
         <dependency>
           <groupId>org.assertj</groupId>
           <artifactId>assertj-core</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <!-- Reads the cases for dates that all clients share. -->
+        <dependency>
+          <groupId>org.yaml</groupId>
+          <artifactId>snakeyaml</artifactId>
           <scope>test</scope>
         </dependency>
         <!-- Proves that the JSON Schema is one and accepts the right files as an editor does. -->

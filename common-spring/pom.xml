@@ -16,6 +16,15 @@
       <artifactId>common-kanban</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.aion</groupId>
+      <artifactId>common-pipeline</artifactId>
+    </dependency>
+    <!-- Reads the log, which is a stream of RabbitMQ. -->
+    <dependency>
+      <groupId>com.rabbitmq</groupId>
+      <artifactId>amqp-client</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
@@ -70,6 +79,11 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -24,6 +24,10 @@
     </dependency>
     <dependency>
       <groupId>io.aion</groupId>
+      <artifactId>common-pipeline</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.aion</groupId>
       <artifactId>common-spring</artifactId>
     </dependency>
     <!-- Asks for the depth of a queue, and reads the properties of what the log has. -->

@@ -23,6 +23,10 @@
     </dependency>
     <dependency>
       <groupId>io.aion</groupId>
+      <artifactId>common-pipeline</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.aion</groupId>
       <artifactId>common-spring</artifactId>
     </dependency>
     <dependency>

@@ -25,6 +25,11 @@
     </dependency>
     <dependency>
       <groupId>io.aion</groupId>
+      <artifactId>common-pipeline</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.aion</groupId>
       <artifactId>common-testing</artifactId>
       <scope>test</scope>
     </dependency>

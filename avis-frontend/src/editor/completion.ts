@@ -1,5 +1,5 @@
 import { autocompletion, startCompletion, type CompletionContext, type CompletionResult } from "@codemirror/autocomplete";
-import schema from "../../../common-kanban/src/main/resources/io/aion/services/services.schema.json";
+import schema from "../../../common-pipeline/src/main/resources/io/aion/services/services.schema.json";
 import { optionsAt, type Schema } from "../model/completion";
 
 function complete({ state, pos, explicit }: CompletionContext): CompletionResult | null {

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { optionsAt, type Schema } from "./completion";
 
 const schema = JSON.parse(
-  readFileSync(new URL("../../../common-kanban/src/main/resources/io/aion/services/services.schema.json", import.meta.url), "utf8"),
+  readFileSync(new URL("../../../common-pipeline/src/main/resources/io/aion/services/services.schema.json", import.meta.url), "utf8"),
 ) as Schema;
 
 /** What is offered at the bar `|`. */

@@ -92,11 +92,11 @@ def properties(project: Path) -> Iterator[str]:
 
 def services_keys(project: Path) -> Iterator[str]:
     """Keys of services.yml, and the words that are values of one."""
-    schema = json.loads((project / "common-kanban/src/main/resources/io/aion/services/services.schema.json").read_text("utf-8"))
+    schema = json.loads((project / "common-pipeline/src/main/resources/io/aion/services/services.schema.json").read_text("utf-8"))
     # A build writes the schema from this table. Until then, it may still have what the table has lost.
-    table = "".join(file.read_text("utf-8") for file in project.glob("common-kanban/src/main/java/io/aion/services/keys/*Keys.java"))
+    table = "".join(file.read_text("utf-8") for file in project.glob("common-pipeline/src/main/java/io/aion/services/keys/*Keys.java"))
     in_code = set(re.findall(r'\bKey\.\w+\(\s*"(\w+)"', table))
-    for settings in (*project.glob("microservices/*/settings.json"), *project.glob("common-kanban/src/main/resources/**/settings.json")):
+    for settings in (*project.glob("microservices/*/settings.json"), *project.glob("common-pipeline/src/main/resources/**/settings.json")):
         in_code |= {settings.parent.name, *re.findall(r'"(\w+)": \{', settings.read_text("utf-8"))}
 
     def below(node: dict[str, object], path: str) -> Iterator[str]:

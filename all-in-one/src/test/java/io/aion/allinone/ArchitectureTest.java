@@ -33,6 +33,7 @@ class ArchitectureTest {
         "io.aion.topology..",
         "io.aion.services..",
         "io.aion.rules..",
+        "io.aion.routes..",
         "io.aion.broker.instances..",
         "io.aion.broker.topology..",
         "io.aion.broker.named..",
@@ -121,10 +122,12 @@ class ArchitectureTest {
         holds(noClasses()
                 .that()
                 .resideInAnyPackage(packagesOf("common-kanban"))
+                .or()
+                .resideInAnyPackage(packagesOf("common-pipeline"))
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.springframework..", "io.aion.spring..")
-                .because("the message library is for everyone"));
+                .because("microservices and aionctl run without Spring"));
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.aion.client;
 
 import io.aion.cache.CacheSettings;
 import io.aion.messaging.BrokerAddress;
-import io.aion.services.Cycle;
+import io.aion.time.ShortCycle;
 import io.aion.topology.InMemoryKeys;
 import io.aion.topology.Names;
 import java.nio.file.Path;
@@ -148,7 +148,7 @@ public record InstanceEnvironment(
     }
 
     boolean hasShortCycle() {
-        return cycle.isPositive() && cycle.compareTo(Duration.of(Cycle.SHORT_MICROS, ChronoUnit.MICROS)) <= 0;
+        return cycle.isPositive() && cycle.compareTo(Duration.of(ShortCycle.MICROS, ChronoUnit.MICROS)) <= 0;
     }
 
     private static Duration cycle(Map<String, String> variables) {

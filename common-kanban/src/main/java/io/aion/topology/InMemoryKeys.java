@@ -1,11 +1,7 @@
 package io.aion.topology;
 
 import io.aion.kanban.Kanban;
-import io.aion.services.Microservice;
-import io.aion.services.Microservice.Next;
-import io.aion.services.ServicesFile;
 import java.io.StringWriter;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import tools.jackson.core.JacksonException;
@@ -34,22 +30,6 @@ public record InMemoryKeys(Map<String, Boolean> entries) {
 
     public InMemoryKeys {
         entries = Map.copyOf(entries);
-    }
-
-    /** An entry goes in memory if all its targets are on this device and have {@code inMemory: yes}. */
-    public static InMemoryKeys of(ServicesFile file, Microservice sender) {
-        Map<String, Boolean> entries = new TreeMap<>(Map.of(Kanban.DEFAULT_KEY, false));
-        sender.nextService().forEach((key, targets) -> entries.put(key, allInMemory(file, targets)));
-        return sender.inMemory() || entries.containsValue(true) ? new InMemoryKeys(entries) : NONE;
-    }
-
-    private static boolean allInMemory(ServicesFile file, List<Next> targets) {
-        return !targets.isEmpty()
-                && targets.stream().allMatch(next -> {
-                    Microservice target = file.microservices().get(next.name());
-                    boolean local = next.device().isEmpty() || next.device().equals(file.deviceName());
-                    return local && target != null && target.inMemory() && target.hasQueue();
-                });
     }
 
     /**

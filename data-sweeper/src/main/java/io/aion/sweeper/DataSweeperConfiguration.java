@@ -14,8 +14,8 @@ import io.aion.sweeper.api.OriginalController;
 import io.aion.sweeper.api.SweepController;
 import io.aion.sweeper.erase.Devices;
 import io.aion.sweeper.erase.Eraser;
+import io.aion.sweeper.erase.ErasureClient;
 import io.aion.sweeper.erase.Keeper;
-import io.aion.sweeper.erase.Keepers;
 import io.aion.sweeper.erase.LogCopies;
 import io.aion.sweeper.files.KeptFiles;
 import io.aion.sweeper.files.RulesSource;
@@ -101,7 +101,7 @@ public class DataSweeperConfiguration {
                 own(home),
                 new ServicesView(home.servicesFile()),
                 files,
-                new Keepers(keepers, token),
+                new ErasureClient(keepers, token),
                 new LogCopies(address, clock),
                 new Devices(address, clock),
                 properties.erase().every(),

@@ -25,7 +25,7 @@ record SampleFile(Path path, byte[] content, List<Expected> expected) {
 
     /** All of {@code right} or {@code wrong}, in their order. */
     static List<SampleFile> in(String folder) throws IOException {
-        Path samples = Programs.root().resolve("common-kanban/src/test/resources/services/" + folder);
+        Path samples = Programs.root().resolve("common-pipeline/src/test/resources/services/" + folder);
         try (Stream<Path> files = Files.list(samples)) {
             List<SampleFile> all = new ArrayList<>();
             Stream<Path> generated = folder.equals("right") ? Stream.of(LongServicesFile.write()) : Stream.empty();

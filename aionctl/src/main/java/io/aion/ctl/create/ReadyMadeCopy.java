@@ -1,9 +1,10 @@
 package io.aion.ctl.create;
 
-import io.aion.rules.Rule;
+import io.aion.catalog.ReadyMadeCatalog;
+import io.aion.catalog.Trait;
 import io.aion.services.Spelling;
 import io.aion.services.change.Addition;
-import io.aion.services.keys.ReadyMadeCatalog;
+import io.aion.services.keys.ReadyMadeKeys;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ final class ReadyMadeCopy {
     /** Why no copy of that name can be made with these other options; empty if one can. */
     static List<String> faults(String from, String language, String template) {
         List<String> names = ReadyMadeCatalog.programs();
-        if (Rule.KINDS.contains(from)) {
+        if (ReadyMadeCatalog.has(from, Trait.RULE)) {
             return List.of(
                     "'" + from + "' is a rule, and has no program to copy; --from takes " + String.join(", ", names));
         }
@@ -54,10 +55,7 @@ final class ReadyMadeCopy {
     /** The lines of its entry in services.yml, the first one not indented. */
     static List<String> entry(String name, String from) {
         return List.of(
-                Addition.key(name) + ":",
-                "  " + command(name),
-                "  readyMade:",
-                "    " + ReadyMadeCatalog.example(from));
+                Addition.key(name) + ":", "  " + command(name), "  readyMade:", "    " + ReadyMadeKeys.example(from));
     }
 
     /** The line that makes AION start the copy. */

@@ -1,8 +1,8 @@
 package io.aion.avis.userpages;
 
-import io.aion.topology.Destination;
+import io.aion.routes.Destination;
+import io.aion.routes.InstanceRoutes;
 import io.aion.topology.FinishedKey;
-import io.aion.topology.InstanceRoutes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.aion.avis.userpages;
 
-import io.aion.topology.InstanceRoutes;
+import io.aion.routes.InstanceRoutes;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.function.Function;

@@ -33,7 +33,7 @@ final class Attempt {
 
     private static final String OLDER = "files that only kanban from before ";
 
-    private final Keepers keepers;
+    private final ErasureClient keepers;
     private final DataPaths data;
     private final Devices devices;
     private final Set<String> told;
@@ -52,7 +52,7 @@ final class Attempt {
     private ServicesFile file = ServicesFile.empty();
     private long kanban;
 
-    Attempt(Keepers keepers, FileEraser files, DataPaths data, Devices devices, Erasure erasure, Wanted wanted) {
+    Attempt(ErasureClient keepers, FileEraser files, DataPaths data, Devices devices, Erasure erasure, Wanted wanted) {
         this.devices = devices;
         this.told = new TreeSet<>(erasure.devices());
         this.keepers = keepers;

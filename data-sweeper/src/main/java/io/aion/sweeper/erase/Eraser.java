@@ -46,7 +46,7 @@ public final class Eraser implements AutoCloseable {
     private final PersonKey key;
     private final ServicesView file;
     private final FileEraser files;
-    private final Keepers keepers;
+    private final ErasureClient keepers;
     private final LogCopies copies;
     private final Devices devices;
     private final DataPaths data;
@@ -77,7 +77,7 @@ public final class Eraser implements AutoCloseable {
             Path own,
             ServicesView file,
             FileEraser files,
-            Keepers keepers,
+            ErasureClient keepers,
             LogCopies copies,
             Devices devices,
             Duration every,

@@ -19,11 +19,11 @@ final class LogFill {
     private static final Duration PAUSE = Duration.ofDays(1);
 
     private final OwnFile filled;
-    private final Keepers keepers;
+    private final ErasureClient keepers;
     private final LogCopies copies;
 
     /** @param filled has the date of the last time */
-    LogFill(OwnFile filled, Keepers keepers, LogCopies copies) {
+    LogFill(OwnFile filled, ErasureClient keepers, LogCopies copies) {
         this.filled = filled;
         this.keepers = keepers;
         this.copies = copies;

@@ -12,7 +12,7 @@ import java.io.IOException;
 /** Has parked kanban, static kanban and lines of logs erased, each by the service that keeps them. */
 final class RemoteErasure {
 
-    private final Keepers keepers;
+    private final ErasureClient keepers;
     private final DataPaths data;
     private final FileEraser.Look files;
     private final RemainingReasons left;
@@ -20,7 +20,7 @@ final class RemoteErasure {
     private long statics;
     private long lines;
 
-    RemoteErasure(Keepers keepers, DataPaths data, FileEraser.Look files) {
+    RemoteErasure(ErasureClient keepers, DataPaths data, FileEraser.Look files) {
         this.keepers = keepers;
         this.data = data;
         this.files = files;

@@ -23,13 +23,13 @@ final class Terms {
 
     private final FormerServices former;
     private final FileEraser files;
-    private final Keepers keepers;
+    private final ErasureClient keepers;
     private final DataPaths folder;
     private final Clock clock;
     private volatile Map<String, Term> last = Map.of();
 
     /** @param former remembers those that services.yml no longer has */
-    Terms(FormerServices former, FileEraser files, Keepers keepers, DataPaths folder, Clock clock) {
+    Terms(FormerServices former, FileEraser files, ErasureClient keepers, DataPaths folder, Clock clock) {
         this.former = former;
         this.folder = folder;
         this.files = files;

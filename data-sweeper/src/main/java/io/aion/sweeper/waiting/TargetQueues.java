@@ -1,11 +1,11 @@
 package io.aion.sweeper.waiting;
 
 import io.aion.kanban.Kanban;
+import io.aion.routes.Destination;
+import io.aion.routes.InstanceRoutes;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
-import io.aion.topology.Destination;
 import io.aion.topology.FinishedKey;
-import io.aion.topology.InstanceRoutes;
 import io.aion.topology.Names;
 import java.util.HashSet;
 import java.util.List;

@@ -131,7 +131,7 @@ class AttemptTest {
                     .tried(CLOCK.instant(), Set.of("scrapped"), ErasedCounts.NOTHING, List.of("more"), List.of())
                     .again("another reason");
             Attempt attempt = new Attempt(
-                    new Keepers(keeper -> Optional.of(address), ApiToken.of(new AionHome(home))),
+                    new ErasureClient(keeper -> Optional.of(address), ApiToken.of(new AionHome(home))),
                     new FileEraser(
                             home,
                             new KeptFiles(home, new OwnFile(home.resolve("Data/.sweeper/kept"))),

@@ -69,7 +69,7 @@ class TermsTest {
         return new Terms(
                 new FormerServices(new OwnFile(home.resolve("Data/.sweeper/personal"))),
                 new FileEraser(home, kept, waiting, () -> DatabasePaths.NOTHING, Duration.ofMinutes(1), clock),
-                new Keepers(keeper -> Optional.empty(), ApiToken.of(new AionHome(home))),
+                new ErasureClient(keeper -> Optional.empty(), ApiToken.of(new AionHome(home))),
                 new DataPaths(home),
                 clock);
     }

@@ -1,10 +1,10 @@
 package io.aion.send.plan;
 
 import io.aion.messaging.message.Target;
+import io.aion.routes.Destination;
+import io.aion.routes.InstanceRoutes;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
-import io.aion.topology.Destination;
-import io.aion.topology.InstanceRoutes;
 import io.aion.topology.Names;
 import io.aion.topology.Numbers;
 import java.util.List;

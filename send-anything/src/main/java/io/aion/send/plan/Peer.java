@@ -1,11 +1,11 @@
 package io.aion.send.plan;
 
 import io.aion.kanban.Trail;
+import io.aion.routes.Destination;
+import io.aion.routes.InstanceRoutes;
 import io.aion.services.Device;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
-import io.aion.topology.Destination;
-import io.aion.topology.InstanceRoutes;
 import io.aion.topology.Names;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,5 +1,7 @@
 package io.aion.broker.runtime;
 
+import io.aion.catalog.Trait;
+import io.aion.routes.InstanceRoutes;
 import io.aion.services.Expansion;
 import io.aion.services.Microservice;
 import io.aion.services.ReadyMade;
@@ -7,7 +9,6 @@ import io.aion.services.Secrets;
 import io.aion.services.ServicesFile;
 import io.aion.spring.SecretFiles;
 import io.aion.topology.InMemoryKeys;
-import io.aion.topology.InstanceRoutes;
 import io.aion.topology.Names;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -79,7 +80,7 @@ public record Variables(Map<String, String> all, Set<String> hidden, List<String
         all.put(SCALE, Integer.toString(service.scale()));
         all.put("AION_ORDER", service.order() == Microservice.Order.STRICT ? "strict" : "normal");
         service.cycle().ifPresent(cycle -> all.put("AION_CYCLE_MICROS", Long.toString(cycle.micros())));
-        InMemoryKeys inMemory = InMemoryKeys.of(file, service);
+        InMemoryKeys inMemory = InstanceRoutes.of(file).inMemoryKeys(service);
         if (inMemory.applies()) {
             all.put(InMemoryKeys.VARIABLE, inMemory.write());
         }
@@ -106,7 +107,7 @@ public record Variables(Map<String, String> all, Set<String> hidden, List<String
             // A kanban may wait for a device that is away, and is worth nothing without its payloads.
             all.putIfAbsent("AION_PAYLOAD_KEEP", LONGEST_KEEP);
         }
-        if (service.readyMade().filter(chosen -> chosen.name().equals("model")).isPresent()
+        if (service.has(Trait.LOADS_MODELS)
                 && service.nextService().values().stream().allMatch(List::isEmpty)) {
             // It would pass on payloads that nobody deletes. Only for this one, because a change starts the instance
             // anew.

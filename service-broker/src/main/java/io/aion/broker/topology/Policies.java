@@ -1,8 +1,8 @@
 package io.aion.broker.topology;
 
 import io.aion.kanban.Kanban;
+import io.aion.routes.InstanceRoutes;
 import io.aion.services.Microservice;
-import io.aion.topology.InstanceRoutes;
 import io.aion.topology.Names;
 import java.util.Collection;
 import java.util.LinkedHashMap;

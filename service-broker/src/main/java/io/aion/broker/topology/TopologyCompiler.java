@@ -2,10 +2,10 @@ package io.aion.broker.topology;
 
 import io.aion.broker.topology.Topology.Successor;
 import io.aion.kanban.Kanban;
+import io.aion.routes.Destination;
+import io.aion.routes.InstanceRoutes;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
-import io.aion.topology.Destination;
-import io.aion.topology.InstanceRoutes;
 import io.aion.topology.Names;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

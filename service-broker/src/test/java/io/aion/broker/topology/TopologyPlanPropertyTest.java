@@ -3,11 +3,11 @@ package io.aion.broker.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.broker.topology.TopologyAction.Plan;
+import io.aion.routes.Destination;
+import io.aion.routes.InstanceRoutes;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.testing.Seeds;
-import io.aion.topology.Destination;
-import io.aion.topology.InstanceRoutes;
 import io.aion.topology.Names;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.aion.status.board;
 
 import io.aion.messaging.Progress;
+import io.aion.routes.Destination;
+import io.aion.routes.InstanceRoutes;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.status.cycle.CycleBoard;
-import io.aion.topology.Destination;
-import io.aion.topology.InstanceRoutes;
 import io.aion.topology.Names.Instance;
 import io.aion.topology.StuckQueue;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.aion.status.cycle;
 
+import io.aion.routes.InstanceRoutes;
 import io.aion.services.Cycle;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
-import io.aion.topology.InstanceRoutes;
 import io.aion.topology.Names.Instance;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,12 +1,14 @@
 package io.aion.status.rules;
 
+import io.aion.catalog.ReadyMadeCatalog;
+import io.aion.catalog.Trait;
+import io.aion.routes.Destination;
+import io.aion.routes.InstanceRoutes;
 import io.aion.rules.Rule;
 import io.aion.services.Microservice;
 import io.aion.services.ReadyMade;
 import io.aion.services.ServicesFile;
-import io.aion.topology.Destination;
 import io.aion.topology.InMemoryKeys;
-import io.aion.topology.InstanceRoutes;
 import io.aion.topology.Names;
 import io.aion.topology.Names.Instance;
 import java.util.ArrayDeque;
@@ -49,7 +51,7 @@ record RuleDefinition(
                                 service.renamedFrom(),
                                 file.deviceName().isEmpty() ? ownName : file.deviceName(),
                                 service.order() == Microservice.Order.STRICT,
-                                InMemoryKeys.of(file, service),
+                                InstanceRoutes.of(file).inMemoryKeys(service),
                                 upstream(instance, senders)));
             }
         }
@@ -61,7 +63,11 @@ record RuleDefinition(
     }
 
     boolean hasState() {
-        return !kind().equals("compute");
+        return has(Trait.KEEPS_STATE);
+    }
+
+    boolean has(Trait trait) {
+        return ReadyMadeCatalog.has(kind(), trait);
     }
 
     Rule rule() {

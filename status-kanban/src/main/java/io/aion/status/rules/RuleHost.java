@@ -2,6 +2,7 @@ package io.aion.status.rules;
 
 import io.aion.cache.Cache;
 import io.aion.cache.CacheSettings;
+import io.aion.catalog.Trait;
 import io.aion.messaging.BrokerAddress;
 import io.aion.rules.RaisedAlarm;
 import io.aion.services.ServicesFile;
@@ -84,7 +85,7 @@ public final class RuleHost implements AutoCloseable {
     public Optional<List<Alarm>> alarms() {
         List<Alarm> alarms = new ArrayList<>();
         for (RuleInstance rule : instances.values()) {
-            if (rule.definition.kind().equals("alarm")) {
+            if (rule.definition.has(Trait.RAISES_ALARMS)) {
                 Optional<List<RaisedAlarm>> raised = rule.raised();
                 if (raised.isEmpty()) {
                     return Optional.empty();

@@ -1,6 +1,7 @@
 package io.aion.status.rules;
 
 import io.aion.cache.Payloads;
+import io.aion.catalog.Trait;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
 import io.aion.messaging.KanbanRefused;
@@ -91,7 +92,7 @@ final class StatefulRule implements AutoCloseable {
         this.queues = queues;
         this.clock = clock;
         instance = definition.instance();
-        scheduled = definition.kind().equals("schedule");
+        scheduled = definition.has(Trait.SOURCE);
     }
 
     /** @param reading whether the instance reads its queue; if not, it can't know that nothing has come */

@@ -1,5 +1,6 @@
 package io.aion.ctl.trial.engine;
 
+import io.aion.catalog.Trait;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.services.Microservice;
@@ -15,8 +16,6 @@ import java.util.function.Predicate;
  * @param runs the rules and programs between, which run beside the real ones
  */
 public record ReplayWay(List<String> sources, List<String> runs) {
-
-    private static final Set<String> MACHINES = Set.of("modbus", "s7", "opcua");
 
     /** @throws Failure for a target that would let the replay reach more than was named */
     public static ReplayWay to(Set<String> targets, Wiring wiring) {
@@ -40,7 +39,7 @@ public record ReplayWay(List<String> sources, List<String> runs) {
         Set<String> next = wiring.after(Set.of(name), _ -> false);
         next.removeAll(targets);
         if (target.readyMade()
-                .filter(chosen -> MACHINES.contains(chosen.name()))
+                .filter(chosen -> chosen.has(Trait.REACHES_MACHINE))
                 .isPresent()) {
             throw new Failure(ExitCode.REFUSED, name + " writes to a machine, which a replay never does");
         }

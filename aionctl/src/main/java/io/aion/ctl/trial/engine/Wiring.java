@@ -1,11 +1,11 @@
 package io.aion.ctl.trial.engine;
 
+import io.aion.routes.Destination;
+import io.aion.routes.InstanceRoutes;
+import io.aion.routes.InstanceRoutes.Edge;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.services.yaml.Scalars;
-import io.aion.topology.Destination;
-import io.aion.topology.InstanceRoutes;
-import io.aion.topology.InstanceRoutes.Edge;
 import io.aion.topology.Names.Instance;
 import io.aion.topology.Numbers;
 import java.time.Duration;

@@ -1,0 +1,99 @@
+package io.aion.catalog;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.JarURLConnection;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.jar.JarEntry;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+
+/**
+ * The ready-mades that come with AION. Each is a {@code NAME/settings.json} beside this class: the build copies those of the
+ * programs from {@code microservices}, and those of the rules are among this module's resources.
+ */
+public final class ReadyMadeCatalog {
+
+    private static final Pattern SETTINGS = Pattern.compile("io/aion/catalog/([^/]+)/settings\\.json$");
+    private static final Map<String, Declaration> ALL = read();
+
+    private ReadyMadeCatalog() {}
+
+    /** Their names, in alphabetical order. */
+    public static List<String> names() {
+        return List.copyOf(ALL.keySet());
+    }
+
+    /** The names of those that are programs and not rules, in alphabetical order. */
+    public static List<String> programs() {
+        return ALL.keySet().stream().filter(name -> !has(name, Trait.RULE)).toList();
+    }
+
+    /** Whether a ready-made declares the trait. An unknown one, such as one of a newer AION, reaches the world and has no other. */
+    public static boolean has(String name, Trait trait) {
+        Declaration known = ALL.get(name);
+        return known == null ? trait == Trait.REACHES_WORLD : known.traits().contains(trait);
+    }
+
+    /** The JSON Schema of the settings of one of {@link #names()}. */
+    public static Map<?, ?> schema(String name) {
+        return requireNonNull(ALL.get(name), name).schema();
+    }
+
+    /** JSON is YAML, and aionctl has a parser only for that. */
+    private static Map<String, Declaration> read() {
+        Yaml yaml = new Yaml(new SafeConstructor(new LoaderOptions()));
+        Map<String, Declaration> all = new TreeMap<>();
+        try {
+            for (String path : resources()) {
+                Matcher settings = SETTINGS.matcher(path);
+                if (settings.find()) {
+                    try (InputStream in = ReadyMadeCatalog.class.getResourceAsStream("/" + settings.group())) {
+                        all.put(settings.group(1), Declaration.of(path, yaml.<Map<?, ?>>load(in)));
+                    }
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return all;
+    }
+
+    /** A class loader can't list a package, so this looks into the jar or the folder of this class. */
+    private static List<String> resources() throws IOException {
+        URL own = requireNonNull(ReadyMadeCatalog.class.getResource("ReadyMadeCatalog.class"));
+        if (own.openConnection() instanceof JarURLConnection jar) {
+            return jar.getJarFile().stream().map(JarEntry::getName).toList();
+        }
+        try (Stream<Path> files = Files.walk(Path.of(URI.create(own.toString()).resolve(".")))) {
+            return files.map(file -> file.toUri().getPath()).toList();
+        }
+    }
+
+    private record Declaration(Map<?, ?> schema, List<Trait> traits) {
+
+        static Declaration of(String path, Map<?, ?> schema) {
+            List<?> words = (List<?>) requireNonNull(schema.get("traits"), path + " has no 'traits'");
+            return new Declaration(
+                    schema,
+                    words.stream()
+                            .map(word -> Trait.valueOf(
+                                    word.toString().toUpperCase(Locale.ROOT).replace('-', '_')))
+                            .toList());
+        }
+    }
+}

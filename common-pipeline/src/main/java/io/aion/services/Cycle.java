@@ -1,0 +1,62 @@
+package io.aion.services;
+
+import io.aion.services.shape.TextRule;
+import io.aion.time.ShortCycle;
+import java.math.BigDecimal;
+
+/**
+ * How often a microservice must work, and how often it must succeed in that.
+ *
+ * @param micros length of one cycle in microseconds, from 1
+ * @param goal percent of the cycles that must be on time, from 0 to 100
+ */
+public record Cycle(long micros, double goal) {
+
+    public static final TextRule LENGTH = TextRule.of(
+                    "(?=.*[1-9])([0-9]{1,6}us|[0-9]{1,6}(\\.[0-9]{1,3})?(ms|s|m|h))",
+                    12,
+                    "a length of time above 0 in us, ms, s, m or h",
+                    "500us, 1ms or 2.5s")
+            .explained(text -> text.matches("[0-9.]+") ? "has no unit" : "");
+    public static final TextRule GOAL = TextRule.of(
+                    "(100(\\.0{1,3})?|[0-9]{1,2}(\\.[0-9]{1,3})?) ?%",
+                    9, "a percentage from 0% to 100% with at most three decimals", "99.9%")
+            .explained(text -> text.matches("[0-9.]+") ? "has no percent sign" : "");
+    public static final String DEFAULT_GOAL = "99%";
+
+    /** From texts that keep {@link #LENGTH} and {@link #GOAL}. */
+    public static Cycle read(String length, String goal) {
+        String count = length.replaceFirst("[a-z]+$", "");
+        long unit = switch (length.substring(count.length())) {
+            case "us" -> 1;
+            case "ms" -> 1_000;
+            case "s" -> 1_000_000;
+            case "m" -> 60_000_000;
+            default -> 3_600_000_000L;
+        };
+        return new Cycle(
+                new BigDecimal(count).multiply(BigDecimal.valueOf(unit)).longValue(),
+                Double.parseDouble(goal.replace("%", "")));
+    }
+
+    /** Whether it is {@link ShortCycle#MICROS} or shorter. */
+    public boolean isShort() {
+        return micros <= ShortCycle.MICROS;
+    }
+
+    /** The length as the file can have it: {@code 0.5ms}, {@code 2s}. */
+    public String lengthText() {
+        return micros < 1_000_000
+                ? plain(BigDecimal.valueOf(micros, 3)) + "ms"
+                : plain(BigDecimal.valueOf(micros, 6)) + "s";
+    }
+
+    /** The goal as the file can have it: {@code 99.9%}. */
+    public String goalText() {
+        return plain(BigDecimal.valueOf(goal)) + "%";
+    }
+
+    private static String plain(BigDecimal number) {
+        return number.stripTrailingZeros().toPlainString();
+    }
+}

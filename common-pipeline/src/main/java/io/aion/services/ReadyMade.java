@@ -1,0 +1,96 @@
+package io.aion.services;
+
+import io.aion.catalog.ReadyMadeCatalog;
+import io.aion.catalog.Trait;
+import java.io.StringWriter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+
+/**
+ * The ready-made microservice that an entry of {@code services.yml} has chosen.
+ *
+ * @param name of its folder in {@code microservices}
+ * @param settings as written, without defaults: texts, {@link Long}s, {@link Boolean}s, and lists and maps of them
+ */
+public record ReadyMade(String name, Map<String, Object> settings) {
+
+    /** The environment variable that gives its program the settings, as JSON. */
+    public static final String VARIABLE = "AION_READY_MADE";
+
+    public ReadyMade {
+        settings = Ordered.copy(settings);
+    }
+
+    /** Whether the catalog says this of it. */
+    public boolean has(Trait trait) {
+        return ReadyMadeCatalog.has(name, trait);
+    }
+
+    /** Each single value by its path, such as {@code will.topic} or {@code subscribe.0}, in the order of the file. */
+    public Map<String, String> values() {
+        Map<String, String> values = new LinkedHashMap<>();
+        settings.forEach((key, value) -> flatten(key, value, values));
+        return values;
+    }
+
+    /**
+     * The settings as JSON.
+     *
+     * @param texts replaces each text, by its path as in {@link #values()}
+     */
+    public String json(Map<String, String> texts) {
+        StringWriter text = new StringWriter();
+        try (JsonGenerator json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), text)) {
+            write(json, "", settings, texts);
+        }
+        return text.toString();
+    }
+
+    /** Shows no values. */
+    @Override
+    public String toString() {
+        return "ReadyMade[" + name + " " + settings.keySet() + "]";
+    }
+
+    private static void flatten(String path, Object value, Map<String, String> values) {
+        if (value instanceof Map || value instanceof List) {
+            children(value, (step, inner) -> flatten(path + "." + step, inner, values));
+        } else {
+            values.put(path, value.toString());
+        }
+    }
+
+    private static void write(JsonGenerator json, String path, Object value, Map<String, String> texts) {
+        String prefix = path.isEmpty() ? "" : path + ".";
+        switch (value) {
+            case Map<?, ?> map -> {
+                json.writeStartObject();
+                children(map, (key, inner) -> write(json.writeName(key), prefix + key, inner, texts));
+                json.writeEndObject();
+            }
+            case List<?> list -> {
+                json.writeStartArray();
+                children(list, (index, inner) -> write(json, prefix + index, inner, texts));
+                json.writeEndArray();
+            }
+            case Boolean bool -> json.writeBoolean(bool);
+            case Number number -> json.writeNumber(number.longValue());
+            default -> json.writeString(texts.getOrDefault(path, value.toString()));
+        }
+    }
+
+    private static void children(Object parent, BiConsumer<String, Object> visit) {
+        if (parent instanceof Map<?, ?> map) {
+            map.forEach((key, value) -> visit.accept(key.toString(), value));
+        } else if (parent instanceof List<?> list) {
+            for (int i = 0; i < list.size(); i++) {
+                visit.accept(Integer.toString(i), list.get(i));
+            }
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package io.aion.services.check;
+
+import io.aion.catalog.Trait;
+import io.aion.services.Faults;
+import io.aion.services.Microservice;
+import io.aion.services.NamedQueues;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds microservices from which a kanban can never come to an end. A kanban ends at a microservice that has no
+ * {@code nextService}, whose matching connection key has no target, or that has no {@code default} for the other keys; it
+ * leaves to another device or to a queue named in {@code env}. A microservice is trapped when none of these can be reached
+ * from it, whatever connection keys are taken; the trapped always hold a cycle. A loop with any such way out is not
+ * reported, for the microservices decide which key they take.
+ */
+public final class CycleCheck implements ServicesCheck {
+
+    @Override
+    public void check(ServicesDraft draft, Faults faults) {
+        Set<String> trapped = trapped(draft);
+        Set<String> seen = new HashSet<>();
+        for (String start : trapped) {
+            LinkedHashSet<String> walk = new LinkedHashSet<>();
+            String at = start;
+            while (!seen.contains(at) && walk.add(at)) {
+                at = firstTarget(draft, at);
+            }
+            if (!seen.contains(at)) {
+                report(draft, cycleFrom(walk, at), faults);
+            }
+            seen.addAll(walk);
+        }
+    }
+
+    private static void report(ServicesDraft draft, List<String> cycle, Faults faults) {
+        Microservice first = draft.file().microservices().get(cycle.getFirst());
+        if (first != null) {
+            List<String> shown = new ArrayList<>(cycle.size() <= 10 ? cycle : cycle.subList(0, 10));
+            shown.add(cycle.size() <= 10 ? first.name() : "... -> " + first.name());
+            faults.error(
+                    draft.keyOf(first, "nextService"),
+                    "a loop without a way out: " + String.join(" -> ", shown)
+                            + "; every connection key leads back, so no kanban ever ends",
+                    "add a key to one of them that leads elsewhere or ends the flow: 'done: []'");
+        }
+    }
+
+    /** Those that cannot reach an end, in the order of the file. */
+    private static Set<String> trapped(ServicesDraft draft) {
+        Map<String, List<String>> sources = new HashMap<>();
+        Deque<String> reachEnd = new ArrayDeque<>();
+        Set<String> free = new HashSet<>();
+        for (Microservice service : draft.file().microservices().values()) {
+            if (canEnd(draft, service)) {
+                reachEnd.add(service.name());
+                free.add(service.name());
+            }
+            service.nextService()
+                    .values()
+                    .forEach(targets ->
+                            targets.forEach(next -> sources.computeIfAbsent(next.name(), n -> new ArrayList<>())
+                                    .add(service.name())));
+        }
+        while (!reachEnd.isEmpty()) {
+            for (String source : sources.getOrDefault(reachEnd.remove(), List.of())) {
+                if (free.add(source)) {
+                    reachEnd.add(source);
+                }
+            }
+        }
+        Set<String> trapped = new LinkedHashSet<>(draft.file().microservices().keySet());
+        trapped.removeAll(free);
+        return trapped;
+    }
+
+    private static boolean canEnd(ServicesDraft draft, Microservice service) {
+        Map<String, ?> known = draft.file().microservices();
+        return service.withoutKanban()
+                // Most deliver what they get, and their nextService is for the flows that they begin.
+                || (service.readyMade().isPresent() && !passesAllOn(service))
+                || !draft.sound(service, "nextService")
+                || !service.nextService().containsKey("default")
+                || NamedQueues.of(service).map(queues -> !queues.to().isEmpty()).orElse(false)
+                || service.nextService().values().stream()
+                        .anyMatch(targets -> targets.isEmpty()
+                                || targets.stream()
+                                        .anyMatch(next -> !next.device().isEmpty() || !known.containsKey(next.name())));
+    }
+
+    private static boolean passesAllOn(Microservice service) {
+        return service.readyMade()
+                .filter(chosen ->
+                        chosen.has(Trait.HANDS_ON_EACH) && !chosen.settings().containsKey("where"))
+                .isPresent();
+    }
+
+    private static String firstTarget(ServicesDraft draft, String name) {
+        Microservice service = draft.file().microservices().get(name);
+        return service == null
+                ? name
+                : service.nextService().values().iterator().next().getFirst().name();
+    }
+
+    private static List<String> cycleFrom(Set<String> walk, String first) {
+        List<String> names = List.copyOf(walk);
+        return names.subList(names.indexOf(first), names.size());
+    }
+}

@@ -1,0 +1,45 @@
+package io.aion.services.check;
+
+import io.aion.services.Faults;
+import io.aion.services.Microservice;
+import io.aion.services.ReadyMade;
+import io.aion.services.keys.ReadyMadeKeys;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Warns of a placeholder in a setting of a ready-made that takes none. It would create a table named {@code press_{n}}, for example. */
+public final class PlaceholderChecks implements ServicesCheck {
+
+    /** Not <code>${secret:name}</code>, JSON, or a GUID in braces. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("(?U)(?<!\\$)\\{\\$?[^\\W\\d][\\w.]*\\??}");
+
+    /** In {@code subscribe} of mqtt, this gives a level of the topic a name. */
+    private static final Pattern NAMED_LEVEL = Pattern.compile("(?U)(?<![^/])\\{\\w+}(?![^/])");
+
+    @Override
+    public void check(ServicesDraft draft, Faults faults) {
+        for (Microservice service : draft.file().microservices().values()) {
+            service.readyMade().ifPresent(readyMade -> check(draft, service, readyMade, faults));
+        }
+    }
+
+    private static void check(ServicesDraft draft, Microservice service, ReadyMade readyMade, Faults faults) {
+        List<String> literal = ReadyMadeKeys.schema(readyMade.name()).texts("withoutPlaceholders");
+        readyMade.values().forEach((path, text) -> {
+            String setting = path.replaceFirst("\\..*", "");
+            if (!literal.contains(setting)) {
+                return;
+            }
+            Matcher found = PLACEHOLDER.matcher(
+                    setting.equals("subscribe") ? NAMED_LEVEL.matcher(text).replaceAll("+") : text);
+            if (found.find()) {
+                faults.warning(
+                        draft.keyOf(service, "readyMade", readyMade.name(), setting),
+                        "'" + setting + "' of " + readyMade.name() + " takes no placeholders, so " + found.group()
+                                + " stays as it stands",
+                        "use one microservice for each value; for this device's name, write $(DEVICE_NAME)");
+            }
+        });
+    }
+}

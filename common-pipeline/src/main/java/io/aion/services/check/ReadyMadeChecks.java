@@ -1,0 +1,166 @@
+package io.aion.services.check;
+
+import io.aion.catalog.ReadyMadeCatalog;
+import io.aion.catalog.Trait;
+import io.aion.services.At;
+import io.aion.services.Faults;
+import io.aion.services.Microservice;
+import io.aion.services.ReadyMade;
+import io.aion.services.keys.ReadyMadeKeys;
+import io.aion.services.keys.SettingsSchema;
+import io.aion.services.shape.Item.Field;
+import io.aion.services.shape.Item.Fields;
+import io.aion.services.shape.Item.Items;
+import io.aion.services.shape.Item.Leaf;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The choice of a ready-made microservice, and those of its settings that depend on one another. */
+public final class ReadyMadeChecks implements ServicesCheck {
+
+    private static final String KEY = "readyMade";
+    /** Linux refuses a variable over 128 KiB; secrets need room too. */
+    private static final int MAX_BYTES = 96 * 1024;
+
+    @Override
+    public void check(ServicesDraft draft, Faults faults) {
+        for (Microservice service : draft.file().microservices().values()) {
+            ServicesDraft.child(draft.root(), "microservices")
+                    .flatMap(services -> ServicesDraft.child(services, service.name()))
+                    .ifPresent(entry -> entry(draft, service, entry, faults));
+        }
+    }
+
+    private static void entry(ServicesDraft draft, Microservice service, Fields entry, Faults faults) {
+        Optional.ofNullable(entry.empty().get(KEY)).ifPresent(at -> none(at, faults));
+        ServicesDraft.child(entry, KEY).ifPresent(chosen -> {
+            chosen.empty()
+                    .forEach((name, at) -> faults.error(
+                            at, "'" + name + "' has no settings", "as in: " + ReadyMadeKeys.example(name)));
+            if (chosen.fields().isEmpty() && chosen.empty().isEmpty() && draft.sound(service, KEY)) {
+                none(draft.keyOf(service, KEY), faults);
+            }
+            chosen.fields().forEach((name, field) -> settings(name, field, ReadyMadeKeys.schema(name), faults));
+            chosen.fields().values().stream()
+                    .skip(1)
+                    .forEach(second -> faults.error(
+                            second.keyAt(),
+                            "'" + service.name() + "' has more than one ready-made",
+                            "give each a microservice of its own"));
+        });
+        service.readyMade().ifPresent(readyMade -> beside(draft, service, readyMade, faults));
+        if (service.has(Trait.REACHES_MACHINE)) {
+            offline(draft, service, faults);
+        }
+    }
+
+    /** Sparkplug promises its host that a value is current until the device dies. */
+    private static void offline(ServicesDraft draft, Microservice machine, Faults faults) {
+        if (machine.nextService().containsKey("offline") || !draft.sound(machine, "nextService")) {
+            return;
+        }
+        machine.nextService().getOrDefault("default", List.of()).stream()
+                .flatMap(next -> draft.file().microservice(next.name()).stream())
+                .filter(next -> kind(next).equals("sparkplug"))
+                .findFirst()
+                .ifPresent(node -> faults.warning(
+                        draft.keyOf(machine, "nextService"),
+                        "while the machine of '" + machine.name() + "' is away, the host of '" + node.name()
+                                + "' shows its last values as current",
+                        "add to 'nextService': offline: [{name: " + node.name() + "}]"));
+    }
+
+    private static String kind(Microservice service) {
+        return service.readyMade().map(ReadyMade::name).orElse("");
+    }
+
+    private static void none(At at, Faults faults) {
+        faults.error(at, "'" + KEY + "' names none", "there are " + String.join(", ", ReadyMadeCatalog.names()));
+    }
+
+    private static void beside(ServicesDraft draft, Microservice service, ReadyMade readyMade, Faults faults) {
+        if (service.withoutKanban()) {
+            faults.error(
+                    draft.keyOf(service, "withoutKanban"),
+                    "a ready-made microservice needs its queue",
+                    "remove 'withoutKanban'");
+        }
+        if (service.multiple()) {
+            faults.error(
+                    draft.keyOf(service, "multiple"),
+                    "copies of a ready-made microservice would share one session and lose the order",
+                    "use 'scale' instead");
+        }
+        if (readyMade.json(Map.of()).getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
+            faults.error(
+                    draft.keyOf(service, KEY),
+                    "the settings of '" + service.name() + "' have more than " + MAX_BYTES + " bytes",
+                    "divide them among several microservices");
+        }
+    }
+
+    private static void settings(String name, Field field, SettingsSchema schema, Faults faults) {
+        switch (field.value()) {
+            case Leaf leaf -> EnvChecks.secrets(name, leaf.value().toString(), leaf.at(), faults);
+            case Items items -> {
+                if (items.items().size() < schema.number("minItems", 0)) {
+                    faults.error(field.keyAt(), "'" + name + "' has too few entries", "as in: " + schema.example());
+                }
+                items.items().forEach(item -> settings(name, new Field(item.at(), item), schema.at("items"), faults));
+            }
+            case Fields fields -> {
+                together(name, field.keyAt(), fields, schema, faults);
+                fields.fields()
+                        .forEach((key, inner) ->
+                                settings(key, inner, schema.at("properties").at(key), faults));
+            }
+        }
+    }
+
+    private static void together(String name, At at, Fields fields, SettingsSchema schema, Faults faults) {
+        Set<String> given = fields.fields().keySet();
+        List<String> anyOf = schema.anyOf();
+        if (lacksAll(anyOf, fields)) {
+            faults.error(at, name + " needs " + quoted(anyOf, " or "), "as in: " + name + ": " + schema.example());
+        }
+        List<String> exclusive = schema.at("not").texts("required");
+        fields.fields().forEach((key, field) -> {
+            if (!exclusive.isEmpty() && key.equals(exclusive.getLast()) && given.containsAll(exclusive)) {
+                faults.error(
+                        field.keyAt(),
+                        quoted(exclusive, " and ") + " of " + name + " exclude each other",
+                        "remove one");
+            }
+            List<String> missing = schema.at("dependentRequired").texts(key).stream()
+                    .filter(other -> !given.contains(other) && !fields.bad().contains(other))
+                    .toList();
+            if (!missing.isEmpty()) {
+                needs(name, key, field, quoted(missing, " and "), faults);
+            }
+            List<String> oneOf = schema.at("dependentSchemas").at(key).anyOf();
+            if (lacksAll(oneOf, fields)) {
+                needs(name, key, field, quoted(oneOf, " or "), faults);
+            }
+        });
+    }
+
+    private static boolean lacksAll(List<String> keys, Fields fields) {
+        return !keys.isEmpty()
+                && keys.stream()
+                        .noneMatch(key ->
+                                fields.fields().containsKey(key) || fields.bad().contains(key));
+    }
+
+    private static void needs(String name, String key, Field field, String others, Faults faults) {
+        faults.error(
+                field.keyAt(), "'" + key + "' of " + name + " needs " + others, "add that, or remove '" + key + "'");
+    }
+
+    private static String quoted(List<String> keys, String between) {
+        return keys.stream().map(key -> "'" + key + "'").collect(Collectors.joining(between));
+    }
+}

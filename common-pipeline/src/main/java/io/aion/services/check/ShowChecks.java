@@ -1,0 +1,158 @@
+package io.aion.services.check;
+
+import io.aion.catalog.Trait;
+import io.aion.services.At;
+import io.aion.services.Faults;
+import io.aion.services.Microservice;
+import io.aion.services.ShowItem;
+import io.aion.services.Spelling;
+import io.aion.services.UserPage;
+import io.aion.services.keys.ShowKeys;
+import io.aion.services.shape.Item.Fields;
+import io.aion.services.shape.ScalarReader;
+import io.aion.services.shape.Values;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Entries of {@code show} that mix their keys, or name what can never have a value or take a write. */
+final class ShowChecks {
+
+    /** The history of one curve takes 114 KB of memory. */
+    private static final int MAX_CURVES = 100;
+
+    private static final List<String> KINDS = List.of("value", "curve", "alarms", "input", "button");
+    private static final Map<String, List<String>> OPTIONS = Map.of(
+            "value", List.of("label", "unit", "limit", "decimals"),
+            "curve", List.of("label", "unit", "limit", "decimals"),
+            "alarms", List.of(),
+            "input", List.of("label", "unit"),
+            "button", List.of("send"));
+    /** Their settings list all that they read and write. */
+    private final ServicesDraft draft;
+
+    private final Faults faults;
+
+    ShowChecks(ServicesDraft draft, Faults faults) {
+        this.draft = draft;
+        this.faults = faults;
+    }
+
+    void check() {
+        for (UserPage page : draft.file().pages().values()) {
+            ServicesDraft.child(draft.root(), "pages")
+                    .flatMap(pages -> ServicesDraft.child(pages, page.name()))
+                    .ifPresent(fields -> Values.groups(fields, "show").forEach(this::entry));
+        }
+        long curves = draft.file().pages().values().stream()
+                .flatMap(page -> page.curves().stream())
+                .distinct()
+                .count();
+        if (curves > MAX_CURVES) {
+            faults.error(
+                    draft.keyAt("pages"),
+                    "the pages have " + curves + " different curves; at most " + MAX_CURVES + " are allowed",
+                    "write 'value' for some of them");
+        }
+    }
+
+    private void entry(Fields entry) {
+        List<String> kinds =
+                KINDS.stream().filter(kind -> Values.has(entry, kind)).toList();
+        if (kinds.size() != 1) {
+            faults.error(
+                    entry.at(),
+                    "an entry of 'show' needs exactly one of " + String.join(", ", KINDS),
+                    kinds.isEmpty() ? "as in: - {value: press.strokes}" : "begin a new entry with '-' for each");
+            return;
+        }
+        String kind = kinds.getFirst();
+        entry.fields().forEach((key, field) -> {
+            if (!key.equals(kind) && !OPTIONS.getOrDefault(kind, List.of()).contains(key)) {
+                faults.error(field.keyAt(), "'" + key + "' has no meaning beside '" + kind + "'", "remove it");
+            }
+        });
+        Optional<ShowItem> item = ShowKeys.item(entry, draft.names("microservices"));
+        if (item.isPresent()) {
+            item(item.get(), entry.at());
+        } else if (entry.bad().isEmpty()) {
+            faults.error(entry.at(), "the button has nothing to send", "add, for example, send: {press: {lamp: true}}");
+        }
+    }
+
+    private void item(ShowItem item, At at) {
+        switch (item) {
+            case ShowItem.Reading reading ->
+                service(reading.field().service(), at)
+                        .ifPresent(service -> read(service, reading.field().path(), at));
+            case ShowItem.Alarms alarms ->
+                alarms.services().forEach(name -> service(name, at).ifPresent(service -> alarm(service, at)));
+            case ShowItem.Input input ->
+                service(input.field().service(), at)
+                        .ifPresent(
+                                service -> written(service, Set.of(input.field().path()), at));
+            case ShowItem.Button button ->
+                service(button.service(), at)
+                        .ifPresent(service -> written(service, button.metadata().keySet(), at));
+        }
+    }
+
+    private Optional<Microservice> service(String name, At at) {
+        Set<String> known = draft.names("microservices");
+        if (!known.contains(name)) {
+            faults.error(at, "'" + name + "' is in 'show' but not in 'microservices'", nearest(name, known, ""));
+        }
+        return draft.file().microservice(name);
+    }
+
+    private void alarm(Microservice service, At at) {
+        if (draft.sound(service, "readyMade") && !service.has(Trait.RAISES_ALARMS)) {
+            faults.error(
+                    at,
+                    "'" + service.name() + "' is in 'alarms', but is no alarm",
+                    "name a microservice with readyMade: {alarm: ...}");
+        }
+    }
+
+    private void read(Microservice service, String path, At at) {
+        addresses(service, "read")
+                .filter(names -> Stream.concat(names.stream(), Stream.of("machine"))
+                        .noneMatch(name -> path.equals(name) || path.startsWith(name + ".")))
+                .ifPresent(names -> notListed(service, "read", path, names, at));
+    }
+
+    private void written(Microservice service, Set<String> fields, At at) {
+        if (!service.hasQueue()) {
+            faults.error(at, "'show' sends to '" + service.name() + "', which takes no kanban", "name another one");
+            return;
+        }
+        addresses(service, "write")
+                .ifPresent(names -> fields.stream()
+                        .filter(field -> !names.contains(field))
+                        .forEach(field -> notListed(service, "write", field, names, at)));
+    }
+
+    private void notListed(Microservice service, String key, String field, Set<String> names, At at) {
+        faults.error(
+                at,
+                "'" + field + "' is in 'show' but not in '" + key + "' of '" + service.name() + "'",
+                nearest(field, names, "add it there, with its address"));
+    }
+
+    /** The names in {@code read} or {@code write} of a machine; empty for a tag list, which only the device has, and for other microservices. */
+    private Optional<Set<String>> addresses(Microservice service, String key) {
+        return service.readyMade()
+                .filter(readyMade -> readyMade.has(Trait.REACHES_MACHINE) && draft.sound(service, "readyMade"))
+                .filter(readyMade -> !(readyMade.settings().get(key) instanceof String))
+                .map(readyMade -> readyMade.settings().get(key) instanceof Map<?, ?> names
+                        ? Set.copyOf(
+                                names.keySet().stream().map(Object::toString).toList())
+                        : Set.of());
+    }
+
+    private static String nearest(String name, Set<String> known, String otherwise) {
+        return Spelling.nearest(name, known).map(ScalarReader::didYouMean).orElse(otherwise);
+    }
+}

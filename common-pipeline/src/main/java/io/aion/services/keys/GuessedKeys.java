@@ -1,0 +1,89 @@
+package io.aion.services.keys;
+
+import io.aion.catalog.ReadyMadeCatalog;
+import io.aion.services.shape.Shape.Group;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Keys that people guess, and that would change where or when kanban go if AION had them. To pass over {@code when: bar > 180}
+ * would mail every reading.
+ */
+public final class GuessedKeys {
+
+    private record Guess(String advice, List<String> keys) {
+        Guess(String advice, String keys) {
+            this(advice, List.of(keys.split(" ")));
+        }
+    }
+
+    private static final Guess CONDITION = new Guess(
+            "put a rule before the microservice, as in: readyMade: {compute: {where: bar > 180}}; an 'alarm' sends once",
+            "when if unless condition conditions filter filters where match only threshold");
+    private static final Guess SCHEDULE = new Guess(
+            "let a rule send to it, as in: readyMade: {schedule: {cron: \"0 6 * * *\"}}; 'interval' starts a program again and again",
+            "schedule schedules cron crontab at timer period every daily hourly");
+    private static final Guess THINNING = new Guess(
+            "put a rule before the microservice: 'window' makes one kanban of many, and 'alarm' waits with 'for'",
+            "delay wait throttle debounce cooldown ratelimit maxrate rate sample batch batchsize window");
+    private static final Guess SWITCH = new Guess(
+            "remove the entry, or put '#' before its lines", "enabled enable disabled disable active paused suspend");
+    private static final Guess EDGE = new Guess(
+            "name the receiver at the sender, as in: nextService: {default: [{name: report}]}",
+            "next to then target targets sendto output outputs wires from input inputs source sources subscribe trigger triggers"
+                    + " route routes flow flows pipeline pipelines edges connections");
+    private static final Guess FAILURE = new Guess(
+            "a kanban that fails goes to 'dead'; a handler can choose a connection key of 'nextService' instead",
+            "onerror onfailure fallback deadletter");
+    private static final Guess PLACE =
+            new Guess("'targetNode' says where it runs", "node nodename nodeselector device worker runon");
+    private static final Guess RULES = new Guess(
+            "a rule is a microservice, as in: too-high: {readyMade: {alarm: {when: bar > 180}}}", "rules alarms");
+
+    private static final List<String> NOTES = List.of("description", "comment", "note", "label");
+
+    /** Words that say the same within a longer key, as in {@code runWhen} or {@code cron_expression}. */
+    private static final List<String> TELLING_WORDS = List.of(
+            "when", "if", "unless", "condition", "filter", "schedule", "cron", "throttle", "debounce", "trigger");
+
+    private static final Pattern BETWEEN_WORDS = Pattern.compile("[-_]|(?<=[a-z])(?=[A-Z])");
+
+    private GuessedKeys() {}
+
+    /** How AION does what this unknown key seems to ask for; empty where it does no harm to pass over the key. */
+    public static Optional<String> advice(String written, Group group) {
+        if (written.startsWith("x-")) {
+            return Optional.empty();
+        }
+        List<String> words = BETWEEN_WORDS
+                .splitAsStream(written)
+                .map(word -> word.toLowerCase(Locale.ROOT))
+                .toList();
+        String key = words.stream().filter(TELLING_WORDS::contains).findFirst().orElse(String.join("", words));
+        if (group == ServicesKeys.FILE) {
+            return advice(key, EDGE, SCHEDULE, RULES);
+        }
+        if (group == ServicesKeys.MICROSERVICE) {
+            return advice(key, CONDITION, SCHEDULE, THINNING, SWITCH, EDGE, FAILURE, PLACE)
+                    .or(() -> Optional.of("write it below 'readyMade'")
+                            .filter(_ -> ReadyMadeCatalog.names().contains(written)));
+        }
+        if (group != ServicesKeys.NEXT || NOTES.contains(key)) {
+            return Optional.empty();
+        }
+        // All that an edge can say is about the way of kanban.
+        return advice(key, CONDITION, SCHEDULE, THINNING, SWITCH, FAILURE)
+                .or(() -> Optional.of(
+                        "a next service has name, pattern, device and priority; the rule 'compute' changes fields"
+                                + " and chooses the connection key"));
+    }
+
+    private static Optional<String> advice(String key, Guess... guesses) {
+        return List.of(guesses).stream()
+                .filter(guess -> guess.keys().contains(key))
+                .map(Guess::advice)
+                .findFirst();
+    }
+}

@@ -1,0 +1,28 @@
+package io.aion.services.keys;
+
+import io.aion.catalog.ReadyMadeCatalog;
+import io.aion.services.shape.Shape.Group;
+
+/** The settings of the ready-mades, as keys of {@code services.yml}. */
+public final class ReadyMadeKeys {
+
+    /** The value of the key {@code readyMade}. */
+    static final Group GROUP = new Group(
+            "'readyMade'",
+            ReadyMadeCatalog.names().stream()
+                    .map(name -> schema(name).key(name, name, false))
+                    .toList(),
+            true);
+
+    private ReadyMadeKeys() {}
+
+    /** A ready-made of the catalog with settings that work, as a line of YAML: {@code folder: {path: inbox}}. */
+    public static String example(String name) {
+        return name + ": " + schema(name).example();
+    }
+
+    /** The schema of a ready-made of the catalog. */
+    public static SettingsSchema schema(String name) {
+        return new SettingsSchema(ReadyMadeCatalog.schema(name));
+    }
+}

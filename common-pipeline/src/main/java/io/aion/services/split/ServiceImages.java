@@ -1,0 +1,75 @@
+package io.aion.services.split;
+
+import io.aion.catalog.ReadyMadeCatalog;
+import io.aion.catalog.Trait;
+import io.aion.services.Faults;
+import io.aion.services.check.ForeignFile;
+import io.aion.services.shape.TextRules;
+import io.aion.services.yaml.WrongYaml;
+import io.aion.services.yaml.YamlNodes;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.yaml.snakeyaml.nodes.Node;
+
+/** The images that the pods of a {@code services.yml} need, on all its devices. */
+public final class ServiceImages {
+
+    /** All ready-made microservices share it. {@code microservices/image} builds it. */
+    public static final String READY_MADE = "aion-ready-made";
+
+    private ServiceImages() {}
+
+    /**
+     * Each as {@code NAME:TAG}, without the repository prefix. Only a master can check a file for workers, so this reads no more than it needs.
+     *
+     * @throws IllegalArgumentException for a person, if the file is no YAML, has no microservices, or a name or tag is wrong
+     */
+    public static SortedSet<String> of(byte[] content) {
+        Node root;
+        try {
+            root = YamlNodes.merged(ForeignFile.document(content).root(), new Faults(""));
+        } catch (WrongYaml e) {
+            throw new IllegalArgumentException("line " + e.at().line() + ": " + e.getMessage(), e);
+        }
+        Map<String, Node> services = YamlNodes.entries(YamlNodes.find(root, "microservices")
+                .orElseThrow(() -> new IllegalArgumentException("it has no microservices")));
+        SortedSet<String> images = new TreeSet<>();
+        services.forEach((name, service) -> {
+            if (isRule(service)) {
+                return;
+            }
+            boolean readyMade = YamlNodes.find(service, "readyMade").isPresent()
+                    && YamlNodes.find(service, "command")
+                            .map(YamlNodes::items)
+                            .orElse(List.of())
+                            .isEmpty();
+            List<String> tags = tags(root, service);
+            if (tags.isEmpty() || !TextRules.SERVICE_NAME.wrong(name).isEmpty()) {
+                throw new IllegalArgumentException("the name or the tag of '" + name + "' is not valid for an image");
+            }
+            tags.forEach(tag -> images.add((readyMade ? READY_MADE : name) + ":" + tag));
+        });
+        return images;
+    }
+
+    private static boolean isRule(Node service) {
+        return YamlNodes.find(service, "readyMade")
+                .filter(chosen -> YamlNodes.entries(chosen).keySet().stream()
+                        .anyMatch(kind -> ReadyMadeCatalog.has(kind, Trait.RULE)))
+                .isPresent();
+    }
+
+    /** More than one if the tag is a value that differs by device. */
+    private static List<String> tags(Node root, Node service) {
+        Optional<Node> devices = YamlNodes.find(root, "devices");
+        return Stream.concat(Stream.of(""), devices.stream().flatMap(all -> YamlNodes.entries(all).keySet().stream()))
+                .map(device -> YamlNodes.textAt(new DeviceValues(root, device, new Faults("")).fill(service), "tag"))
+                .map(tag -> tag.isEmpty() ? "latest" : tag)
+                .filter(tag -> TextRules.TAG.wrong(tag).isEmpty())
+                .toList();
+    }
+}

@@ -1,0 +1,69 @@
+package io.aion.routes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.aion.services.ServicesFile;
+import io.aion.services.ServicesParser;
+import io.aion.topology.InMemoryKeys;
+import io.aion.topology.Names;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class InMemoryKeysTest {
+
+    private static final ServicesFile FILE =
+            ServicesParser.parse("""
+                    deviceName: here
+                    devices: {here: {}, there: {}}
+                    microservices:
+                      sensor:
+                        nextService:
+                          default: [{name: control}]
+                          both: [{name: control}, {name: quick}]
+                          far: [{name: control, device: there}]
+                          done: []
+                      keyed: {nextService: {a.b: [{name: control}]}}
+                      control: {inMemory: yes}
+                      quick: {fast: yes, nextService: {default: [{name: keyed}]}}
+                    """.getBytes(UTF_8), "services.yml").file().orElseThrow();
+
+    @Test
+    void anEntryGoesInMemoryOnlyIfAllItsTargetsDo() {
+        InMemoryKeys keys = of("sensor");
+        assertThat(keys.write()).isEqualTo("{\"both\":false,\"default\":true,\"done\":false,\"far\":false}");
+        assertThat(List.of("default.1", "other.1", "both.1", "done.1", "far.1", "default.1.device.there"))
+                .filteredOn(InMemoryKeys.read(keys.write())::covers)
+                .containsExactly("default.1", "other.1");
+    }
+
+    @Test
+    void withoutADefaultEntryOtherKeysGoAsBefore() {
+        assertThat(List.of(Names.afterKey("a.b", 2), "default.1", "other.1"))
+                .filteredOn(of("keyed")::covers)
+                .containsExactly("a%2Eb.2");
+    }
+
+    @Test
+    void onlyItsOwnSendersAndReceiversAreTold() {
+        assertThat(of("control").write()).isEqualTo("{\"default\":false}");
+        assertThat(of("quick").applies()).isFalse();
+        assertThat(requireNonNull(FILE.microservices().get("control")).fast()).isTrue();
+    }
+
+    @Test
+    void anotherValueIsRefusedByName() {
+        for (String value : List.of("yes", "[]", "{\"default\":1}", "{\"default\":true")) {
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> InMemoryKeys.read(value))
+                    .withMessageContaining("AION_IN_MEMORY");
+        }
+    }
+
+    private static InMemoryKeys of(String service) {
+        return InstanceRoutes.of(FILE)
+                .inMemoryKeys(requireNonNull(FILE.microservices().get(service)));
+    }
+}

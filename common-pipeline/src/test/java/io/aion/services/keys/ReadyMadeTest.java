@@ -1,0 +1,209 @@
+package io.aion.services.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
+import io.aion.catalog.ReadyMadeCatalog;
+import io.aion.services.Microservice;
+import io.aion.services.Parsed;
+import io.aion.services.ServicesParser;
+import io.aion.services.change.Change;
+import io.aion.services.change.Changes;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The key {@code readyMade}, and the schemas that it is made of. */
+class ReadyMadeTest {
+
+    private static final Path FOLDER = Path.of("..", "microservices");
+    private static final SchemaRegistry SCHEMAS = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
+
+    @Test
+    void theCatalogNamesEachFolder() throws IOException {
+        try (Stream<Path> folders = Files.list(FOLDER)) {
+            assertThat(folders.filter(folder -> Files.exists(folder.resolve("settings.json")))
+                            .map(folder -> folder.getFileName().toString())
+                            .sorted())
+                    .containsExactlyElementsOf(ReadyMadeCatalog.programs());
+        }
+    }
+
+    @Test
+    void theExampleOfEachPassesTheParserItsOwnSchemaAndThatOfEditors() throws IOException {
+        assertThat(ReadyMadeCatalog.names()).contains("folder", "mail", "mqtt", "sql", "webhook");
+        Schema editors = SCHEMAS.getSchema(ServicesSchema.json());
+        for (String name : ReadyMadeCatalog.names()) {
+            String file = file(ReadyMadeKeys.example(name));
+            assertThat(parse(file).faults()).isEmpty();
+            assertThat(editors.validate(file, InputFormat.YAML)).isEmpty();
+            Schema own = SCHEMAS.getSchema(ReadyMadeCatalog.class.getResourceAsStream(name + "/settings.json"));
+            assertThat(own.validate(service(file).readyMade().orElseThrow().json(Map.of()), InputFormat.JSON))
+                    // A secret is filled in at the start, and only then has to match its pattern.
+                    .filteredOn(error -> !error.getInstanceNode().toString().contains("${secret:"))
+                    .isEmpty();
+        }
+        assertThat(editors.validate(file("folder: {path: a, setle: 5}"), InputFormat.YAML))
+                .isNotEmpty();
+    }
+
+    @Test
+    void readNamesATagListWhoseValuesAScreenMayShow() throws IOException {
+        String file =
+                file("modbus: {host: plc, read: Meter.CSV}") + "pages: {hall: {port: 8100, show: [{value: a.power}]}}";
+        assertThat(faults(file)).isEmpty();
+        assertThat(service(file).readyMade().orElseThrow().settings().get("read"))
+                .isEqualTo("Meter.CSV");
+        assertThat(SCHEMAS.getSchema(ServicesSchema.json()).validate(file, InputFormat.YAML))
+                .isEmpty();
+        assertThat(faults(file("modbus: {host: plc, read: meter.xlsx}")))
+                .containsExactly(
+                        "4 'read' is a single value, but must be a mapping of names to values, or the path of a CSV file; as in: {temperature: \"40003 REAL\"}");
+    }
+
+    @Test
+    void itRunsFromTheStartUnlessTheFileSaysOtherwise() {
+        Microservice service = service(file("folder: {path: a}"));
+        assertThat(service.startup() && service.always()).isTrue();
+        assertThat(service(file("folder: {path: a}") + "    startup: no\n").startup())
+                .isFalse();
+    }
+
+    @Test
+    void allFaultsComeAtOnceWithLineAndCure() {
+        assertThat(faults("""
+                microservices:
+                  a:
+                    readyMade:
+                      mqtt:
+                        url: mqtt://broker
+                        pasword: x
+                        qos: 2
+                        certificate: ${secret:}
+                  b:
+                    readyMade:
+                      sqll: {}
+                  c:
+                    readyMade:
+                      webhook:
+                        url: http://a
+                        listen: 80
+                      folder:
+                  d:
+                    readyMade:
+                  e:
+                    multiple: yes
+                    readyMade:
+                      mail: {host: a, from: a@b, to: []}
+                  f:
+                    readyMade:
+                      mqtt: {url: 'tcp://broker', publish: a}
+                """))
+                .containsExactly(
+                        "4 mqtt needs 'publish' or 'subscribe'; as in: mqtt: {url: mqtt://localhost, publish: plant/readings}",
+                        "6 unknown key 'pasword' in mqtt; did you mean password?",
+                        "7 'qos: 2' is not a whole number from 0 to 1; ",
+                        "8 'certificate' of mqtt needs 'privateKey'; add that, or remove 'certificate'",
+                        "8 'certificate' has a '${secret...' without a valid name; as in: ${secret:mysql-password}",
+                        "11 unknown key 'sqll' in 'readyMade'; did you mean sql?",
+                        "16 'url' and 'listen' of webhook exclude each other; remove one",
+                        "17 'folder' has no settings; as in: folder: {path: inbox}",
+                        "19 'readyMade' names none; there are " + String.join(", ", ReadyMadeCatalog.names()),
+                        "21 copies of a ready-made microservice would share one session and lose the order; use 'scale' instead",
+                        "23 'to' has too few entries; as in: [shift@example.com]",
+                        "26 'url: tcp://broker' is not a URL of mqtt, mqtts, ws or wss without a user; as in: mqtts://broker.example.com:8883");
+    }
+
+    @Test
+    void aWebhookForOtherMachinesNeedsATokenOrASignature() {
+        assertThat(faults(file("webhook: {listen: 80, address: 0.0.0.0}")))
+                .singleElement()
+                .asString()
+                .contains("needs 'token' or 'signature'");
+        assertThat(faults(file("webhook: {listen: 80, address: 0.0.0.0, signature: {secret: a}}")))
+                .isEmpty();
+    }
+
+    @Test
+    void aKanbanCannotChooseTheHostOfAWebhook() {
+        assertThat(faults(file("webhook: {url: 'http://{host}/a'}"))).hasSize(1);
+        assertThat(faults(file("webhook: {url: 'http://a{rest}'}"))).hasSize(1);
+        assertThat(faults(file("webhook: {url: 'http://a/{path}'}"))).isEmpty();
+    }
+
+    @Test
+    void aSecretMayStandForAnyTextAndIsShownNowhere() {
+        assertThat(faults(file("webhook: {url: '${secret:hook}'}"))).isEmpty();
+        assertThat(faults(file("sql: {url: 'postgresql://me:sesame@db/a', table: t}")))
+                .singleElement()
+                .asString()
+                .contains("without a user")
+                .doesNotContain("sesame");
+        String before = file("sql: {url: 'mariadb://db/a', table: t, password: sesame}");
+        List<Change> changes = Changes.between(
+                parse(before).file().orElseThrow(),
+                parse(before.replace("sesame", "simsim").replace("t,", "u,"))
+                        .file()
+                        .orElseThrow());
+        assertThat(changes.toString())
+                .contains("readyMade.sql.table", "readyMade.sql.password")
+                .doesNotContain("sesame", "simsim");
+    }
+
+    @Test
+    void aPlaceholderInASettingThatTakesNoneIsAWarning() {
+        Map.of(
+                        "sql: {url: 'sqlite:a.db', table: 'press_{n}'}", "'table' of sql",
+                        "odata: {url: 'http://h', read: A, headers: {X-Press: '{press?}'}}", "so {press?} stays",
+                        "folder: {path: '/in/{機械}'}", "'path' of folder",
+                        "mqtt: {url: 'mqtt://h', subscribe: ['in/{line}/to-{$device}']}", "so {$device} stays")
+                .forEach((settings, words) -> {
+                    assertThat(faults(file(settings)))
+                            .singleElement()
+                            .asString()
+                            .contains(words);
+                    assertThat(parse(file(settings)).file()).isPresent();
+                });
+        String braces = "{A: '${secret:a}', B: '{\"on\": 1}', C: '{FB1F6A52-7C1E-4D0A-9F6E-3A5B8C9D0E1F}'}";
+        assertThat(faults(file("odata: {url: 'http://h', read: A, headers: " + braces + "}")))
+                .isEmpty();
+    }
+
+    @Test
+    void aMachineThatSendsToSparkplugWithoutTheEntryOfflineIsAWarning() {
+        String file = file("s7: {host: plc, read: {n: MW0}}") + """
+                    nextService: {default: [{name: scada}]%s}
+                  scada:
+                    readyMade:
+                      sparkplug: {url: 'mqtt://h', group: g, node: line, metrics: [{name: count, type: Int32}]}
+                """;
+        assertThat(faults(file.formatted(""))).singleElement().asString().contains("offline: [{name: scada}]");
+        assertThat(faults(file.formatted(", offline: [{name: scada}]"))).isEmpty();
+    }
+
+    private static String file(String readyMade) {
+        return "microservices:\n  a:\n    readyMade:\n      " + readyMade + "\n";
+    }
+
+    private static Parsed parse(String file) {
+        return ServicesParser.parse(file.getBytes(StandardCharsets.UTF_8), "services.yml");
+    }
+
+    private static Microservice service(String file) {
+        return parse(file).file().orElseThrow().microservice("a").orElseThrow();
+    }
+
+    private static List<String> faults(String file) {
+        return parse(file).faults().stream()
+                .map(fault -> fault.line() + " " + fault.message() + "; " + fault.hint())
+                .toList();
+    }
+}

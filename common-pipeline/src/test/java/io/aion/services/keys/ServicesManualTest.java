@@ -1,0 +1,138 @@
+package io.aion.services.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import io.aion.services.Fault;
+import io.aion.services.shape.Key;
+import io.aion.services.shape.Shape;
+import io.aion.services.shape.Shape.Bool;
+import io.aion.services.shape.Shape.Choice;
+import io.aion.services.shape.Shape.Group;
+import io.aion.services.shape.Shape.ListOf;
+import io.aion.services.shape.Shape.MapOf;
+import io.aion.services.shape.Shape.Text;
+import io.aion.services.shape.Shape.Whole;
+import io.aion.services.split.OfflineFile;
+import io.aion.services.split.SplitFile;
+import io.aion.testing.Generated;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+
+/**
+ * {@code docs/reference/services-yml.md} has tables made of the parser's table. The parser reads each example of a services.yml, there and in all
+ * other pages.
+ */
+class ServicesManualTest {
+
+    private static final Path DOCS = Path.of("..", "docs");
+    private static final Path MANUAL = DOCS.resolve("reference/services-yml.md");
+    /** A block and the messages it is shown to give, if any. */
+    private static final Pattern BLOCK = Pattern.compile(
+            "```yaml\n((?:deviceName|devices|microservices):.*?)```(?:\n+```text\n(.*?)```)?", Pattern.DOTALL);
+
+    @Test
+    void itsTablesAreTheParsersTable() throws IOException {
+        for (Group group : ServicesKeys.GROUPS) {
+            Generated.part(MANUAL, group.title(), table(group));
+        }
+    }
+
+    @Test
+    void thePageOfEachReadyMadeHasItsSettings() throws IOException {
+        for (Key key : ReadyMadeKeys.GROUP.keys()) {
+            settings(DOCS.resolve("ready-made/" + key.name() + ".md"), key);
+        }
+    }
+
+    private static void settings(Path page, Key key) throws IOException {
+        if ((key.shape() instanceof ListOf list ? list.item() : key.shape()) instanceof Group group) {
+            Generated.part(page, group.title(), table(group));
+            for (Key inner : group.keys()) {
+                settings(page, inner);
+            }
+        }
+    }
+
+    @TestFactory
+    Stream<DynamicTest> examplesDoWhatThePageSays() throws IOException {
+        List<DynamicTest> tests = new ArrayList<>();
+        try (Stream<Path> docs = Files.walk(DOCS)) {
+            for (Path page : Stream.concat(Stream.of(Path.of("..", "README.md")), docs)
+                    .filter(file -> file.toString().endsWith(".md"))
+                    .toList()) {
+                tests.addAll(examples(page));
+            }
+        }
+        assertThat(tests).hasSizeGreaterThan(10);
+        return tests.stream();
+    }
+
+    private static List<DynamicTest> examples(Path page) throws IOException {
+        List<DynamicTest> tests = new ArrayList<>();
+        Matcher blocks = BLOCK.matcher(Files.readString(page));
+        while (blocks.find()) {
+            String yaml = blocks.group(1);
+            String said = blocks.group(2) == null ? "" : blocks.group(2);
+            tests.add(dynamicTest(page + " " + yaml.lines().limit(3).toList(), () -> {
+                SplitFile parsed = OfflineFile.read(yaml.getBytes(StandardCharsets.UTF_8), "services.yml", Set.of())
+                        .split();
+                assertThat(String.join(
+                                "\n",
+                                parsed.faults().stream().map(Fault::toString).toList()))
+                        .isEqualTo(said.strip());
+            }));
+        }
+        return tests;
+    }
+
+    private static String table(Group group) {
+        StringBuilder table = new StringBuilder("| key | value | default | meaning |\n|---|---|---|---|\n");
+        for (Key key : group.keys()) {
+            table.append("| `")
+                    .append(key.name())
+                    .append("` | ")
+                    .append(what(key.shape()))
+                    .append(" | ")
+                    .append(key.defaultText())
+                    .append(" | ")
+                    .append(key.meaning())
+                    .append(" |\n");
+        }
+        return table.toString();
+    }
+
+    private static String what(Shape shape) {
+        return switch (shape) {
+            case Bool bool -> "yes or no";
+            case Whole whole -> whole.min() + " to " + whole.max();
+            // The page says once what a name is made of.
+            case Text text -> text.rule().what().replaceFirst(" made of .*", "");
+            case Choice choice -> "`" + String.join("`, `", choice.words()) + "`";
+            case Shape.Scalar any -> any.called();
+            case ListOf list
+            when list.item() instanceof Group group ->
+                "list of " + group.title().replaceFirst("an? ", "") + "s";
+            case ListOf list -> "list of texts";
+            case MapOf map
+            when map.value() instanceof Group group ->
+                "name -> " + group.title().replaceFirst("an? ", "");
+            case MapOf map ->
+                "name -> " + what(map.value()) + (map.orText() == null ? "" : ", or " + what(map.orText()));
+            case Group group
+            when group == ReadyMadeKeys.GROUP -> "see [ready-made microservices](../ready-made/README.md)";
+            case Group group -> "see " + group.title();
+        };
+    }
+}
