@@ -46,10 +46,10 @@
     <!-- A fixed time in every archive: the same sources make the same bytes. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <spring-boot.version>4.1.0</spring-boot.version>
+    <spring-boot.version>4.1.3</spring-boot.version>
     <!-- The same as Spring Boot manages; the compiler and the stub generator must match the run time. -->
-    <protobuf-java.version>4.34.2</protobuf-java.version>
-    <grpc-java.version>1.80.0</grpc-java.version>
+    <protobuf-java.version>4.36.2</protobuf-java.version>
+    <grpc-java.version>1.84.1</grpc-java.version>
     <!-- The one that Spring Cloud Kubernetes 5.0.0 stands on. -->
     <kubernetes-client.version>7.4.0</kubernetes-client.version>
     <jsonata.version>0.9.10</jsonata.version>
