@@ -77,7 +77,7 @@
         <configuration>
           <archive>
             <manifest>
-              <mainClass>io.aion.ctl.Aionctl</mainClass>
+              <mainClass>io.aion.ctl.main.Aionctl</mainClass>
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
           </archive>

@@ -2,7 +2,7 @@ package io.aion.ctl;
 
 import io.aion.ctl.output.Table;
 import io.aion.services.Parsed;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import io.aion.services.split.ServicesSplitter;
 import io.aion.services.yaml.TextEncoding;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.aion.ctl;
 
+import io.aion.ctl.main.Aionctl;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

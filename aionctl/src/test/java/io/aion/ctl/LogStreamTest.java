@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import io.aion.ctl.main.Aionctl;
 import io.aion.ctl.output.InterleavedOutput;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -2,7 +2,7 @@ package io.aion.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.ctl.command.Commands;
+import io.aion.ctl.main.Commands;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

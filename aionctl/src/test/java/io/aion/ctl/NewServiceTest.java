@@ -3,8 +3,9 @@ package io.aion.ctl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.catalog.ReadyMadeCatalog;
+import io.aion.ctl.main.Aionctl;
 import io.aion.services.ServicesFile;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

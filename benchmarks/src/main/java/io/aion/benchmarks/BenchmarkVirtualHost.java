@@ -11,7 +11,7 @@ import io.aion.broker.topology.TopologyCompiler;
 import io.aion.broker.topology.TopologyLimits;
 import io.aion.messaging.BrokerAddress;
 import io.aion.services.ServicesFile;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import io.aion.topology.Names;
 import java.io.IOException;
 import java.net.URI;

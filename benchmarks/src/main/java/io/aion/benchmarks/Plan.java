@@ -15,7 +15,7 @@ import io.aion.broker.topology.TopologyPlan;
 import io.aion.services.Microservice;
 import io.aion.services.Parsed;
 import io.aion.services.ServicesFile;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import io.aion.topology.Names;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -9,7 +9,7 @@ import io.aion.send.workers.LinkSettings;
 import io.aion.send.workers.MasterLink;
 import io.aion.send.workers.ServiceBrokerClient;
 import io.aion.services.ServicesFile;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import io.aion.spring.ApiToken;
 import io.aion.spring.programs.ProgramStore;
 import java.io.IOException;

@@ -15,7 +15,7 @@ import io.aion.send.transfer.Transfers;
 import io.aion.send.trust.DeviceKey;
 import io.aion.send.trust.TrustedSockets;
 import io.aion.services.ServicesFile;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import io.aion.topology.Names;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,5 @@
 package io.aion.services;
 
-import io.aion.services.shape.TextRule;
 import java.math.BigDecimal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,6 +1,5 @@
 package io.aion.services;
 
-import io.aion.services.shape.TextRule;
 import io.aion.time.ShortCycle;
 import java.math.BigDecimal;
 

@@ -66,4 +66,9 @@ public record Device(
                 + ", password=***, aionHome=" + aionHome + ", aionPort=" + aionPort
                 + ", maxRate=" + maxRate + "]";
     }
+
+    /** Whether a name stands for a group of workers, as {@code cell-*} does. */
+    public static boolean isGroup(String target) {
+        return target.contains("*");
+    }
 }

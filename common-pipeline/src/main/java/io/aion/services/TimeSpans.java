@@ -1,6 +1,5 @@
 package io.aion.services;
 
-import io.aion.services.shape.TextRule;
 import java.time.Duration;
 
 /** Lengths of time as people write them into AION's files. */

@@ -1,7 +1,6 @@
 package io.aion.services;
 
 import io.aion.services.Microservice.VolumeMount;
-import io.aion.services.shape.TextRules;
 import java.util.List;
 
 /** Volumes as the original writes them, the mount path first: {@code container:host[:propagation]}. */
@@ -11,7 +10,7 @@ public final class Volumes {
 
     private Volumes() {}
 
-    /** Reads a text that {@link TextRules#VOLUME} accepts. */
+    /** Reads a text that {@code TextRules.VOLUME} accepts. */
     public static VolumeMount parse(String text) {
         String[] parts = text.split(":", -1);
         return new VolumeMount(parts[0], parts[1], parts.length > 2 ? parts[2] : "");

@@ -2,7 +2,7 @@ package io.aion.rules;
 
 import io.aion.kanban.Kanban;
 import io.aion.services.Parsed;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -10,6 +10,7 @@ import io.aion.services.Microservice.Port;
 import io.aion.services.Microservice.Position;
 import io.aion.services.Microservice.Resources;
 import io.aion.services.Microservice.VolumeMount;
+import io.aion.services.parser.ServicesParser;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.services.SampleFiles.Sample;
 import io.aion.services.keys.ServicesKeys;
+import io.aion.services.parser.ServicesParser;
 import io.aion.services.shape.Key;
 import io.aion.services.shape.Shape;
 import io.aion.services.shape.UnknownKey;

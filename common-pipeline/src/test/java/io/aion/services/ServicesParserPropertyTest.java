@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.services.SampleFiles.Sample;
 import io.aion.services.change.Changes;
+import io.aion.services.parser.ServicesParser;
 import io.aion.testing.Seeds;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.aion.services.SampleFiles.Expected;
 import io.aion.services.SampleFiles.Sample;
+import io.aion.services.parser.ServicesParser;
 import io.aion.services.yaml.YamlText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -7,6 +7,7 @@ import io.aion.services.UserPage.Access;
 import io.aion.services.change.Change;
 import io.aion.services.change.Changes;
 import io.aion.services.keys.UserPageKeys;
+import io.aion.services.parser.ServicesParser;
 import io.aion.services.shape.Key;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;

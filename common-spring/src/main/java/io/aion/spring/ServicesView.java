@@ -2,7 +2,7 @@ package io.aion.spring;
 
 import io.aion.services.Parsed;
 import io.aion.services.ServicesFile;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

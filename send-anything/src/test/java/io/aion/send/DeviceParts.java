@@ -12,7 +12,7 @@ import io.aion.send.transfer.Transfers;
 import io.aion.send.trust.DeviceKey;
 import io.aion.send.trust.TrustedSockets;
 import io.aion.services.ServicesFile;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

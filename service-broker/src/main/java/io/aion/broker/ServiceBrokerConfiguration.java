@@ -46,6 +46,7 @@ import io.aion.services.Fault;
 import io.aion.services.ServicesFile;
 import io.aion.spring.AionHome;
 import io.aion.spring.AionProperties;
+import io.aion.spring.ApiToken;
 import io.aion.spring.CommonConfiguration;
 import io.aion.spring.MeterSource;
 import io.aion.spring.OpenPath;
@@ -89,7 +90,6 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
     TrialController.class,
     LeadershipController.class,
     QueueController.class,
-    DataController.class,
     BrokerProblems.class
 })
 public class ServiceBrokerConfiguration {
@@ -258,6 +258,12 @@ public class ServiceBrokerConfiguration {
     @Bean
     Drain drain(TopologyOwner topology, Clock clock) {
         return new Drain(topology, topology.mover(), clock);
+    }
+
+    @Bean
+    DataController dataController(AionHome home, ApiToken token, ServiceBrokerProperties properties, Clock clock) {
+        return new DataController(
+                home, token, properties.runtime() == ServiceBrokerProperties.Runtime.KUBERNETES, clock);
     }
 
     @Bean

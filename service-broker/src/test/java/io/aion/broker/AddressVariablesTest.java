@@ -7,7 +7,7 @@ import io.aion.broker.runtime.Launches;
 import io.aion.broker.runtime.ProcessLaunch;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import io.aion.spring.AionProperties;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

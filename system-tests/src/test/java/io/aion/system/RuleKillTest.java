@@ -16,7 +16,7 @@ import io.aion.messaging.sending.KanbanSender;
 import io.aion.rules.Output;
 import io.aion.rules.RuleRun;
 import io.aion.services.ServicesFile;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.Seeds;
 import java.nio.file.Path;

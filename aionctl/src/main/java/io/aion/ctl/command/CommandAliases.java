@@ -54,7 +54,7 @@ public final class CommandAliases {
 
     /**
      * Commands of kubectl, docker and systemctl, and AION's for the same. A word that changes something there has an entry only
-     * if it means exactly the same here; the others are in {@link UsageAdvice}.
+     * if it means exactly the same here; the others are in {@code UsageAdvice}.
      */
     private static final Map<String, String> COMMANDS = Map.ofEntries(
             entry("ps", "get services"),
@@ -87,7 +87,7 @@ public final class CommandAliases {
     private CommandAliases() {}
 
     /** {@code help get services}, {@code ls} and {@code get deployment/a} as their usual forms. */
-    static String[] known(String... args) {
+    public static String[] known(String... args) {
         List<String> words = new ArrayList<>(List.of(args));
         if (words.isEmpty()) {
             return args;
@@ -200,7 +200,7 @@ public final class CommandAliases {
      * Keeps {@code @FILE} as the value of an option: picocli would put the words of that file in its place, and does so
      * only where {@code @} stands once.
      */
-    static String[] withFilesAsValues(CommandLine line, String... args) {
+    public static String[] withFilesAsValues(CommandLine line, String... args) {
         String[] escaped = args.clone();
         CommandLine command = line;
         for (int i = 0; i < args.length; i++) {

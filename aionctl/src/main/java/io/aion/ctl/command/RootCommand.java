@@ -1,6 +1,5 @@
 package io.aion.ctl.command;
 
-import io.aion.ctl.Aionctl;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
@@ -30,7 +29,7 @@ public final class RootCommand implements Runnable {
     public static final class Version implements IVersionProvider {
         @Override
         public String[] getVersion() {
-            String version = Aionctl.class.getPackage().getImplementationVersion();
+            String version = RootCommand.class.getPackage().getImplementationVersion();
             return new String[] {"aionctl " + (version == null ? "(not packaged)" : version)};
         }
     }

@@ -2,8 +2,8 @@ package io.aion.ctl.create;
 
 import io.aion.services.Fault;
 import io.aion.services.Parsed;
-import io.aion.services.ServicesParser;
 import io.aion.services.change.Addition;
+import io.aion.services.parser.ServicesParser;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import com.rabbitmq.client.AMQP;
 import io.aion.kanban.Trail;
 import io.aion.log.LogEntry;
 import io.aion.routes.InstanceRoutes;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import io.aion.topology.FinishedKey;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

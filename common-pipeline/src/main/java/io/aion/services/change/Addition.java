@@ -2,7 +2,7 @@ package io.aion.services.change;
 
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import io.aion.services.shape.TextRules;
 import io.aion.services.yaml.TextEncoding;
 import io.aion.services.yaml.YamlDocument;

@@ -1,7 +1,7 @@
 package io.aion.services.change;
 
 import io.aion.services.Faults;
-import io.aion.services.shape.ShapeReader;
+import io.aion.services.yaml.NodeFacts;
 import io.aion.services.yaml.WrongYaml;
 import io.aion.services.yaml.YamlNodes;
 import io.aion.services.yaml.YamlReader;
@@ -56,7 +56,7 @@ public final class ServicesEdits {
         List<NodeTuple> entries = node instanceof MappingNode mapping ? mapping.getValue() : List.of();
         for (NodeTuple entry : entries.reversed()) {
             if (entry.getKeyNode() instanceof ScalarNode key
-                    && ShapeReader.at(key).line() <= line) {
+                    && NodeFacts.at(key).line() <= line) {
                 String below = keysAt(entry.getValueNode(), line);
                 return key.getValue() + (below.isEmpty() ? "" : "." + below);
             }

@@ -2,13 +2,13 @@ package io.aion.services.check;
 
 import io.aion.kanban.Kanban;
 import io.aion.services.At;
+import io.aion.services.Device;
 import io.aion.services.Faults;
 import io.aion.services.Microservice;
 import io.aion.services.Microservice.Next;
 import io.aion.services.Microservice.Pattern;
 import io.aion.services.Spelling;
 import io.aion.services.shape.ScalarReader;
-import io.aion.services.split.Placement;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -116,7 +116,7 @@ public final class EdgeChecks implements ServicesCheck {
         if (from.equals(to) || (from.isEmpty() && to.equals(here)) || (to.isEmpty() && from.equals(here))) {
             return;
         }
-        if (Placement.isGroup(from) || Placement.isGroup(to)) {
+        if (Device.isGroup(from) || Device.isGroup(to)) {
             return;
         }
         String what = "'" + edge.from.name() + "' runs on " + node(edge.from) + " and '" + target.name() + "' on "

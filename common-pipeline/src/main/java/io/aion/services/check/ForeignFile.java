@@ -3,13 +3,13 @@ package io.aion.services.check;
 import io.aion.services.At;
 import io.aion.services.Faults;
 import io.aion.services.keys.ServicesKeys;
+import io.aion.services.shape.IndentationCheck;
+import io.aion.services.shape.IndentationRepair;
 import io.aion.services.shape.Item;
 import io.aion.services.shape.ShapeMatch;
-import io.aion.services.shape.ShapeReader;
-import io.aion.services.yaml.IndentationCheck;
+import io.aion.services.yaml.NodeFacts;
 import io.aion.services.yaml.WrongYaml;
 import io.aion.services.yaml.YamlDocument;
-import io.aion.services.yaml.YamlReader;
 import io.aion.services.yaml.YamlText;
 import java.util.List;
 import java.util.Optional;
@@ -76,12 +76,12 @@ public final class ForeignFile {
         String text = YamlText.decode(content);
         Optional<YamlDocument> document;
         try {
-            document = YamlReader.read(content, ServicesKeys.FILE);
+            document = IndentationRepair.read(content, ServicesKeys.FILE);
         } catch (WrongYaml e) {
             throw HAS_KEY.matcher(text).find() ? e : recognise(text).orElse(e);
         }
         Node root = document.map(YamlDocument::root)
-                .filter(node -> !ShapeReader.nothing(node))
+                .filter(node -> !NodeFacts.nothing(node))
                 .orElseThrow(() -> new WrongYaml(
                         At.START, text.contains("#") ? "the file has only comments" : "the file is empty", NOTHING));
         boolean hasKey = ShapeMatch.entries(root).stream().map(ShapeMatch::key).anyMatch(KEY::equals);

@@ -1,6 +1,8 @@
 package io.aion.services.keys;
 
 import io.aion.catalog.ReadyMadeCatalog;
+import io.aion.services.shape.Key;
+import io.aion.services.shape.KeyHints;
 import io.aion.services.shape.Shape.Group;
 import java.util.List;
 import java.util.Locale;
@@ -11,7 +13,7 @@ import java.util.regex.Pattern;
  * Keys that people guess, and that would change where or when kanban go if AION had them. To pass over {@code when: bar > 180}
  * would mail every reading.
  */
-public final class GuessedKeys {
+final class GuessedKeys implements KeyHints {
 
     private record Guess(String advice, List<String> keys) {
         Guess(String advice, String keys) {
@@ -52,8 +54,13 @@ public final class GuessedKeys {
 
     private GuessedKeys() {}
 
-    /** How AION does what this unknown key seems to ask for; empty where it does no harm to pass over the key. */
-    public static Optional<String> advice(String written, Group group) {
+    /** A group of {@code services.yml} that passes over other unknown keys than these. */
+    static Group group(String title, List<Key> keys) {
+        return new Group(title, keys, false, new GuessedKeys());
+    }
+
+    @Override
+    public Optional<String> advice(String written, Group group) {
         if (written.startsWith("x-")) {
             return Optional.empty();
         }
@@ -78,6 +85,19 @@ public final class GuessedKeys {
                 .or(() -> Optional.of(
                         "a next service has name, pattern, device and priority; the rule 'compute' changes fields"
                                 + " and chooses the connection key"));
+    }
+
+    @Override
+    public Optional<String> elsewhere(String written, boolean mapping, Group group) {
+        Optional<String> owner = ServicesKeys.GROUPS.stream()
+                .filter(other -> other != group
+                        && other.keys().stream().anyMatch(key -> key.name().equals(written)))
+                .map(other -> "it belongs to " + other.title() + "; check the indentation")
+                .findFirst();
+        if (owner.isEmpty() && group == ServicesKeys.FILE && mapping) {
+            return Optional.of("indent microservices below 'microservices:'");
+        }
+        return owner;
     }
 
     private static Optional<String> advice(String key, Guess... guesses) {

@@ -35,7 +35,7 @@ public final class ServicesKeys {
     private static final Bool BOOL = new Bool();
     private static final Whole PORT = new Whole(1, 65_535, "ports are 16 bits");
 
-    static final Group DEVICE = new Group(
+    static final Group DEVICE = GuessedKeys.group(
             "a device",
             List.of(
                     Key.of(
@@ -88,7 +88,7 @@ public final class ServicesKeys {
                             "none",
                             "trusts the device with this key without a join. A master writes this into the parts of two workers that exchange kanban")));
 
-    static final Group NEXT = new Group(
+    static final Group NEXT = GuessedKeys.group(
             "a next service",
             List.of(
                     Key.required(
@@ -116,7 +116,7 @@ public final class ServicesKeys {
                             "with `device`: kanban of `high` priority overtake those that already wait for that device",
                             "urgent")));
 
-    static final Group PORTS = new Group(
+    public static final Group PORTS = GuessedKeys.group(
             "a port",
             List.of(
                     Key.of(
@@ -129,7 +129,7 @@ public final class ServicesKeys {
                             "port", PORT, "the port that the microservice listens on", "containerPort", "targetPort"),
                     Key.of("nodePort", PORT, "none", "the port on the device, with `network: NodePort`")));
 
-    static final Group AMOUNTS = new Group(
+    public static final Group AMOUNTS = GuessedKeys.group(
             "requests and limits",
             List.of(
                     Key.of(
@@ -145,7 +145,7 @@ public final class ServicesKeys {
                             "CPU, written as in Kubernetes: `500m`, `2`",
                             "cpus")));
 
-    static final Group RESOURCES = new Group(
+    public static final Group RESOURCES = GuessedKeys.group(
             "resources",
             List.of(
                     Key.of(
@@ -160,7 +160,7 @@ public final class ServicesKeys {
     /** More than a microservice has folders or fields about people; each is looked for in all that is kept. */
     private static final int MAX_PERSONAL = 50;
 
-    static final Group PERSONAL_DATA = new Group(
+    public static final Group PERSONAL_DATA = new Group(
             "personal data",
             List.of(
                     Key.of(
@@ -190,7 +190,7 @@ public final class ServicesKeys {
                             "field")),
             true);
 
-    static final Group MICROSERVICE = new Group(
+    public static final Group MICROSERVICE = GuessedKeys.group(
             "a microservice",
             List.of(
                     Key.of(
@@ -399,7 +399,7 @@ public final class ServicesKeys {
                             "privacy",
                             "personal")));
 
-    public static final Group FILE = new Group(
+    public static final Group FILE = GuessedKeys.group(
             "the file",
             List.of(
                     Key.of(

@@ -1,5 +1,6 @@
 package io.aion.services.keys;
 
+import io.aion.services.TextRule;
 import io.aion.services.shape.Key;
 import io.aion.services.shape.Shape;
 import io.aion.services.shape.Shape.Bool;
@@ -9,7 +10,6 @@ import io.aion.services.shape.Shape.ListOf;
 import io.aion.services.shape.Shape.MapOf;
 import io.aion.services.shape.Shape.Text;
 import io.aion.services.shape.Shape.Whole;
-import io.aion.services.shape.TextRule;
 import io.aion.services.shape.TextRules;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -2,6 +2,7 @@ package io.aion.services.keys;
 
 import io.aion.services.ShowItem;
 import io.aion.services.ShowItem.FieldPath;
+import io.aion.services.TextRule;
 import io.aion.services.shape.Item.Fields;
 import io.aion.services.shape.Item.Leaf;
 import io.aion.services.shape.Key;
@@ -11,7 +12,6 @@ import io.aion.services.shape.Shape.MapOf;
 import io.aion.services.shape.Shape.Scalar;
 import io.aion.services.shape.Shape.Text;
 import io.aion.services.shape.Shape.Whole;
-import io.aion.services.shape.TextRule;
 import io.aion.services.shape.TextRules;
 import io.aion.services.shape.Values;
 import java.math.BigDecimal;

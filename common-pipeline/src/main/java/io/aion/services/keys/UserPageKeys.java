@@ -2,6 +2,7 @@ package io.aion.services.keys;
 
 import io.aion.services.Amounts;
 import io.aion.services.ShowItem;
+import io.aion.services.TextRule;
 import io.aion.services.UserPage;
 import io.aion.services.shape.Item.Field;
 import io.aion.services.shape.Item.Fields;
@@ -12,7 +13,6 @@ import io.aion.services.shape.Shape.ListOf;
 import io.aion.services.shape.Shape.MapOf;
 import io.aion.services.shape.Shape.Text;
 import io.aion.services.shape.Shape.Whole;
-import io.aion.services.shape.TextRule;
 import io.aion.services.shape.TextRules;
 import io.aion.services.shape.Values;
 import java.util.Collection;

@@ -8,6 +8,7 @@ import io.aion.services.shape.Item.Leaf;
 import io.aion.services.shape.Shape.Choice;
 import io.aion.services.shape.Shape.Text;
 import io.aion.services.shape.Shape.Whole;
+import io.aion.services.yaml.NodeFacts;
 import io.aion.services.yaml.Scalars;
 import java.math.BigDecimal;
 import java.util.List;
@@ -33,17 +34,17 @@ public final class ScalarReader {
                     .map(ScalarReader::didYouMean)
                     .orElse("");
             faults.error(
-                    ShapeReader.at(node),
+                    NodeFacts.at(node),
                     wrong(label, node, "is not yes or no"),
                     ShapeReader.hint(node.getValue(), near));
             return Optional.empty();
         }
         quoted(node, label);
-        return Optional.of(new Leaf(value.get(), ShapeReader.at(node)));
+        return Optional.of(new Leaf(value.get(), NodeFacts.at(node)));
     }
 
     Optional<Item> whole(ScalarNode node, Whole whole, String label) {
-        At at = ShapeReader.at(node);
+        At at = NodeFacts.at(node);
         OptionalLong value = Scalars.whole(node.getValue());
         if (value.isEmpty() && !Scalars.number(node.getValue())) {
             String range = "from " + whole.min() + " to " + whole.max();
@@ -72,24 +73,24 @@ public final class ScalarReader {
 
     Optional<Item> text(ScalarNode node, Text text, String label) {
         if (node.getTag().equals(Tag.NULL)) {
-            return Optional.of(new Leaf("", ShapeReader.at(node)));
+            return Optional.of(new Leaf("", NodeFacts.at(node)));
         }
         String wrong = text.rule().wrong(node.getValue());
         if (!wrong.isEmpty()) {
             String example = text.rule().example();
             faults.error(
-                    ShapeReader.at(node),
+                    NodeFacts.at(node),
                     wrong(label, node, wrong),
                     ShapeReader.hint(node.getValue(), example.isEmpty() ? "" : "as in: " + example));
             return Optional.empty();
         }
-        return Optional.of(new Leaf(node.getValue(), ShapeReader.at(node)));
+        return Optional.of(new Leaf(node.getValue(), NodeFacts.at(node)));
     }
 
     /** What JSON would not write as a number, such as {@code 007}, stays a text. */
     Optional<Item> any(ScalarNode node, String label) {
         String written = node.getValue();
-        At at = ShapeReader.at(node);
+        At at = NodeFacts.at(node);
         if (node.getTag().equals(Tag.NULL)) {
             faults.error(at, "'" + label + "' has no value", "write a text, a number, true or false");
             return Optional.empty();
@@ -106,12 +107,12 @@ public final class ScalarReader {
                     .map(ScalarReader::didYouMean)
                     .orElse("");
             faults.error(
-                    ShapeReader.at(node),
+                    NodeFacts.at(node),
                     wrong(label, node, "is not " + choice.called()),
                     ShapeReader.hint(node.getValue(), hint));
             return Optional.empty();
         }
-        return Optional.of(new Leaf(node.getValue(), ShapeReader.at(node)));
+        return Optional.of(new Leaf(node.getValue(), NodeFacts.at(node)));
     }
 
     public static String didYouMean(String word) {
@@ -121,7 +122,7 @@ public final class ScalarReader {
     /** What is meant is plain, but the original refuses it. */
     private void quoted(ScalarNode node, String label) {
         if (node.getScalarStyle() != ScalarStyle.PLAIN) {
-            faults.warning(ShapeReader.at(node), wrong(label, node, "is in quotes"), "remove the quotes");
+            faults.warning(NodeFacts.at(node), wrong(label, node, "is in quotes"), "remove the quotes");
         }
     }
 

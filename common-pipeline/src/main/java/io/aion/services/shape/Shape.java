@@ -1,5 +1,6 @@
 package io.aion.services.shape;
 
+import io.aion.services.TextRule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -91,9 +92,13 @@ public sealed interface Shape {
      *
      * @param strict whether any other key is an error: where passing over one does harm
      */
-    record Group(String title, List<Key> keys, boolean strict) implements Shape {
+    record Group(String title, List<Key> keys, boolean strict, KeyHints hints) implements Shape {
         public Group {
             keys = List.copyOf(keys);
+        }
+
+        public Group(String title, List<Key> keys, boolean strict) {
+            this(title, keys, strict, KeyHints.NONE);
         }
 
         public Group(String title, List<Key> keys) {

@@ -5,6 +5,7 @@ import io.aion.services.Spelling;
 import io.aion.services.shape.Shape.Group;
 import io.aion.services.shape.Shape.ListOf;
 import io.aion.services.shape.Shape.MapOf;
+import io.aion.services.yaml.NodeFacts;
 import io.aion.services.yaml.YamlDocument;
 import java.util.List;
 import java.util.Optional;
@@ -93,7 +94,7 @@ public final class ShapeMatch {
         return mapping instanceof MapOf map
                 && map.value() instanceof ListOf
                 && isName(key(entry), map)
-                && ShapeReader.nothing(entry.getValueNode());
+                && NodeFacts.nothing(entry.getValueNode());
     }
 
     /** Whether a name without a value has left that map, so that the entries after it have become its value. */
@@ -106,7 +107,7 @@ public final class ShapeMatch {
     }
 
     private boolean fits(Node value, Shape shape) {
-        if (ShapeReader.nothing(value)) {
+        if (NodeFacts.nothing(value)) {
             return true;
         }
         return switch (shape) {
@@ -191,7 +192,7 @@ public final class ShapeMatch {
     }
 
     public static boolean isEmpty(Node value) {
-        return ShapeReader.nothing(value)
+        return NodeFacts.nothing(value)
                 || (value instanceof MappingNode && entries(value).isEmpty());
     }
 

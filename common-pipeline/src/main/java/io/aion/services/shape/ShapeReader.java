@@ -1,5 +1,9 @@
 package io.aion.services.shape;
 
+import static io.aion.services.yaml.NodeFacts.at;
+import static io.aion.services.yaml.NodeFacts.kind;
+import static io.aion.services.yaml.NodeFacts.nothing;
+
 import io.aion.services.At;
 import io.aion.services.Faults;
 import io.aion.services.shape.Item.Field;
@@ -13,7 +17,6 @@ import io.aion.services.shape.Shape.MapOf;
 import io.aion.services.shape.Shape.Text;
 import io.aion.services.shape.Shape.Whole;
 import io.aion.services.yaml.ForeignSyntax;
-import io.aion.services.yaml.LimitedParser;
 import io.aion.services.yaml.Lookalikes;
 import io.aion.services.yaml.MappingEntries;
 import io.aion.services.yaml.MappingEntries.Entry;
@@ -29,7 +32,6 @@ import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
-import org.yaml.snakeyaml.nodes.Tag;
 
 /** Holds a node of the file against the shape it should have; what is wrong is reported and left out. */
 public final class ShapeReader {
@@ -63,20 +65,6 @@ public final class ShapeReader {
             case MapOf map -> map(node, map, label);
             case Group group -> group(node, group, label);
         };
-    }
-
-    /** What a node is, in a person's words. */
-    public static String kind(Node node) {
-        return switch (node) {
-            case MappingNode mapping -> "a mapping";
-            case SequenceNode sequence -> "a list";
-            case ScalarNode scalar when scalar.getTag().equals(Tag.NULL) -> "nothing";
-            default -> "a single value";
-        };
-    }
-
-    public static At at(Node node) {
-        return LimitedParser.at(node.getStartMark());
     }
 
     private Optional<ScalarNode> scalar(Node node, Shape shape, String label) {
@@ -227,10 +215,6 @@ public final class ShapeReader {
             bad.add(entry.key());
         }
         item.ifPresent(value -> fields.put(entry.key(), new Field(entry.at(), value)));
-    }
-
-    public static boolean nothing(Node node) {
-        return node instanceof ScalarNode scalar && scalar.getTag().equals(Tag.NULL);
     }
 
     private static String hint(Node node, String otherwise) {

@@ -1,7 +1,7 @@
 package io.aion.services.shape;
 
+import io.aion.services.TextRule;
 import io.aion.services.Volumes;
-import io.aion.services.check.NameChecks;
 import io.aion.services.yaml.Lookalikes;
 
 /** The rules for names and texts, with where each comes from. */
@@ -23,7 +23,7 @@ public final class TextRules {
     public static final TextRule OTHER_NAME =
             TextRule.of(WORD, 63, "a name " + WORD_WHAT, "http").explained(TextRules::badWord);
 
-    /** A routing key has at most 255 bytes; the number and escapes need room, which {@link NameChecks} counts. */
+    /** A routing key has at most 255 bytes; the number and escapes need room, which {@code NameChecks} counts. */
     public static final TextRule CONNECTION_KEY =
             TextRule.of("[^\\s\\u0000-\\u001F\\u007F]+", 200, "a connection key: a word without spaces", "default");
 
@@ -112,7 +112,7 @@ public final class TextRules {
         for (int i = 0; i < text.length(); i = text.offsetByCodePoints(i, 1)) {
             int c = text.codePointAt(i);
             if (c > 126 || !(Character.isLetterOrDigit(c) || c == '.' || c == '_' || c == '-')) {
-                return "has the character " + shown(c) + "; a name is " + WORD_WHAT;
+                return "has the character " + Lookalikes.shown(c) + "; a name is " + WORD_WHAT;
             }
         }
         return "";
@@ -130,24 +130,5 @@ public final class TextRules {
             return "is not an amount of memory: write the unit without B";
         }
         return text.startsWith("-") ? "is negative" : "";
-    }
-
-    /** A character that can be told apart from others by its looks, or its number and name. */
-    public static String shown(int codePoint) {
-        if (codePoint == ' ') {
-            return "space";
-        }
-        boolean visible = codePoint > ' '
-                && Character.isDefined(codePoint)
-                && !Character.isISOControl(codePoint)
-                && !Character.isSpaceChar(codePoint)
-                && Character.getType(codePoint) != Character.FORMAT
-                && Character.getType(codePoint) != Character.NON_SPACING_MARK;
-        String shown = visible
-                ? "'" + Character.toString(codePoint) + "'"
-                : String.format(java.util.Locale.ROOT, "U+%04X", codePoint);
-        boolean named = !Character.isISOControl(codePoint)
-                && (!visible || Lookalikes.meant(codePoint).isPresent());
-        return named ? shown + " (" + Lookalikes.name(codePoint) + ")" : shown;
     }
 }

@@ -2,8 +2,6 @@ package io.aion.services.shape;
 
 import io.aion.services.Faults;
 import io.aion.services.Spelling;
-import io.aion.services.keys.GuessedKeys;
-import io.aion.services.keys.ServicesKeys;
 import io.aion.services.shape.Shape.Group;
 import io.aion.services.shape.Shape.ListOf;
 import io.aion.services.shape.Shape.MapOf;
@@ -18,7 +16,7 @@ import org.yaml.snakeyaml.nodes.Node;
 /**
  * A key that is not in the table. Files of the original carry some, so that alone is a warning. One or two slips away from
  * a known key that is not given itself, it is an error: passing over a misspelt {@code nextService} would lose kanban
- * quietly. So is one of the {@link GuessedKeys}.
+ * quietly. So is one for which the {@link KeyHints} have advice.
  */
 public final class UnknownKey {
 
@@ -50,7 +48,7 @@ public final class UnknownKey {
                     ScalarReader.didYouMean(called.or(() -> near).orElseThrow()));
             return;
         }
-        Optional<String> advice = GuessedKeys.advice(written, group);
+        Optional<String> advice = group.hints().advice(written, group);
         if (advice.isPresent()) {
             faults.errorIfNew(
                     entry.at(),
@@ -61,7 +59,7 @@ public final class UnknownKey {
         }
         String hint = called.or(() -> near)
                 .map(ScalarReader::didYouMean)
-                .or(() -> elsewhere(entry, group))
+                .or(() -> group.hints().elsewhere(written, entry.value() instanceof MappingNode, group))
                 .orElse("");
         faults.warning(entry.at(), withoutEffect(written, group), hint);
     }
@@ -110,17 +108,5 @@ public final class UnknownKey {
     private static boolean fits(Shape shape, Node value) {
         boolean several = shape instanceof MapOf || shape instanceof Group || shape instanceof ListOf;
         return several || !(value instanceof MappingNode);
-    }
-
-    private static Optional<String> elsewhere(Entry entry, Group group) {
-        Optional<String> owner = ServicesKeys.GROUPS.stream()
-                .filter(other -> other != group
-                        && other.keys().stream().anyMatch(key -> key.name().equals(entry.key())))
-                .map(other -> "it belongs to " + other.title() + "; check the indentation")
-                .findFirst();
-        if (owner.isEmpty() && group == ServicesKeys.FILE && entry.value() instanceof MappingNode) {
-            return Optional.of("indent microservices below 'microservices:'");
-        }
-        return owner;
     }
 }

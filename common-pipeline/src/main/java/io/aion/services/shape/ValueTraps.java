@@ -7,6 +7,7 @@ import io.aion.services.shape.Shape.Text;
 import io.aion.services.yaml.ForeignSyntax;
 import io.aion.services.yaml.Lookalikes;
 import io.aion.services.yaml.MappingEntries.Entry;
+import io.aion.services.yaml.NodeFacts;
 import io.aion.services.yaml.YamlDocument;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.DumperOptions;
@@ -34,7 +35,7 @@ final class ValueTraps {
         if (!(entry.value() instanceof ScalarNode value)) {
             return;
         }
-        At at = ShapeReader.at(value);
+        At at = NodeFacts.at(value);
         boolean empty = value.getTag().equals(Tag.NULL) && value.getValue().isEmpty();
         if (document.lonely().contains(value)) {
             String anchor = ShapeReader.shortened(Secrets.mask(entry.key(), value.getAnchor()));
@@ -66,8 +67,8 @@ final class ValueTraps {
                     .filter(item -> item instanceof ScalarNode scalar && scalar.getScalarStyle() == ScalarStyle.PLAIN)
                     .forEach(item -> Lookalikes.comma(((ScalarNode) item).getValue())
                             .ifPresent(comma -> faults.warning(
-                                    ShapeReader.at(item),
-                                    "an entry of '" + label + "' includes the character " + TextRules.shown(comma)
+                                    NodeFacts.at(item),
+                                    "an entry of '" + label + "' includes the character " + Lookalikes.shown(comma)
                                             + ", which separates no entries",
                                     "write ',' instead, or " + QUOTES)));
         }
@@ -81,12 +82,12 @@ final class ValueTraps {
         Lookalikes.around(value)
                 .ifPresent(blank -> faults.warning(
                         at,
-                        "the value of '" + key + "' begins or ends with the character " + TextRules.shown(blank),
+                        "the value of '" + key + "' begins or ends with the character " + Lookalikes.shown(blank),
                         QUOTES));
         Lookalikes.quote(value)
                 .ifPresent(quote -> faults.warning(
                         at,
-                        "the value of '" + key + "' includes the character " + TextRules.shown(quote)
+                        "the value of '" + key + "' includes the character " + Lookalikes.shown(quote)
                                 + ", which is no quote of YAML",
                         "write \" or ' instead"));
     }

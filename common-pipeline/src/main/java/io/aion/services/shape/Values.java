@@ -4,7 +4,6 @@ import io.aion.services.shape.Item.Field;
 import io.aion.services.shape.Item.Fields;
 import io.aion.services.shape.Item.Items;
 import io.aion.services.shape.Item.Leaf;
-import io.aion.services.yaml.YamlForm;
 import java.util.List;
 import java.util.Optional;
 

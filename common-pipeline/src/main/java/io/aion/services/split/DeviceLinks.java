@@ -4,7 +4,7 @@ import static io.aion.services.split.Placement.MASTER;
 
 import io.aion.services.At;
 import io.aion.services.Faults;
-import io.aion.services.shape.ShapeReader;
+import io.aion.services.yaml.NodeFacts;
 import io.aion.services.yaml.YamlNodes;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,7 +69,7 @@ final class DeviceLinks {
         if (written.isEmpty()) {
             if (placement.has(name) && devices.isEmpty()) {
                 faults.error(
-                        ShapeReader.at(next),
+                        NodeFacts.at(next),
                         "no worker runs '" + name + "' yet, so kanban for it would be lost",
                         "first join a worker that its targetNode matches");
             }
@@ -78,7 +78,7 @@ final class DeviceLinks {
         String to = written.equals(placement.masterName()) ? MASTER : written;
         if (isManaged(to) && !devices.contains(to)) {
             faults.error(
-                    ShapeReader.at(next),
+                    NodeFacts.at(next),
                     "'" + name + "' does not run on '" + written + "'",
                     "remove 'device', or correct its targetNode");
             return List.of();
@@ -93,10 +93,10 @@ final class DeviceLinks {
         }
         linksOf(to).computeIfAbsent(from, _ -> new TreeSet<>()).add(YamlNodes.textAt(next, "name"));
         if (runsOriginal(from) || runsOriginal(to)) {
-            requireAddress(from, to, ShapeReader.at(next), faults);
+            requireAddress(from, to, NodeFacts.at(next), faults);
         } else if (!from.equals(MASTER) && !to.equals(MASTER) && !hasAddress(from) && !hasAddress(to)) {
             faults.error(
-                    ShapeReader.at(next),
+                    NodeFacts.at(next),
                     "kanban go from '" + from + "' to '" + to + "', but neither can reach the other",
                     "give one of them an 'addr' in 'devices', or send through a microservice on the master");
         }

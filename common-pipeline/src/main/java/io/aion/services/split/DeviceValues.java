@@ -2,7 +2,7 @@ package io.aion.services.split;
 
 import io.aion.services.At;
 import io.aion.services.Faults;
-import io.aion.services.shape.ShapeReader;
+import io.aion.services.yaml.NodeFacts;
 import io.aion.services.yaml.YamlNodes;
 import io.aion.services.yaml.YamlText;
 import java.util.HashSet;
@@ -67,7 +67,7 @@ public final class DeviceValues {
                                 .map(reference -> reference.group(1))
                                 .filter(name -> !secrets.contains(name))
                                 .forEach(name -> faults.error(
-                                        ShapeReader.at(scalar),
+                                        NodeFacts.at(scalar),
                                         "'" + device + "' has no secret '" + name + "'",
                                         "write it to AION_HOME/secrets/" + name
                                                 + " there; a connected worker reports it within seconds"));
@@ -113,8 +113,8 @@ public final class DeviceValues {
     }
 
     private ScalarNode unfilled(ScalarNode scalar, String message, String hint) {
-        unfilled.add(ShapeReader.at(scalar));
-        faults.error(ShapeReader.at(scalar), message, hint);
+        unfilled.add(NodeFacts.at(scalar));
+        faults.error(NodeFacts.at(scalar), message, hint);
         return scalar;
     }
 }

@@ -1,9 +1,10 @@
 package io.aion.services.split;
 
+import io.aion.services.DevicePart;
 import io.aion.services.Fault;
 import io.aion.services.Faults;
 import io.aion.services.Spelling;
-import io.aion.services.shape.ShapeReader;
+import io.aion.services.yaml.NodeFacts;
 import io.aion.services.yaml.YamlNodes;
 import java.util.Collection;
 import java.util.List;
@@ -53,8 +54,7 @@ public final class LostWorkersCheck {
                 && Spelling.nearest(target, before).isPresent();
         if (!before.isEmpty() && (after.isEmpty() || misspelt)) {
             faults.error(
-                    ShapeReader.at(
-                            YamlNodes.find(service, Placement.TARGET_NODE).orElse(service)),
+                    NodeFacts.at(YamlNodes.find(service, Placement.TARGET_NODE).orElse(service)),
                     "no worker matches '" + target + "', so this would end '" + name + "' on " + before.getFirst()
                             + (before.size() > 1 ? " and " + (before.size() - 1) + " more" : ""),
                     "correct targetNode. If it is meant so, first apply the file without this microservice");

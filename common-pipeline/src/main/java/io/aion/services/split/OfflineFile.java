@@ -1,7 +1,8 @@
 package io.aion.services.split;
 
+import io.aion.services.Device;
 import io.aion.services.Faults;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import io.aion.services.shape.TextRules;
 import io.aion.services.yaml.WrongYaml;
 import io.aion.services.yaml.YamlNodes;
@@ -77,7 +78,7 @@ public record OfflineFile(SplitFile split, SortedSet<String> nodes, SortedSet<St
 
     /** Those of the file's devices that a node or a group names, else one that it could name. */
     private static List<String> members(String node, Set<String> devices) {
-        List<String> listed = Placement.isGroup(node)
+        List<String> listed = Device.isGroup(node)
                 ? devices.stream()
                         .filter(Placement.group(node).asMatchPredicate())
                         .toList()

@@ -1,7 +1,7 @@
 package io.aion.services.split;
 
 import io.aion.services.Faults;
-import io.aion.services.shape.ShapeReader;
+import io.aion.services.yaml.NodeFacts;
 import io.aion.services.yaml.YamlNodes;
 import java.util.Set;
 import org.yaml.snakeyaml.nodes.Node;
@@ -37,14 +37,14 @@ final class OriginalWorkerCheck {
         String hint = "update that worker, or change targetNode";
         YamlNodes.entries(service).forEach((key, value) -> {
             if (key.equals("readyMade")) {
-                faults.error(ShapeReader.at(value), runs + "has no ready-made microservices", hint);
+                faults.error(NodeFacts.at(value), runs + "has no ready-made microservices", hint);
             } else if (!KNOWN.contains(key)) {
-                faults.warning(ShapeReader.at(value), runs + "ignores '" + key + "'", hint);
+                faults.warning(NodeFacts.at(value), runs + "ignores '" + key + "'", hint);
             }
         });
         YamlNodes.mapScalars(service, scalar -> {
             if (scalar.getValue().contains("${secret:")) {
-                faults.error(ShapeReader.at(scalar), runs + "has no secrets", hint);
+                faults.error(NodeFacts.at(scalar), runs + "has no secrets", hint);
             }
             return scalar;
         });

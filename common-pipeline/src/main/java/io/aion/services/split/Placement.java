@@ -1,11 +1,13 @@
 package io.aion.services.split;
 
+import static io.aion.services.Device.isGroup;
+
 import io.aion.services.At;
 import io.aion.services.Faults;
 import io.aion.services.Spelling;
 import io.aion.services.shape.ScalarReader;
-import io.aion.services.shape.ShapeReader;
 import io.aion.services.shape.TextRules;
+import io.aion.services.yaml.NodeFacts;
 import io.aion.services.yaml.YamlNodes;
 import java.util.Arrays;
 import java.util.Collection;
@@ -56,10 +58,6 @@ public final class Placement {
         devices.values().forEach(used::addAll);
     }
 
-    public static boolean isGroup(String target) {
-        return target.contains("*");
-    }
-
     /** Whether any microservice runs elsewhere than on the master. */
     boolean splits() {
         return devices.values().stream().anyMatch(its -> !its.contains(MASTER));
@@ -102,7 +100,7 @@ public final class Placement {
     void check(Set<String> joined, Faults faults) {
         services.forEach((name, service) -> YamlNodes.find(service, TARGET_NODE)
                 .filter(_ -> !target(service).isEmpty())
-                .ifPresent(node -> check(target(service), devicesOf(name), ShapeReader.at(node), joined, faults)));
+                .ifPresent(node -> check(target(service), devicesOf(name), NodeFacts.at(node), joined, faults)));
     }
 
     private void check(String target, List<String> its, At at, Set<String> joined, Faults faults) {

@@ -1,5 +1,6 @@
 package io.aion.services.split;
 
+import io.aion.services.DevicePart;
 import io.aion.services.Fault;
 import io.aion.services.Microservice;
 import io.aion.services.Ordered;

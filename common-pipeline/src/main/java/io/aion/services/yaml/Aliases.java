@@ -1,6 +1,5 @@
 package io.aion.services.yaml;
 
-import io.aion.services.shape.ShapeReader;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -47,13 +46,13 @@ final class Aliases {
         }
         if (!open.add(node)) {
             throw new WrongYaml(
-                    ShapeReader.at(node),
+                    NodeFacts.at(node),
                     "this value contains an alias for itself",
                     "write the value out, or check the indentation");
         }
         if (depth > MAX_DEPTH) {
             throw new WrongYaml(
-                    ShapeReader.at(node),
+                    NodeFacts.at(node),
                     "aliases are nested deeper than " + MAX_DEPTH + " levels",
                     "write the value out");
         }
@@ -77,7 +76,7 @@ final class Aliases {
         }
         if (values > MAX_VALUES) {
             throw new WrongYaml(
-                    ShapeReader.at(node),
+                    NodeFacts.at(node),
                     "with its aliases resolved, this has more than " + MAX_VALUES + " values",
                     "use fewer aliases");
         }

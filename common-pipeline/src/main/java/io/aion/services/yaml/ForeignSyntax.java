@@ -1,6 +1,5 @@
 package io.aion.services.yaml;
 
-import io.aion.services.shape.TextRules;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -59,7 +58,7 @@ public record ForeignSyntax(int index, String what, String remedy, String mended
         String remedy =
                 meant.isEmpty() ? "remove it" : meant.isBlank() ? "write a plain space" : "write '" + meant + "'";
         return Optional.of(
-                new ForeignSyntax(first, "the character " + TextRules.shown(character), remedy, mended.toString()));
+                new ForeignSyntax(first, "the character " + Lookalikes.shown(character), remedy, mended.toString()));
     }
 
     private static ForeignSyntax comment(String text, Matcher sign) {

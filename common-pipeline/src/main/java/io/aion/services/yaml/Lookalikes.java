@@ -90,4 +90,23 @@ public final class Lookalikes {
         String name = Character.getName(character);
         return name == null ? "unnamed" : name.toLowerCase(Locale.ROOT).replace("fullwidth", "full-width");
     }
+
+    /** A character that can be told apart from others by its looks, or its number and name. */
+    public static String shown(int codePoint) {
+        if (codePoint == ' ') {
+            return "space";
+        }
+        boolean visible = codePoint > ' '
+                && Character.isDefined(codePoint)
+                && !Character.isISOControl(codePoint)
+                && !Character.isSpaceChar(codePoint)
+                && Character.getType(codePoint) != Character.FORMAT
+                && Character.getType(codePoint) != Character.NON_SPACING_MARK;
+        String shown = visible
+                ? "'" + Character.toString(codePoint) + "'"
+                : String.format(java.util.Locale.ROOT, "U+%04X", codePoint);
+        boolean named = !Character.isISOControl(codePoint)
+                && (!visible || meant(codePoint).isPresent());
+        return named ? shown + " (" + name(codePoint) + ")" : shown;
+    }
 }

@@ -2,7 +2,6 @@ package io.aion.services.yaml;
 
 import io.aion.services.At;
 import io.aion.services.Faults;
-import io.aion.services.shape.ShapeReader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +31,7 @@ public final class MappingEntries {
         for (NodeTuple tuple : mapping.getValue()) {
             At at = LimitedParser.at(tuple.getKeyNode().getStartMark());
             if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
-                faults.error(at, "a key must be a text, not " + ShapeReader.kind(tuple.getKeyNode()));
+                faults.error(at, "a key must be a text, not " + NodeFacts.kind(tuple.getKeyNode()));
             } else if (key.getTag().equals(Tag.MERGE)) {
                 merges.add(tuple.getValueNode());
             } else {
@@ -66,7 +65,7 @@ public final class MappingEntries {
         switch (node) {
             case MappingNode mapping -> of(mapping).forEach(entry -> own.putIfAbsent(entry.key(), entry));
             case SequenceNode several -> several.getValue().forEach(each -> merge(each, own));
-            default -> faults.error(at, "'<<' needs a mapping, but has " + ShapeReader.kind(node));
+            default -> faults.error(at, "'<<' needs a mapping, but has " + NodeFacts.kind(node));
         }
     }
 }

@@ -2,7 +2,6 @@ package io.aion.services.yaml;
 
 import io.aion.services.At;
 import io.aion.services.Faults;
-import io.aion.services.shape.ShapeReader;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -39,7 +38,7 @@ import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
  * Makes changed copies of YAML nodes. A copy keeps the place of its original, so a fault in it names a line of the user's file.
- * A node of an unexpected kind counts as empty: {@link ShapeReader} reports it.
+ * A node of an unexpected kind counts as empty: {@code ShapeReader} reports it.
  */
 public final class YamlNodes {
 
@@ -88,7 +87,7 @@ public final class YamlNodes {
                     .map(NodeTuple::getValueNode)
                     .findFirst());
         }
-        return found.filter(value -> !ShapeReader.nothing(value));
+        return found.filter(value -> !NodeFacts.nothing(value));
     }
 
     /** The text at this path of keys; empty if there is none. */
@@ -102,7 +101,7 @@ public final class YamlNodes {
 
     /** A mapping with this value under the key. A key that is there keeps its position. */
     public static Node with(Node mapping, String key, Node value) {
-        if (!(mapping instanceof MappingNode) && !ShapeReader.nothing(mapping)) {
+        if (!(mapping instanceof MappingNode) && !NodeFacts.nothing(mapping)) {
             return mapping;
         }
         Map<String, NodeTuple> all = new LinkedHashMap<>();

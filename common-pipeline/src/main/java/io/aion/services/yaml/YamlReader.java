@@ -2,8 +2,6 @@ package io.aion.services.yaml;
 
 import io.aion.services.At;
 import io.aion.services.Ordered;
-import io.aion.services.shape.Shape;
-import io.aion.services.shape.ShapeReader;
 import java.util.Map;
 import java.util.Optional;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -56,17 +54,8 @@ public final class YamlReader {
         }
     }
 
-    /** As {@link #read(byte[])}, and names the line whose indentation does not fit these keys. */
-    public static Optional<YamlDocument> read(byte[] content, Shape.Group keys) {
-        try {
-            return read(content);
-        } catch (WrongYaml e) {
-            throw e.hint().contains("indentation") ? IndentationRepair.explain(e, YamlText.decode(content), keys) : e;
-        }
-    }
-
     /** Reads a text without looking for the cause of an error. */
-    static Optional<YamlDocument> parse(String text) {
+    public static Optional<YamlDocument> parse(String text) {
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(YamlText.MAX_BYTES);
         options.setMaxAliasesForCollections(LimitedParser.MAX_ALIASES);
@@ -81,7 +70,7 @@ public final class YamlReader {
             while (composer.checkNode()) {
                 At second = LimitedParser.at(parser.peekEvent().getStartMark());
                 // A line '---' at the end closes the file for many, and begins an empty document for YAML.
-                if (!ShapeReader.nothing(composer.getNode())) {
+                if (!NodeFacts.nothing(composer.getNode())) {
                     throw new WrongYaml(
                             second,
                             "a second document begins here, but a file may have only one",

@@ -1,7 +1,6 @@
 package io.aion.services.yaml;
 
 import io.aion.services.At;
-import io.aion.services.shape.TextRules;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CoderResult;
@@ -56,7 +55,7 @@ public final class YamlText {
             if (!StreamReader.isPrintable(c)) {
                 String remedy = c == 0 ? "save the file as UTF-8: a part of it may be UTF-16" : "remove it";
                 throw new WrongYaml(
-                        after(text, i), "the character " + TextRules.shown(c) + " is not allowed in YAML", remedy);
+                        after(text, i), "the character " + Lookalikes.shown(c) + " is not allowed in YAML", remedy);
             }
         }
         return text;

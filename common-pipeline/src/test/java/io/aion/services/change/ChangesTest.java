@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.services.Parsed;
 import io.aion.services.ServicesFile;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;

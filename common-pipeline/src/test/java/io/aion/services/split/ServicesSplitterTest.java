@@ -3,11 +3,12 @@ package io.aion.services.split;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.services.Device;
+import io.aion.services.DevicePart;
 import io.aion.services.Fault;
 import io.aion.services.Microservice.Next;
 import io.aion.services.Parsed;
 import io.aion.services.ServicesFile;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import io.aion.services.split.Worker.MasterAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

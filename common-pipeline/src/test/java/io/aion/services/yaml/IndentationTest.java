@@ -6,7 +6,7 @@ import io.aion.services.Fault;
 import io.aion.services.Parsed;
 import io.aion.services.SampleFiles;
 import io.aion.services.SampleFiles.Sample;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

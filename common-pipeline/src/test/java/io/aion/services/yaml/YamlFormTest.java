@@ -6,6 +6,7 @@ import io.aion.services.Fault;
 import io.aion.services.shape.Key;
 import io.aion.services.shape.Shape.Bool;
 import io.aion.services.shape.Shape.Group;
+import io.aion.services.shape.YamlForm;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -5,6 +5,7 @@ import static io.aion.services.shape.Values.text;
 import static io.aion.services.shape.Values.whole;
 
 import io.aion.services.Faults;
+import io.aion.services.TextRule;
 import io.aion.services.shape.Item.Fields;
 import io.aion.services.shape.Key;
 import io.aion.services.shape.Shape;
@@ -13,7 +14,6 @@ import io.aion.services.shape.Shape.Group;
 import io.aion.services.shape.Shape.ListOf;
 import io.aion.services.shape.Shape.Text;
 import io.aion.services.shape.Shape.Whole;
-import io.aion.services.shape.TextRule;
 import io.aion.services.shape.Values;
 import io.aion.services.yaml.TextEncoding;
 import java.nio.charset.StandardCharsets;

@@ -7,7 +7,7 @@ import com.rabbitmq.client.Connection;
 import com.sun.net.httpserver.HttpServer;
 import io.aion.messaging.BrokerAddress;
 import io.aion.services.ServicesFile;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import io.aion.spring.AionHome;
 import io.aion.spring.ApiToken;
 import io.aion.spring.OwnFile;

@@ -8,7 +8,7 @@ import com.rabbitmq.client.GetResponse;
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.receiving.Delivery;
 import io.aion.services.ServicesFile;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import io.aion.spring.erase.LogCalls.Item;
 import io.aion.spring.erase.LogCalls.Ref;
 import io.aion.testing.OnRabbitMq;

@@ -3,7 +3,7 @@ package io.aion.sweeper.erase;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.services.ServicesFile;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import io.aion.spring.AionHome;
 import io.aion.spring.ApiToken;
 import io.aion.spring.OwnFile;

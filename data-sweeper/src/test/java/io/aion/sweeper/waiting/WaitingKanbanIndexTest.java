@@ -3,7 +3,7 @@ package io.aion.sweeper.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.services.ServicesFile;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import io.aion.testing.Seeds;
 import io.aion.topology.Names;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.aion.sweeper.waiting;
 
 import io.aion.services.ServicesFile;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import io.aion.topology.Names;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

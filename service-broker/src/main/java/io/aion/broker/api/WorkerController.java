@@ -6,7 +6,7 @@ import io.aion.broker.desired.TextVersion;
 import io.aion.broker.fleet.OriginalWorkers;
 import io.aion.broker.fleet.WorkerStatus;
 import io.aion.broker.fleet.Workers;
-import io.aion.services.split.DevicePart;
+import io.aion.services.DevicePart;
 import io.aion.spring.AionHome;
 import io.aion.spring.SecretFiles;
 import io.aion.spring.WorkerReport.Assignment;

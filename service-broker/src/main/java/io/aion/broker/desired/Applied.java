@@ -1,10 +1,10 @@
 package io.aion.broker.desired;
 
+import io.aion.services.DevicePart;
 import io.aion.services.Fault;
 import io.aion.services.ServicesFile;
 import io.aion.services.change.Change;
 import io.aion.services.change.Changes;
-import io.aion.services.split.DevicePart;
 import io.aion.services.split.SplitFile;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.aion.broker.desired;
 
+import io.aion.services.DevicePart;
 import io.aion.services.Fault;
 import io.aion.services.ServicesFile;
-import io.aion.services.split.DevicePart;
 import io.aion.services.split.SplitFile;
 import io.aion.services.split.Worker;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.aion.broker.desired;
 
+import io.aion.services.DevicePart;
 import io.aion.services.Fault;
 import io.aion.services.Fault.Severity;
 import io.aion.services.ServicesFile;
-import io.aion.services.split.DevicePart;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;

@@ -1,10 +1,10 @@
 package io.aion.broker.desired;
 
+import io.aion.services.DevicePart;
 import io.aion.services.Fault;
 import io.aion.services.Fault.Severity;
 import io.aion.services.ProgramPins;
-import io.aion.services.ServicesParser;
-import io.aion.services.split.DevicePart;
+import io.aion.services.parser.ServicesParser;
 import io.aion.services.split.LostWorkersCheck;
 import io.aion.services.split.ServicesSplitter;
 import io.aion.services.split.SplitFile;

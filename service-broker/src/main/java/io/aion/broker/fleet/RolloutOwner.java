@@ -21,7 +21,7 @@ import io.aion.broker.fleet.rollout.RolloutWords;
 import io.aion.broker.fleet.rollout.StepVerdict;
 import io.aion.broker.fleet.rollout.TrialVerdict;
 import io.aion.broker.fleet.rollout.TrialVerdict.Outcome;
-import io.aion.services.split.DevicePart;
+import io.aion.services.DevicePart;
 import io.aion.services.split.SplitFile;
 import io.aion.spring.Problem;
 import io.aion.spring.WorkerReport;

@@ -4,7 +4,7 @@ import io.aion.broker.desired.DesiredFile;
 import io.aion.broker.desired.Revision;
 import io.aion.broker.desired.TextVersion;
 import io.aion.broker.fleet.PartLedger.GivenPart;
-import io.aion.services.split.DevicePart;
+import io.aion.services.DevicePart;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.aion.broker.fleet;
 
+import io.aion.services.DevicePart;
 import io.aion.services.Fault;
-import io.aion.services.split.DevicePart;
 import io.aion.services.split.Worker;
 import io.aion.spring.WorkerHealth;
 import io.aion.spring.WorkerReport;

@@ -6,7 +6,7 @@ import io.aion.broker.fleet.PartLedger.GivenPart;
 import io.aion.broker.fleet.WorkerStatus.Decision;
 import io.aion.broker.fleet.rollout.Rollout;
 import io.aion.broker.fleet.rollout.RolloutView;
-import io.aion.services.split.DevicePart;
+import io.aion.services.DevicePart;
 import io.aion.services.split.Worker;
 import io.aion.spring.Problem;
 import io.aion.spring.WorkerHealth;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aion.services.Microservice;
 import io.aion.services.Parsed;
 import io.aion.services.ServicesFile;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -14,7 +14,7 @@ import io.aion.messaging.BrokerAddress;
 import io.aion.services.Microservice;
 import io.aion.services.Parsed;
 import io.aion.services.ServicesFile;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import io.aion.testing.Management;
 import io.aion.testing.TestVirtualHost;
 import java.net.URI;

@@ -10,7 +10,7 @@ import io.aion.broker.runtime.LocalRuntime;
 import io.aion.broker.runtime.LocalRuntimeSettings;
 import io.aion.services.Parsed;
 import io.aion.services.ServicesFile;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

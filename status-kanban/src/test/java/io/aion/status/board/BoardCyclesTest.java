@@ -3,7 +3,7 @@ package io.aion.status.board;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import io.aion.status.cycle.CycleState;
 import io.aion.status.cycle.CycleState.CauseCount;
 import io.aion.status.cycle.CycleState.Delays;

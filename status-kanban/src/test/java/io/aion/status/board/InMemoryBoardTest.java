@@ -3,7 +3,7 @@ package io.aion.status.board;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;

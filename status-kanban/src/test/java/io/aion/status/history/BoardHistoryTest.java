@@ -2,7 +2,7 @@ package io.aion.status.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import io.aion.status.board.Board;
 import io.aion.status.board.Depths;
 import io.aion.status.board.Finished;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 import io.aion.log.LogReaderFactory;
 import io.aion.messaging.BrokerAddress;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import io.aion.status.board.Board;
 import io.aion.status.board.Finished;
 import io.aion.status.gateway.Wires;

@@ -13,7 +13,7 @@ import io.aion.messaging.Progress;
 import io.aion.messaging.message.Receipt;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.services.ServicesFile;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import io.aion.status.board.Board;
 import io.aion.status.board.BoardState;
 import io.aion.status.gateway.Wires;

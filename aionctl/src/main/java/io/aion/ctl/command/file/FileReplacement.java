@@ -5,7 +5,7 @@ import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.StandardInput;
-import io.aion.ctl.command.fleet.PartDelivery;
+import io.aion.ctl.command.rollout.PartDelivery;
 import picocli.CommandLine.Option;
 
 /** Replaces AION's services.yml, for {@code apply} and {@code rollback}. */

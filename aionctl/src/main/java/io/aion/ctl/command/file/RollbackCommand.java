@@ -8,7 +8,7 @@ import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.CommandAliases;
 import io.aion.ctl.command.OutputOption;
-import io.aion.ctl.command.fleet.RolloutStatusCommand;
+import io.aion.ctl.command.rollout.RolloutStatusCommand;
 import io.aion.ctl.json.Json;
 import java.util.List;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import io.aion.routes.InstanceRoutes;
 import io.aion.services.Cycle;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -5,6 +5,7 @@ import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.command.rollout.PartDelivery;
 import io.aion.ctl.output.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

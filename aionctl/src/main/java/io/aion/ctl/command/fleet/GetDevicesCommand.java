@@ -6,6 +6,7 @@ import io.aion.ctl.api.ApiService;
 import io.aion.ctl.api.HttpAnswer;
 import io.aion.ctl.command.NamedEntries;
 import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.command.rollout.PartDelivery;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Ages;
 import io.aion.ctl.output.HealthText;

@@ -6,8 +6,8 @@ import io.aion.ctl.trial.engine.Wiring;
 import io.aion.services.At;
 import io.aion.services.Faults;
 import io.aion.services.Microservice;
-import io.aion.services.shape.ShapeReader;
 import io.aion.services.yaml.MappingEntries.Entry;
+import io.aion.services.yaml.NodeFacts;
 import io.aion.services.yaml.WrongYaml;
 import io.aion.services.yaml.YamlReader;
 import java.nio.file.Files;
@@ -160,7 +160,7 @@ public final class TestFile {
     private String service(@Nullable Node node) {
         String name = nodes.text(node);
         if (node != null) {
-            known(name, ShapeReader.at(node), wiring.services().keySet());
+            known(name, NodeFacts.at(node), wiring.services().keySet());
         }
         return name;
     }

@@ -3,9 +3,9 @@ package io.aion.ctl.trial.cases;
 import io.aion.ctl.json.PlainValues;
 import io.aion.services.Faults;
 import io.aion.services.Spelling;
-import io.aion.services.shape.ShapeReader;
 import io.aion.services.yaml.MappingEntries;
 import io.aion.services.yaml.MappingEntries.Entry;
+import io.aion.services.yaml.NodeFacts;
 import io.aion.services.yaml.Scalars;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -32,7 +32,7 @@ record TestNodes(Faults faults) {
     private static final Pattern DECIMAL = Pattern.compile(WHOLE + "(\\.[0-9]+)?([eE][-+]?[0-9]{1,2})?");
 
     void error(Node node, String message, String hint) {
-        faults.error(ShapeReader.at(node), message, hint);
+        faults.error(NodeFacts.at(node), message, hint);
     }
 
     /** The entries of a mapping with names of the user's choice. */
@@ -122,8 +122,8 @@ record TestNodes(Faults faults) {
     }
 
     private void wrong(@Nullable Node node, String message) {
-        if (node != null && !ShapeReader.nothing(node)) {
-            error(node, message + ", not " + ShapeReader.kind(node), "");
+        if (node != null && !NodeFacts.nothing(node)) {
+            error(node, message + ", not " + NodeFacts.kind(node), "");
         }
     }
 }

@@ -4,7 +4,7 @@ import io.aion.broker.instances.InstanceId;
 import io.aion.broker.runtime.Variables;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
-import io.aion.services.ServicesParser;
+import io.aion.services.parser.ServicesParser;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;

@@ -1,6 +1,5 @@
 package io.aion.broker.api.data;
 
-import io.aion.broker.ServiceBrokerProperties;
 import io.aion.spring.AionHome;
 import io.aion.spring.ApiToken;
 import io.aion.spring.DataLinks;
@@ -31,8 +30,8 @@ public final class DataController {
     private final DataFolder folder;
     private final DataLinks links;
 
-    public DataController(AionHome home, ApiToken token, ServiceBrokerProperties properties, Clock clock) {
-        boolean pods = properties.runtime() == ServiceBrokerProperties.Runtime.KUBERNETES;
+    /** @param pods whether microservices run as pods, which may be on other nodes */
+    public DataController(AionHome home, ApiToken token, boolean pods, Clock clock) {
         this.folder = new DataFolder(
                 home.data(),
                 pods ? "the file is gone, or it is on another node than the service broker" : "the file is gone");

@@ -1,11 +1,11 @@
 package io.aion.broker.fleet.programs;
 
+import io.aion.services.DevicePart;
 import io.aion.services.Fault;
 import io.aion.services.Fault.Severity;
 import io.aion.services.Microservice;
 import io.aion.services.ProgramFolders;
 import io.aion.services.ProgramPins;
-import io.aion.services.split.DevicePart;
 import io.aion.services.split.SplitFile;
 import io.aion.spring.programs.ProgramManifest;
 import io.aion.spring.programs.ProgramStore;

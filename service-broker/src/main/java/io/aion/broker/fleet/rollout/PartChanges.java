@@ -1,7 +1,7 @@
 package io.aion.broker.fleet.rollout;
 
 import io.aion.broker.desired.TextVersion;
-import io.aion.services.split.DevicePart;
+import io.aion.services.DevicePart;
 import io.aion.services.split.Worker;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.aion.broker.fleet.rollout;
 import io.aion.broker.desired.TextVersion;
 import io.aion.broker.fleet.rollout.Rollout.State;
 import io.aion.broker.fleet.rollout.RolloutState.Release;
-import io.aion.services.split.DevicePart;
+import io.aion.services.DevicePart;
 import io.aion.services.split.Worker;
 import java.time.Instant;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.aion.broker.api.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.broker.ServiceBrokerProperties;
 import io.aion.spring.AionHome;
 import io.aion.spring.ApiToken;
 import io.aion.spring.CommonConfiguration;
@@ -29,8 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
 /** The call over HTTP, on files and links that this test makes. */
@@ -51,9 +50,13 @@ class DataControllerTest {
 
     @SpringBootConfiguration(proxyBeanMethods = false)
     @EnableAutoConfiguration
-    @EnableConfigurationProperties(ServiceBrokerProperties.class)
-    @Import({CommonConfiguration.class, DataController.class})
-    static class Alone {}
+    @Import(CommonConfiguration.class)
+    static class Alone {
+        @Bean
+        DataController controller(AionHome home, ApiToken token, Clock clock) {
+            return new DataController(home, token, false, clock);
+        }
+    }
 
     @BeforeAll
     static void start() throws IOException {

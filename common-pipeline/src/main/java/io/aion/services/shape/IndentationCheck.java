@@ -1,15 +1,14 @@
-package io.aion.services.yaml;
+package io.aion.services.shape;
 
 import static io.aion.services.shape.ShapeMatch.key;
 
 import io.aion.services.At;
 import io.aion.services.Faults;
-import io.aion.services.shape.Shape;
 import io.aion.services.shape.Shape.Group;
 import io.aion.services.shape.Shape.ListOf;
 import io.aion.services.shape.Shape.MapOf;
-import io.aion.services.shape.ShapeMatch;
-import io.aion.services.shape.ShapeReader;
+import io.aion.services.yaml.NodeFacts;
+import io.aion.services.yaml.YamlDocument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -87,7 +86,7 @@ public final class IndentationCheck {
                     continue;
                 }
                 if (isTooFarIn(entry, here, outer, i == 0, rest)) {
-                    if (ShapeReader.nothing(entry.getValueNode())) {
+                    if (NodeFacts.nothing(entry.getValueNode())) {
                         // Only the line with the key has moved: what follows is its value.
                         rest.clear();
                     }
@@ -219,10 +218,10 @@ public final class IndentationCheck {
     }
 
     private static boolean isSingleValue(NodeTuple entry) {
-        return entry.getValueNode() instanceof ScalarNode && !ShapeReader.nothing(entry.getValueNode());
+        return entry.getValueNode() instanceof ScalarNode && !NodeFacts.nothing(entry.getValueNode());
     }
 
     private static At at(NodeTuple entry) {
-        return ShapeReader.at(entry.getKeyNode());
+        return NodeFacts.at(entry.getKeyNode());
     }
 }

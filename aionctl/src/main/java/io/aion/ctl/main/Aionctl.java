@@ -1,6 +1,7 @@
-package io.aion.ctl;
+package io.aion.ctl.main;
 
-import io.aion.ctl.command.Commands;
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
 import io.aion.ctl.output.Terminal;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;

@@ -1,4 +1,4 @@
-package io.aion.ctl.command;
+package io.aion.ctl.main;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,11 +1,12 @@
-package io.aion.services.yaml;
+package io.aion.services.shape;
 
 import io.aion.services.At;
 import io.aion.services.Fault;
 import io.aion.services.Faults;
 import io.aion.services.shape.Item.Fields;
 import io.aion.services.shape.Shape.Group;
-import io.aion.services.shape.ShapeReader;
+import io.aion.services.yaml.WrongYaml;
+import io.aion.services.yaml.YamlDocument;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +45,7 @@ public final class YamlForm {
         Faults faults = new Faults(fileName);
         Optional<Fields> fields = Optional.empty();
         try {
-            Optional<YamlDocument> document = YamlReader.read(content, keys);
+            Optional<YamlDocument> document = IndentationRepair.read(content, keys);
             boolean misplaced = document.isPresent() && IndentationCheck.report(document.get(), keys, faults);
             fields = document.isEmpty()
                     ? Optional.of(new Fields(Map.of(), Set.of(), At.START))

@@ -1,4 +1,4 @@
-package io.aion.ctl.command;
+package io.aion.ctl.main;
 
 import static java.util.Map.entry;
 

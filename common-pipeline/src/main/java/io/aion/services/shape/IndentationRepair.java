@@ -1,9 +1,12 @@
-package io.aion.services.yaml;
+package io.aion.services.shape;
 
 import io.aion.services.At;
 import io.aion.services.Faults;
 import io.aion.services.shape.Shape.Group;
-import io.aion.services.shape.ShapeReader;
+import io.aion.services.yaml.WrongYaml;
+import io.aion.services.yaml.YamlDocument;
+import io.aion.services.yaml.YamlReader;
+import io.aion.services.yaml.YamlText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -17,7 +20,7 @@ import java.util.regex.Pattern;
  * Finds the line whose indentation causes a syntax error. The parser stops at the first line that contradicts an earlier one,
  * which is often the correct one of the two. So this class moves each suspect, and names the move that leaves no error.
  */
-final class IndentationRepair {
+public final class IndentationRepair {
 
     /** Characters that are parsed for all tries together: enough for each suspect in a file of 20 KB. */
     private static final int BUDGET = 2_000_000;
@@ -34,6 +37,15 @@ final class IndentationRepair {
     private IndentationRepair(String text, Group keys) {
         this.lines = YamlText.lines(text);
         this.keys = keys;
+    }
+
+    /** As {@link YamlReader#read(byte[])}, and names the line whose indentation does not fit these keys. */
+    public static Optional<YamlDocument> read(byte[] content, Shape.Group keys) {
+        try {
+            return YamlReader.read(content);
+        } catch (WrongYaml e) {
+            throw e.hint().contains("indentation") ? explain(e, YamlText.decode(content), keys) : e;
+        }
     }
 
     /** The error to report: the given one, unless a single move explains it. */

@@ -1,4 +1,4 @@
-package io.aion.ctl.command.fleet;
+package io.aion.ctl.command.rollout;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;

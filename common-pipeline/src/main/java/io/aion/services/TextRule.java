@@ -1,4 +1,4 @@
-package io.aion.services.shape;
+package io.aion.services;
 
 import java.util.function.Function;
 import java.util.regex.Pattern;

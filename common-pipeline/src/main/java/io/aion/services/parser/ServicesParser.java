@@ -1,5 +1,11 @@
-package io.aion.services;
+package io.aion.services.parser;
 
+import io.aion.services.At;
+import io.aion.services.DevicePart;
+import io.aion.services.Faults;
+import io.aion.services.Parsed;
+import io.aion.services.ProgramPins;
+import io.aion.services.ServicesFile;
 import io.aion.services.check.CycleCheck;
 import io.aion.services.check.EdgeChecks;
 import io.aion.services.check.EnvChecks;
@@ -17,10 +23,9 @@ import io.aion.services.check.ServicesDraft;
 import io.aion.services.check.UserPageChecks;
 import io.aion.services.keys.ModelBuilder;
 import io.aion.services.keys.ServicesKeys;
+import io.aion.services.shape.IndentationCheck;
 import io.aion.services.shape.Item.Fields;
 import io.aion.services.shape.ShapeReader;
-import io.aion.services.split.DevicePart;
-import io.aion.services.yaml.IndentationCheck;
 import io.aion.services.yaml.TextEncoding;
 import io.aion.services.yaml.WrongYaml;
 import io.aion.services.yaml.YamlDocument;

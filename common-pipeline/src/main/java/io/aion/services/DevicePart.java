@@ -1,7 +1,5 @@
-package io.aion.services.split;
+package io.aion.services;
 
-import io.aion.services.Fault;
-import io.aion.services.ServicesFile;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +19,7 @@ public record DevicePart(String text, ServicesFile file, List<Fault> errors) {
         errors = List.copyOf(errors);
     }
 
-    static String header(String master) {
+    public static String header(String master) {
         return HEADER + master + "\n# Change services.yml there. The master replaces what is changed here.\n";
     }
 

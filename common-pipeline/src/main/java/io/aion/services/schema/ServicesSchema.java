@@ -1,5 +1,7 @@
-package io.aion.services.keys;
+package io.aion.services.schema;
 
+import io.aion.services.TextRule;
+import io.aion.services.keys.ServicesKeys;
 import io.aion.services.shape.Key;
 import io.aion.services.shape.Shape;
 import io.aion.services.shape.Shape.Bool;
@@ -9,7 +11,6 @@ import io.aion.services.shape.Shape.ListOf;
 import io.aion.services.shape.Shape.MapOf;
 import io.aion.services.shape.Shape.Text;
 import io.aion.services.shape.Shape.Whole;
-import io.aion.services.shape.TextRule;
 import io.aion.services.split.DeviceValues;
 import io.aion.services.yaml.Scalars;
 import java.io.StringWriter;

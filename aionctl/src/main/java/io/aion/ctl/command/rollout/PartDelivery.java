@@ -1,4 +1,4 @@
-package io.aion.ctl.command.fleet;
+package io.aion.ctl.command.rollout;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
@@ -54,7 +54,7 @@ public final class PartDelivery {
     }
 
     /** How a worker of {@code GET /api/workers} stands, for a person. */
-    static String outcome(Json worker) {
+    public static String outcome(Json worker) {
         String state = worker.at("state").text();
         String why = worker.at("why").text();
         String words = switch (state) {

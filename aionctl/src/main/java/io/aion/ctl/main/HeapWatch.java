@@ -1,4 +1,4 @@
-package io.aion.ctl;
+package io.aion.ctl.main;
 
 import java.time.Duration;
 

@@ -1,4 +1,4 @@
-package io.aion.services.keys;
+package io.aion.services.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
