@@ -192,7 +192,7 @@
       <resource>
         <!-- Pages of the user get it as /aion/page.js. It needs no build, so an AION without npm has it too. -->
         <directory>${project.basedir}/../clients/web/src</directory>
-        <targetPath>io/aion/avis/userpages</targetPath>
+        <targetPath>io/aion/avis/userpages/server</targetPath>
         <includes><include>page.js</include></includes>
       </resource>
     </resources>

@@ -5,6 +5,7 @@ import io.aion.avis.page.PageFiles;
 import io.aion.avis.picks.KanbanLocation;
 import io.aion.avis.series.SeriesStore;
 import io.aion.avis.signin.PageSignIn;
+import io.aion.avis.userpages.pipeline.PageSurroundings;
 import io.aion.messaging.BrokerAddress;
 import io.aion.spring.AionHome;
 import io.aion.spring.AionProperties;

@@ -1,0 +1,70 @@
+package io.aion.avis.userpages.followed;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The newest value of a field that {@code show} names.
+ *
+ * @param json as text, because a browser would round a long whole number
+ * @param at the kanban's own time, in milliseconds since the epoch
+ * @param pause milliseconds since the value before it; 0 for the first
+ */
+public record FieldValue(String json, long at, long pause) {
+
+    private static final int MAX_LENGTH = 1_000;
+    private static final long FRESH_AT_LEAST = 5_000;
+    private static final long FRESH_AT_MOST = 60_000;
+
+    /** What a kanban has in a field, which may be null. */
+    record Found(@Nullable Object value) {
+
+        /** For a curve, on which true is 1. */
+        Optional<Double> number() {
+            return switch (value) {
+                case Number number -> Optional.of(number.doubleValue());
+                case Boolean bool -> Optional.of(bool ? 1.0 : 0.0);
+                case null, default -> Optional.empty();
+            };
+        }
+    }
+
+    static FieldValue of(Found found, long at, @Nullable FieldValue before) {
+        String json = JsonMapper.shared().writeValueAsString(found.value());
+        if (json.length() > MAX_LENGTH) {
+            String text = found.value() instanceof String plain ? plain : json;
+            json = JsonMapper.shared()
+                    .writeValueAsString(text.substring(0, Math.min(text.length(), MAX_LENGTH / 2)) + "…");
+        }
+        return new FieldValue(json, at, before == null ? 0 : Math.max(0, at - before.at));
+    }
+
+    /** Empty if the path leads nowhere. A key may have dots itself, as in {@code DB1.speed}. */
+    static Optional<Found> find(@Nullable Object within, String path) {
+        for (int end = path.length(); end > 0; end = path.lastIndexOf('.', end - 1)) {
+            Optional<Found> step = step(within, path.substring(0, end));
+            if (step.isPresent()) {
+                return end == path.length() ? step : find(step.get().value(), path.substring(end + 1));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Found> step(@Nullable Object within, String key) {
+        if (within instanceof Map<?, ?> map && map.containsKey(key)) {
+            return Optional.of(new Found(map.get(key)));
+        }
+        if (within instanceof List<?> list && key.matches("[0-9]{1,9}") && Integer.parseInt(key) < list.size()) {
+            return Optional.of(new Found(list.get(Integer.parseInt(key))));
+        }
+        return Optional.empty();
+    }
+
+    /** A value is old when two that should have followed it are missing, and after a minute in any case. */
+    public boolean isOld(long now) {
+        return Math.abs(now - at) > Math.clamp(3 * pause, FRESH_AT_LEAST, FRESH_AT_MOST);
+    }
+}

@@ -1,0 +1,118 @@
+package io.aion.avis.userpages.followed;
+
+import io.aion.kanban.BadKanban;
+import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanCodec;
+import io.aion.kanban.KanbanLimits;
+import io.aion.kanban.Trail;
+import io.aion.log.LogEntry;
+import io.aion.messaging.message.Receipt;
+import io.aion.messaging.message.TrailHeaders;
+import io.aion.spring.DataLinks;
+import io.aion.topology.FinishedKey;
+import io.aion.topology.Names;
+import java.time.Clock;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * What an entry of the log says about one finished kanban, or about one that was handled without an output.
+ *
+ * @param entry with the body; null where there was no output
+ */
+public record LoggedKanban(
+        Trail trail,
+        String service,
+        FinishedKey key,
+        @Nullable LogEntry entry) {
+
+    /** A kanban may name 10,000 files, and each link has a proof. */
+    private static final int MAX_FILES = 100;
+    /** A UUIDv7, which begins with its time. */
+    private static final Pattern FIRST_ID =
+            Pattern.compile("\\p{XDigit}{8}-\\p{XDigit}{4}-7\\p{XDigit}{3}-\\p{XDigit}{4}-\\p{XDigit}{12}");
+
+    /** Service and key come from exchange and routing key, which RabbitMQ has checked. Empty for entries of other kinds. */
+    public static List<LoggedKanban> of(LogEntry entry, Clock clock) {
+        Optional<FinishedKey> key = FinishedKey.read(entry.routingKey());
+        if (!entry.exchange().startsWith(Names.AFTER_PREFIX) || key.isEmpty() || Names.isProgress(entry.routingKey())) {
+            return List.of();
+        }
+        String service = Names.unescape(entry.exchange().substring(Names.AFTER_PREFIX.length()));
+        if (!Names.isReceipt(entry.routingKey())) {
+            return List.of(new LoggedKanban(TrailHeaders.read(entry.properties(), clock), service, key.get(), entry));
+        }
+        try {
+            return Receipt.read(entry.properties(), entry.body()).stream()
+                    .map(trail -> new LoggedKanban(trail, service, key.get(), null))
+                    .toList();
+        } catch (BadKanban e) {
+            return List.of();
+        }
+    }
+
+    public int bytes() {
+        return entry == null ? 0 : entry.body().length;
+    }
+
+    /** Empty without an output, and for a body that can't be read. */
+    public Optional<Kanban> content() {
+        try {
+            return Optional.ofNullable(entry)
+                    .map(one -> KanbanCodec.decode(one.properties().getContentType(), one.body(), KanbanLimits.STANDARD)
+                            .kanban());
+        } catch (BadKanban e) {
+            return Optional.empty();
+        }
+    }
+
+    /** In milliseconds since the epoch. */
+    public long finished(Clock clock) {
+        return trail.sent() == 0 ? clock.millis() : trail.sent() / 1_000;
+    }
+
+    /** When its flow began, or when a machine measured what it reports from its history. In milliseconds since the epoch. */
+    long ownTime(Kanban content, Clock clock) {
+        if (content.metadata().get("machine") instanceof Map<?, ?> machine
+                && Boolean.TRUE.equals(machine.get("history"))
+                && machine.get("time") instanceof String time) {
+            try {
+                return Instant.parse(time).toEpochMilli();
+            } catch (DateTimeException | ArithmeticException e) {
+                // It is a field of the user's own.
+            }
+        }
+        return FIRST_ID.matcher(trail.flow()).matches()
+                ? UUID.fromString(trail.flow()).getMostSignificantBits() >>> 16
+                : finished(clock);
+    }
+
+    /** As a page gets it. */
+    public ShownKanban shown(Kanban kanban, DataLinks links, Clock clock) {
+        ObjectNode json = JsonMapper.shared()
+                .createObjectNode()
+                .put("id", trail.id())
+                .put("flow", trail.flow())
+                .put("service", service)
+                .put("number", key.number())
+                .put("connectionKey", key.connectionKey().isEmpty() ? Kanban.DEFAULT_KEY : key.connectionKey())
+                .putPOJO("metadata", kanban.metadata());
+        ArrayNode files = json.putArray("files");
+        String folder = kanban.dataPath().isEmpty() ? service + "_" + key.number() : kanban.dataPath();
+        kanban.fileList().stream()
+                .limit(MAX_FILES)
+                .forEach(file -> files.addObject()
+                        .put("name", file.substring(file.lastIndexOf('/') + 1))
+                        .put("url", ShownKanban.url(links, file.startsWith("/") ? file : folder + "/" + file)));
+        return new ShownKanban(service, JsonMapper.shared().writeValueAsString(json), finished(clock));
+    }
+}

@@ -1,0 +1,61 @@
+package io.aion.avis.userpages.followed;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.ToIntFunction;
+
+/** The newest items, up to a number and a size, each with a position that grows by one. Not thread-safe. */
+public final class RecentItems<T> {
+
+    private final int maxItems;
+    private final long maxBytes;
+    private final ToIntFunction<T> size;
+    private final Deque<T> items = new ArrayDeque<>();
+    private long bytes;
+    private long position;
+
+    /** @param position before the first item */
+    public RecentItems(int maxItems, long maxBytes, ToIntFunction<T> size, long position) {
+        this.maxItems = maxItems;
+        this.maxBytes = maxBytes;
+        this.size = size;
+        this.position = position;
+    }
+
+    /**
+     * What came after a position.
+     *
+     * @param position of the last item
+     * @param gap whether items between the two positions are gone
+     */
+    public record Since<T>(List<T> items, long position, boolean gap) {}
+
+    public void add(T item) {
+        items.addLast(item);
+        position++;
+        bytes += size.applyAsInt(item);
+        while (items.size() > maxItems || bytes > maxBytes) {
+            bytes -= size.applyAsInt(items.removeFirst());
+        }
+    }
+
+    /** Forgets all items, so that each reader finds a gap. */
+    public void interrupt() {
+        items.clear();
+        bytes = 0;
+        position++;
+    }
+
+    public long position() {
+        return position;
+    }
+
+    public Since<T> since(long last) {
+        long behind = position - last;
+        boolean gap = behind < 0 || behind > items.size();
+        List<T> newer =
+                items.reversed().stream().limit(gap ? items.size() : behind).toList();
+        return new Since<>(newer.reversed(), position, gap);
+    }
+}

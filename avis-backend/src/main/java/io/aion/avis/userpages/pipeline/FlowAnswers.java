@@ -1,0 +1,63 @@
+package io.aion.avis.userpages.pipeline;
+
+import io.aion.avis.userpages.followed.LoggedKanban;
+import io.aion.avis.userpages.followed.ShownKanban;
+import io.aion.routes.InstanceRoutes;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The flows whose end one page waits for, and the newest answers. The oldest of each are forgotten first. Not thread-safe. */
+public final class FlowAnswers {
+
+    private static final int MAX_FLOWS = 1_000;
+    private static final int MAX_BYTES = 2 << 20;
+
+    private final Function<LoggedKanban, Optional<ShownKanban>> show;
+    private final LinkedHashMap<String, AskedFlow> open = new LinkedHashMap<>();
+    private final LinkedHashMap<String, Answer> ended = new LinkedHashMap<>();
+    private long bytes;
+
+    FlowAnswers(Function<LoggedKanban, Optional<ShownKanban>> show) {
+        this.show = show;
+    }
+
+    /** @param kanban empty if the flow has ended without one */
+    public record Answer(Optional<ShownKanban> kanban) {
+
+        int bytes() {
+            return kanban.map(shown -> shown.json().length()).orElse(0);
+        }
+    }
+
+    public void expect(AskedFlow flow) {
+        open.put(flow.id(), flow);
+        if (open.size() > MAX_FLOWS) {
+            open.pollFirstEntry();
+        }
+    }
+
+    /** Returns whether this kanban has ended one of the flows. */
+    boolean see(LoggedKanban kanban, InstanceRoutes routes) {
+        AskedFlow flow = open.get(kanban.trail().flow());
+        if (flow == null) {
+            return false;
+        }
+        AskedFlow.Outcome outcome = flow.see(kanban, routes);
+        if (outcome == AskedFlow.Outcome.GOES_ON) {
+            return false;
+        }
+        Answer answer = new Answer(outcome == AskedFlow.Outcome.ANSWER ? show.apply(kanban) : Optional.empty());
+        open.remove(flow.id());
+        ended.put(flow.id(), answer);
+        bytes += answer.bytes();
+        while (ended.size() > MAX_FLOWS || bytes > MAX_BYTES) {
+            bytes -= ended.pollFirstEntry().getValue().bytes();
+        }
+        return true;
+    }
+
+    public Optional<Answer> answer(String flow) {
+        return Optional.ofNullable(ended.get(flow));
+    }
+}

@@ -1,0 +1,37 @@
+package io.aion.avis.userpages.pipeline;
+
+import io.aion.avis.logs.output.BrokerLocation;
+import io.aion.avis.page.PageFiles;
+import io.aion.avis.picks.KanbanLocation;
+import io.aion.avis.signin.PageSignIn;
+import io.aion.messaging.BrokerAddress;
+import io.aion.spring.AionHome;
+import io.aion.spring.ApiToken;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+
+/**
+ * What pages need of the rest of AION.
+ *
+ * @param servicesDir {@code AION_SERVICES_DIR}, which holds the folders of the pages
+ * @param allowedHosts {@code aion.api.allowed-hosts}
+ * @param built the files of avis-frontend, which has the screen
+ */
+public record PageSurroundings(
+        AionHome home,
+        Path servicesDir,
+        List<String> allowedHosts,
+        ApiToken token,
+        BrokerAddress rabbitMq,
+        KanbanLocation statusKanban,
+        BrokerLocation serviceBroker,
+        PageSignIn signIn,
+        PageFiles built,
+        Clock clock) {
+
+    /** For what pages keep across restarts. */
+    public Path folder() {
+        return home.root().resolve("avis").resolve("pages");
+    }
+}

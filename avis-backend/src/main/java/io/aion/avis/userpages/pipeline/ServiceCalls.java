@@ -1,0 +1,150 @@
+package io.aion.avis.userpages.pipeline;
+
+import io.aion.avis.signin.Refusal;
+import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanCodec;
+import io.aion.spring.Problem;
+import io.aion.spring.ServiceAnswer;
+import io.aion.spring.ServiceRequest;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.http.HttpStatus;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+
+/** Calls status-kanban and the service broker for pages. Each failure is an {@link ErrorResponseException} for the browser. */
+public final class ServiceCalls {
+
+    /** Of a topic's list. A page gets the whole list after each change. */
+    public static final int MAX_TOPIC_BYTES = 1 << 20;
+
+    /** status-kanban gives a send up after 9.5 s, and says why. */
+    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(12);
+
+    /** Events come at least every 10 s. */
+    private static final Duration SILENCE = Duration.ofSeconds(30);
+
+    private static final byte[] NO_BODY = {};
+
+    private final PageSurroundings surroundings;
+
+    ServiceCalls(PageSurroundings surroundings) {
+        this.surroundings = surroundings;
+    }
+
+    /** Returns the id of the kanban, which is that of its flow, when RabbitMQ has it. */
+    public String send(String service, int number, Kanban kanban) throws InterruptedException {
+        return json("POST", "/api/services/" + service + "/" + number + "/kanban", KanbanCodec.toJson(kanban))
+                .path("flow")
+                .asString();
+    }
+
+    /** The static kanban of a topic as a page gets them, oldest first: {@code [{id, metadata}]}. */
+    public ArrayNode entries(String topic) throws InterruptedException {
+        ArrayNode entries = JsonMapper.shared().createArrayNode();
+        for (JsonNode entry : json("GET", "/api/static/" + topic + "?limit=1000", NO_BODY)) {
+            entries.addObject()
+                    .put("id", entry.path("id").asString())
+                    .set("metadata", entry.path("kanban").path("metadata"));
+        }
+        return entries;
+    }
+
+    /** Returns the id of the new static kanban. */
+    public String keep(String topic, Kanban kanban) throws InterruptedException {
+        return json("POST", "/api/static/" + topic, KanbanCodec.toJson(kanban))
+                .path("id")
+                .asString();
+    }
+
+    public void delete(String topic, String id) throws InterruptedException {
+        json("DELETE", "/api/static/" + topic + "/" + id, NO_BODY);
+    }
+
+    /** A stream on which something comes whenever the topic gets a static kanban. */
+    ServiceAnswer events(String topic) throws InterruptedException {
+        return call(surroundings.statusKanban().address(), "GET", "/api/static/" + topic + "/events", NO_BODY);
+    }
+
+    /** A file by the query of its link, or the part of it that the headers ask for. The answer may be a refusal. */
+    public ServiceAnswer file(String method, String query, Map<String, String> headers) throws InterruptedException {
+        return send(surroundings.serviceBroker().address(), method, "/api/data?" + query, headers, NO_BODY);
+    }
+
+    /** The raised alarms of all rules. */
+    public JsonNode alarms() throws InterruptedException {
+        return list(surroundings.statusKanban().address(), "/api/board/alarms");
+    }
+
+    /** All microservices with their instances. */
+    public JsonNode services() throws InterruptedException {
+        return list(surroundings.serviceBroker().address(), "/api/services");
+    }
+
+    /** The kanban of a flow that were given up. */
+    public JsonNode dead(String flow) throws InterruptedException {
+        return list(surroundings.serviceBroker().address(), "/api/dead?flow=" + flow);
+    }
+
+    private JsonNode list(Optional<URI> service, String path) throws InterruptedException {
+        try (ServiceAnswer answer = call(service, "GET", path, NO_BODY)) {
+            return answer.json(JsonNode.class);
+        } catch (IOException e) {
+            throw Problem.unavailable("a service of AION broke off its answer");
+        }
+    }
+
+    private JsonNode json(String method, String path, byte[] body) throws InterruptedException {
+        return read(call(surroundings.statusKanban().address(), method, path, body));
+    }
+
+    private ServiceAnswer call(Optional<URI> service, String method, String path, byte[] body)
+            throws InterruptedException {
+        ServiceAnswer answer = send(service, method, path, Map.of("Content-Type", "application/json"), body);
+        if (answer.isRefusal()) {
+            throw Refusal.of(
+                    HttpStatus.valueOf(answer.status()),
+                    read(answer).path("detail").asString("AION's log says why"));
+        }
+        return answer;
+    }
+
+    private ServiceAnswer send(
+            Optional<URI> service, String method, String path, Map<String, String> headers, byte[] body)
+            throws InterruptedException {
+        URI address = service.orElseThrow(() -> Problem.unavailable("AION is starting"));
+        try {
+            ServiceRequest request = new ServiceRequest(method, address + path, ANSWER_WITHIN)
+                    .silence(SILENCE)
+                    .token(surroundings.token())
+                    .body(body);
+            headers.forEach(request::header);
+            return request.send();
+        } catch (IllegalArgumentException e) {
+            throw Problem.badRequest("the address of the call has characters that no address has");
+        } catch (IOException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            throw Problem.unavailable("a service of AION does not answer at " + address);
+        }
+    }
+
+    private static JsonNode read(ServiceAnswer answer) {
+        try (answer) {
+            byte[] bytes = answer.body().readNBytes(MAX_TOPIC_BYTES + 1);
+            if (bytes.length > MAX_TOPIC_BYTES) {
+                throw Refusal.of(
+                        HttpStatus.CONTENT_TOO_LARGE, "the topic holds more than 1 MiB, the most that a page can read");
+            }
+            return JsonMapper.shared().readTree(bytes);
+        } catch (IOException | JacksonException e) {
+            throw Problem.unavailable("a service of AION broke off its answer");
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.aion.avis.userpages.sending;
+
+import io.aion.avis.signin.Refusal;
+import io.aion.json.JsonErrors;
+import io.aion.kanban.BadKanban;
+import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanCodec;
+import io.aion.services.UserPage;
+import io.aion.spring.Problem;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.ErrorResponseException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Reads the JSON that a page sends. A page gives only metadata, so it can't name files or devices. */
+public final class PageMetadata {
+
+    /** Forms are far smaller. Larger things go into files. */
+    static final int MAX_BYTES = 64 << 10;
+
+    static final String SENDER = "aionPage";
+
+    private PageMetadata() {}
+
+    public static JsonNode parse(InputStream body) throws IOException {
+        return parse(body.readNBytes(MAX_BYTES + 1));
+    }
+
+    public static JsonNode parse(byte[] json) {
+        if (json.length > MAX_BYTES) {
+            throw Refusal.of(HttpStatus.CONTENT_TOO_LARGE, "metadata from a page may have 64 KiB; send more as a file");
+        }
+        try {
+            return JsonMapper.shared().readTree(json);
+        } catch (JacksonException e) {
+            throw Problem.badRequest("this is not JSON: " + JsonErrors.describe(e));
+        }
+    }
+
+    /** Says who has sent it, in place of whatever the page wrote there. */
+    public static void sign(ObjectNode metadata, UserPage page, String user) {
+        metadata.putObject(SENDER).put("name", page.name()).put("user", user);
+    }
+
+    public static Kanban kanban(JsonNode metadata) {
+        if (!metadata.isObject()) {
+            throw Problem.badRequest("the metadata must be an object, such as {\"name\": \"Kim\"}");
+        }
+        // "aion-payloads" would make a microservice read and delete the payloads of others.
+        if (metadata.propertyNames().stream().anyMatch(name -> name.startsWith("aion-"))) {
+            throw Problem.badRequest(
+                    "names that begin with 'aion-' are AION's; a page may not have them in its metadata");
+        }
+        try {
+            return KanbanCodec.fromJson(JsonMapper.shared().writeValueAsBytes(Map.of("metadata", metadata)));
+        } catch (BadKanban e) {
+            throw Problem.badRequest(e.reason());
+        }
+    }
+
+    /** The refusal of something that the page's entry in services.yml does not name. */
+    public static ErrorResponseException notListed(UserPage page, String key, String name) {
+        return Refusal.of(
+                HttpStatus.FORBIDDEN,
+                "'" + name + "' is not in '" + key + "' of the page " + page.name() + " in services.yml");
+    }
+}

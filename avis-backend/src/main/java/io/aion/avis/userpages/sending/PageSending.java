@@ -1,0 +1,196 @@
+package io.aion.avis.userpages.sending;
+
+import io.aion.avis.signin.Refusal;
+import io.aion.avis.userpages.pipeline.AskedFlow;
+import io.aion.avis.userpages.pipeline.PipelineAccess;
+import io.aion.kanban.Kanban;
+import io.aion.services.UserPage;
+import io.aion.spring.Problem;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpStatus;
+import org.springframework.util.FileSystemUtils;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Sends the kanban of one page. The body of a request is one line of JSON, {@code {metadata, files: [{name, size}]}}, and then the
+ * content of the files. So files go straight to their place, without a copy in memory or in a temporary folder.
+ */
+public final class PageSending {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PageSending.class);
+    private static final int AT_ONCE = 16;
+    private static final int WAIT_SECONDS = 5;
+    private static final int MAX_FILES = 100;
+    /** In characters, so that any name fits into 255 bytes. */
+    private static final int MAX_NAME = 60;
+    /** RabbitMQ stops all senders below 1 GB. */
+    private static final long KEEP_FREE = 1_500_000_000L;
+
+    private final UserPage page;
+    private final Path data;
+    private final PipelineAccess pipeline;
+    private final Semaphore turns = new Semaphore(AT_ONCE, true);
+
+    public PageSending(UserPage page, Path data, PipelineAccess pipeline) {
+        this.page = page;
+        this.data = data;
+        this.pipeline = pipeline;
+    }
+
+    /** Returns the flow when RabbitMQ has the kanban. With the parameter {@code ask}, the feed then looks for the flow's answer. */
+    public Map<String, String> send(String service, String user, HttpServletRequest request)
+            throws IOException, InterruptedException {
+        if (!page.sends().contains(service)) {
+            throw PageMetadata.notListed(page, "sends", service);
+        }
+        int number = number(service, Objects.requireNonNullElse(request.getParameter("number"), "1"));
+        long length = request.getContentLengthLong();
+        if (length < 0) {
+            throw Refusal.of(HttpStatus.LENGTH_REQUIRED, "the request needs the length of its body in Content-Length");
+        }
+        if (length > page.maxSize()) {
+            throw Refusal.of(
+                    HttpStatus.CONTENT_TOO_LARGE,
+                    "the kanban has " + length + " bytes; 'maxSize' of the page " + page.name() + " allows "
+                            + page.maxSize());
+        }
+        @Nullable String from = request.getParameter("ask");
+        if (from != null) {
+            if (!from.isEmpty() && pipeline.feed().file().microservice(from).isEmpty()) {
+                throw Problem.badRequest("'from' must name a microservice of services.yml");
+            }
+            if (!pipeline.feed().awaitReading()) {
+                throw Problem.unavailable("RabbitMQ does not answer; nothing was sent");
+            }
+        }
+        if (!turns.tryAcquire(WAIT_SECONDS, TimeUnit.SECONDS)) {
+            throw Refusal.of(HttpStatus.TOO_MANY_REQUESTS, AT_ONCE + " kanban of this page are on their way already");
+        }
+        try {
+            String flow = send(service, number, user, new BufferedInputStream(request.getInputStream()), length);
+            if (from != null) {
+                pipeline.feed().expect(page, new AskedFlow(flow, service, number, from));
+            }
+            return Map.of("flow", flow);
+        } finally {
+            turns.release();
+        }
+    }
+
+    private int number(String service, String text) {
+        int scale = pipeline.feed()
+                .file()
+                .microservice(service)
+                .map(known -> known.scale())
+                .orElse(0);
+        int number = text.matches("[0-9]{1,3}") ? Integer.parseInt(text) : 0;
+        if (number < 1 || number > scale) {
+            throw Problem.badRequest("'" + service + "' has the numbers 1 to " + scale);
+        }
+        return number;
+    }
+
+    private String send(String service, int number, String user, InputStream body, long length)
+            throws IOException, InterruptedException {
+        JsonNode head = PageMetadata.parse(firstLine(body));
+        if (head.path("metadata") instanceof ObjectNode metadata) {
+            PageMetadata.sign(metadata, page, user);
+        }
+        Kanban kanban = PageMetadata.kanban(head.path("metadata"));
+        JsonNode files = head.path("files");
+        if (files.isEmpty()) {
+            return pipeline.calls().send(service, number, kanban);
+        }
+        if (files.size() > MAX_FILES) {
+            throw Refusal.of(HttpStatus.CONTENT_TOO_LARGE, "a kanban from a page may have " + MAX_FILES + " files");
+        }
+        // The data-sweeper deletes old files in "received" when the disk is full.
+        Path folder = data.resolve(service + "_" + number, "received", "page-" + UUID.randomUUID());
+        boolean keep = false;
+        try {
+            Kanban withFiles = kanban.withFiles(folder.toString(), store(files, body, folder, length));
+            // After a failure from here on, RabbitMQ may have the kanban all the same.
+            keep = true;
+            return pipeline.calls().send(service, number, withFiles);
+        } finally {
+            if (!keep) {
+                FileSystemUtils.deleteRecursively(folder);
+            }
+        }
+    }
+
+    private static byte[] firstLine(InputStream body) throws IOException {
+        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        for (int next = body.read();
+                next >= 0 && next != '\n' && line.size() <= PageMetadata.MAX_BYTES;
+                next = body.read()) {
+            line.write(next);
+        }
+        return line.toByteArray();
+    }
+
+    private List<String> store(JsonNode files, InputStream body, Path folder, long length) {
+        List<String> paths = new ArrayList<>();
+        try {
+            Files.createDirectories(folder);
+            if (Files.getFileStore(folder).getUsableSpace() - length < KEEP_FREE) {
+                throw Problem.unavailable("the disk has less than 1.5 GB free, so pages may not send files");
+            }
+            for (JsonNode file : files) {
+                Path path = place(folder, file.path("name").asString(""));
+                long size = file.path("size").asLong(-1);
+                try (FileChannel out =
+                        FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                    if (size < 0 || out.transferFrom(Channels.newChannel(body), 0, size) < size) {
+                        throw Problem.badRequest("the body does not have the bytes that 'size' of a file says");
+                    }
+                    out.force(true);
+                }
+                paths.add(path.toString());
+            }
+            return paths;
+        } catch (IOException e) {
+            LOG.warn("files of the page {} were not stored: {}", page.name(), e.toString());
+            throw Problem.unavailable("the files were not stored; AION's log says why");
+        }
+    }
+
+    /** The name comes from a stranger. It keeps its end, which tells the type, and is never hidden, a path or an option. */
+    private static Path place(Path folder, String given) {
+        String name = given.substring(Math.max(0, given.length() - MAX_NAME))
+                .replaceAll("[^\\p{L}\\p{M}\\p{N} ._()+-]", "_")
+                .replaceFirst("^[.-]|^$", "_");
+        Path path;
+        try {
+            path = folder.resolve(name);
+        } catch (InvalidPathException e) {
+            // The locale of this process has only ASCII.
+            return place(folder, name.replaceAll("\\P{ASCII}", "_"));
+        }
+        for (int n = 2; Files.exists(path); n++) {
+            path = folder.resolve(n + "-" + name);
+        }
+        return path;
+    }
+}

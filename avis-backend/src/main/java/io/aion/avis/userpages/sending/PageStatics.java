@@ -1,0 +1,110 @@
+package io.aion.avis.userpages.sending;
+
+import io.aion.avis.signin.Refusal;
+import io.aion.avis.userpages.pipeline.PipelineAccess;
+import io.aion.avis.userpages.pipeline.ServiceCalls;
+import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanCodec;
+import io.aion.services.UserPage;
+import io.aion.spring.Problem;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.springframework.http.HttpStatus;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Reads and writes static kanban for one page, one call at a time. */
+public final class PageStatics {
+
+    private static final Pattern ID = Pattern.compile("[0-9]{1,18}-[0-9]{1,18}");
+    private static final int WAIT_SECONDS = 5;
+    /** The id and the empty fields of a kanban, which status-kanban lists with the metadata. */
+    private static final int ENTRY_BYTES = 256;
+
+    private final UserPage page;
+    private final PipelineAccess pipeline;
+    private final Semaphore turn = new Semaphore(1, true);
+
+    public PageStatics(UserPage page, PipelineAccess pipeline) {
+        this.page = page;
+        this.pipeline = pipeline;
+    }
+
+    public ArrayNode read(String topic) throws InterruptedException {
+        if (!page.mayRead(topic)) {
+            throw PageMetadata.notListed(page, "reads", topic);
+        }
+        awaitTurn();
+        try {
+            return pipeline.calls().entries(topic);
+        } finally {
+            turn.release();
+        }
+    }
+
+    /**
+     * Adds a static kanban, and returns its id.
+     *
+     * @param replace whether it then deletes those that were there
+     */
+    public Map<String, String> write(String topic, String user, InputStream body, boolean replace)
+            throws IOException, InterruptedException {
+        checkWrites(topic);
+        JsonNode metadata = PageMetadata.parse(body);
+        // Only where the page has the field: other pages read the topic, and need not learn the names of users.
+        if (metadata instanceof ObjectNode fields && fields.has(PageMetadata.SENDER)) {
+            PageMetadata.sign(fields, page, user);
+        }
+        Kanban kanban = PageMetadata.kanban(metadata);
+        awaitTurn();
+        try {
+            ArrayNode before = pipeline.calls().entries(topic);
+            // All topics share one limit, and a page must not use up the part of the microservices.
+            long bytes = JsonMapper.shared().writeValueAsBytes(before).length
+                    + (long) before.size() * ENTRY_BYTES
+                    + KanbanCodec.toJson(kanban).length;
+            if (!replace && bytes + ENTRY_BYTES > ServiceCalls.MAX_TOPIC_BYTES) {
+                throw Refusal.of(
+                        HttpStatus.CONTENT_TOO_LARGE,
+                        "a page may fill a topic up to 1 MiB; delete what nobody needs from '" + topic + "'");
+            }
+            String id = pipeline.calls().keep(topic, kanban);
+            if (replace) {
+                for (JsonNode old : before) {
+                    pipeline.calls().delete(topic, old.path("id").asString());
+                }
+            }
+            return Map.of("id", id);
+        } finally {
+            turn.release();
+            pipeline.topics().changed(topic);
+        }
+    }
+
+    public void delete(String topic, String id) throws InterruptedException {
+        checkWrites(topic);
+        if (!ID.matcher(id).matches()) {
+            throw Problem.badRequest("this is not the id of a static kanban (<milliseconds>-<sequence>)");
+        }
+        pipeline.calls().delete(topic, id);
+        pipeline.topics().changed(topic);
+    }
+
+    private void checkWrites(String topic) {
+        if (!page.writes().contains(topic)) {
+            throw PageMetadata.notListed(page, "writes", topic);
+        }
+    }
+
+    private void awaitTurn() throws InterruptedException {
+        if (!turn.tryAcquire(WAIT_SECONDS, TimeUnit.SECONDS)) {
+            throw Refusal.of(HttpStatus.TOO_MANY_REQUESTS, "too many calls of this page wait for static kanban");
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package io.aion.avis.userpages.server;
+
+import io.aion.avis.signin.Refusal;
+import io.aion.spring.ApiGuard;
+import io.aion.spring.Problem;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.FileSystemResource;
+import org.springframework.core.io.Resource;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.MediaTypeFactory;
+import org.springframework.web.servlet.resource.ResourceHttpRequestHandler;
+
+/** Serves the files of a page. Spring's handler does media types, dates and ranges. */
+final class PageFolder extends ResourceHttpRequestHandler {
+
+    private static final String FILE = PageFolder.class.getName();
+    /** Those that the tables of Spring and Tomcat lack, or have in an outdated form. */
+    private static final Map<String, String> TYPES = Map.of(
+            "webmanifest", "application/manifest+json",
+            "map", "application/json",
+            "cjs", "text/javascript",
+            "vtt", "text/vtt",
+            "glb", "model/gltf-binary",
+            "gltf", "model/gltf+json");
+
+    private final Path folder;
+
+    PageFolder(Path folder) {
+        this.folder = folder;
+        // Dates have whole seconds in HTTP, and a file may change twice in one.
+        setUseLastModified(false);
+        setEtagGenerator(resource -> {
+            try {
+                return resource.lastModified() + "-" + resource.contentLength();
+            } catch (IOException e) {
+                return "gone";
+            }
+        });
+        try {
+            afterPropertiesSet();
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** @param path decoded, and begins with a slash */
+    void serve(String path, HttpServletRequest request, HttpServletResponse response)
+            throws IOException, ServletException {
+        if (!ApiGuard.isReading(request)) {
+            throw Refusal.of(HttpStatus.METHOD_NOT_ALLOWED, "the files of a page can only be read");
+        }
+        Path file = find(path.endsWith("/") ? path + "index.html" : path)
+                .or(() -> isRoute(path, request) ? find("/index.html") : Optional.empty())
+                .orElseThrow(() -> Problem.notFound("the folder of this page has no such file"));
+        if (Files.isDirectory(file)) {
+            // Relative links of its index.html need the slash. The address is relative, so that it can't name another
+            // host.
+            String uri = request.getRequestURI();
+            String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();
+            response.sendRedirect("./" + uri.substring(uri.lastIndexOf('/') + 1) + "/" + query);
+            return;
+        }
+        request.setAttribute(FILE, file);
+        handleRequest(request, response);
+    }
+
+    @Override
+    protected Resource getResource(HttpServletRequest request) {
+        return new FileSystemResource((Path) request.getAttribute(FILE));
+    }
+
+    @Override
+    protected @Nullable MediaType getMediaType(HttpServletRequest request, Resource resource) {
+        String name = String.valueOf(resource.getFilename()).toLowerCase(Locale.ROOT);
+        String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
+        return type == null
+                ? Objects.requireNonNullElse(super.getMediaType(request, resource), MediaType.APPLICATION_OCTET_STREAM)
+                : MediaType.valueOf(type);
+    }
+
+    /** Whether a browser opens an address that the page's own router may know. A missing script or picture stays a 404. */
+    private static boolean isRoute(String path, HttpServletRequest request) {
+        return String.valueOf(request.getHeader("Accept")).contains(MediaType.TEXT_HTML_VALUE)
+                && !path.contains("/.")
+                && MediaTypeFactory.getMediaType(path).isEmpty();
+    }
+
+    /** Nothing hidden, such as {@code .env} and {@code .git}, and no link that leads out of the folder. */
+    private Optional<Path> find(String path) {
+        try {
+            Path file = folder.resolve(path.substring(1));
+            return Optional.of(file)
+                    .filter(_ -> !path.contains("/."))
+                    .filter(_ -> Files.isReadable(file) && (Files.isRegularFile(file) || Files.isDirectory(file)))
+                    .filter(_ -> isInside(file));
+        } catch (InvalidPathException e) {
+            return Optional.empty();
+        }
+    }
+
+    private boolean isInside(Path file) {
+        try {
+            return file.toRealPath().startsWith(folder.toRealPath());
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,261 @@
+package io.aion.avis.userpages.server;
+
+import io.aion.avis.signin.Refusal;
+import io.aion.avis.userpages.followed.JsonText;
+import io.aion.avis.userpages.pipeline.PageSurroundings;
+import io.aion.avis.userpages.pipeline.PipelineAccess;
+import io.aion.avis.userpages.sending.PageMetadata;
+import io.aion.avis.userpages.sending.PageSending;
+import io.aion.avis.userpages.sending.PageStatics;
+import io.aion.avis.userpages.show.PageShow;
+import io.aion.services.UserPage;
+import io.aion.spring.ApiGuard;
+import io.aion.spring.Problem;
+import io.aion.spring.ServiceAnswer;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.ErrorResponseException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Answers the requests of one page: checks who asks, and hands each request to the class that does the work. */
+@SuppressWarnings("serial") // never serialized
+public final class PageServlet extends HttpServlet {
+
+    /** Open tabs of one page. Each costs about 100 KB. */
+    static final int MAX_BROWSERS = 100;
+
+    /** Among the files of avis-frontend. */
+    public static final String SCREEN = "/screen.html";
+
+    private static final Logger LOG = LoggerFactory.getLogger(PageServlet.class);
+    private static final String OWN = "/aion/";
+    private static final Pattern SCREEN_PATH = Pattern.compile("/|/mark\\.svg|/assets/.*");
+    private static final String BEARER = "Bearer ";
+    /** Names that no stranger can point at this device by DNS: addresses, and names of the local network. */
+    private static final Pattern LOCAL_NAME =
+            Pattern.compile("(?i)[^.]+|[0-9.]+|\\[.*]|.*\\.(local|localhost|internal|home\\.arpa)");
+
+    private static final List<String> FILE_HEADERS = List.of(
+            "Content-Type",
+            "Content-Length",
+            "Content-Disposition",
+            "Content-Range",
+            "Accept-Ranges",
+            "Content-Security-Policy");
+
+    private final UserPage page;
+    private final PageSurroundings surroundings;
+    private final PipelineAccess pipeline;
+    private final PageFolder folder;
+    private final PageSending sending;
+    private final PageStatics statics;
+    private final PageShow show;
+    private final Supplier<String> version;
+    private final SignInForm form;
+    private final CallRate rate;
+    private final Semaphore browsers = new Semaphore(MAX_BROWSERS);
+
+    public PageServlet(UserPage page, PageSurroundings surroundings, PipelineAccess pipeline) {
+        this.page = page;
+        this.surroundings = surroundings;
+        this.pipeline = pipeline;
+        folder = new PageFolder(surroundings.servicesDir().resolve(page.folder()));
+        sending = new PageSending(page, surroundings.home().data(), pipeline);
+        statics = new PageStatics(page, pipeline);
+        show = new PageShow(page, pipeline, surroundings.clock());
+        version = page.folder().isEmpty()
+                ? () -> surroundings.built().version(SCREEN)
+                : new PageVersion(surroundings.servicesDir().resolve(page.folder()))::current;
+        form = new SignInForm(page, surroundings.signIn());
+        rate = new CallRate(page.maxRate(), System::nanoTime);
+    }
+
+    @Override
+    public void init() {
+        folder.setServletContext(getServletContext());
+    }
+
+    @Override
+    protected void service(HttpServletRequest request, HttpServletResponse response)
+            throws IOException, ServletException {
+        response.setHeader("X-Content-Type-Options", "nosniff");
+        response.setHeader("Cross-Origin-Resource-Policy", "same-origin");
+        response.setHeader("Content-Security-Policy", "frame-ancestors 'self'");
+        response.setHeader("Cache-Control", "no-cache");
+        try {
+            checkHost(request.getServerName());
+            String path = Objects.requireNonNullElse(request.getPathInfo(), "/");
+            if (path.startsWith(OWN)) {
+                response.setHeader("Cache-Control", "no-store");
+                own(path.substring(OWN.length()), request, response);
+            } else if (request.getHeader("Service-Worker") != null && page.access() != UserPage.Access.OPEN) {
+                throw Refusal.of(
+                        HttpStatus.FORBIDDEN,
+                        "a page with a sign-in may have no service worker, which would see the password");
+            } else if (page.folder().isEmpty()) {
+                screen(path, request, response);
+            } else {
+                folder.serve(path, request, response);
+            }
+        } catch (ErrorResponseException e) {
+            Refusal.write(
+                    response,
+                    HttpStatus.valueOf(e.getStatusCode().value()),
+                    String.valueOf(e.getBody().getDetail()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            Refusal.write(response, HttpStatus.SERVICE_UNAVAILABLE, "AION is stopping");
+        } catch (IOException e) {
+            LOG.debug("a browser of the page {} has gone: {}", page.name(), e.toString());
+        }
+    }
+
+    private void screen(String path, HttpServletRequest request, HttpServletResponse response)
+            throws IOException, ServletException {
+        if (!ApiGuard.isReading(request)
+                || !SCREEN_PATH.matcher(path).matches()
+                || !surroundings.built().send(path.equals("/") ? SCREEN : path, request, response)) {
+            throw Problem.notFound("this screen has no such file");
+        }
+    }
+
+    /** With a certificate, the browser itself checks the name. */
+    private void checkHost(String host) {
+        if (page.certificate().isEmpty()
+                && !LOCAL_NAME.matcher(host).matches()
+                && surroundings.allowedHosts().stream().noneMatch(host::equalsIgnoreCase)) {
+            throw Refusal.of(
+                    HttpStatus.MISDIRECTED_REQUEST,
+                    "the request does not use a name of this host; if it is one, add it to aion.api.allowed-hosts");
+        }
+    }
+
+    private void own(String path, HttpServletRequest request, HttpServletResponse response)
+            throws IOException, InterruptedException, ServletException {
+        @Nullable String origin = request.getHeader("Origin");
+        // The form of the sign-in is in a sandbox, whose origin is "null".
+        if (origin != null
+                && !origin.replaceFirst("^https?://", "").equalsIgnoreCase(request.getHeader("Host"))
+                && !(path.equals("sign-in") && origin.equals("null"))) {
+            throw Refusal.of(
+                    HttpStatus.FORBIDDEN,
+                    "only the page itself may call this; a reverse proxy must pass on Host with its port");
+        }
+        int slash = path.indexOf('/') + 1;
+        String name = path.substring(slash);
+        switch (request.getMethod() + " " + (slash == 0 ? path : path.substring(0, slash))) {
+            case "GET page.js" -> ClientScript.write(response);
+            case "GET sign-in" -> form.show(response, "");
+            case "POST sign-in" -> form.submit(request, response);
+            case "POST sign-out" -> surroundings.signIn().signOut(page, session(request));
+            case "GET socket" ->
+                new PageSocket(
+                                page,
+                                surroundings,
+                                pipeline,
+                                browsers,
+                                () -> new PageUpdates(page, pipeline, show, version, surroundings.clock()))
+                        .accept(request, response);
+            case "GET file", "HEAD file" -> file(request, response);
+            case "POST send/" -> json(response, sending.send(name, writer(request), request));
+            case "GET static/" -> {
+                user(request);
+                json(response, statics.read(name));
+            }
+            case "POST static/", "PUT static/" -> {
+                json(
+                        response,
+                        statics.write(
+                                name,
+                                writer(request),
+                                request.getInputStream(),
+                                request.getMethod().equals("PUT")));
+            }
+            case "DELETE static/" -> {
+                writer(request);
+                statics.delete(name, parameter(request, "id"));
+                json(response, Map.of());
+            }
+            case "GET history/" -> {
+                user(request);
+                json(response, show.history(name, parameter(request, "field"), parameter(request, "span")));
+            }
+            case "POST show/" -> {
+                String user = writer(request);
+                json(response, show.send(name, PageMetadata.parse(request.getInputStream()), user));
+            }
+            case "POST seen" -> {
+                String user = writer(request);
+                show.seen(PageMetadata.parse(request.getInputStream()), user);
+                json(response, Map.of());
+            }
+            default -> throw Problem.notFound("all below " + OWN + " is AION's, and it has no such call");
+        }
+    }
+
+    private String user(HttpServletRequest request) {
+        return surroundings
+                .signIn()
+                .user(page, session(request))
+                .orElseThrow(() -> Refusal.of(HttpStatus.UNAUTHORIZED, "this page needs a sign-in at /aion/sign-in"));
+    }
+
+    /** The user of a call that changes something, which counts for the page's rate. */
+    private String writer(HttpServletRequest request) {
+        String user = user(request);
+        if (!rate.take()) {
+            throw Refusal.of(
+                    HttpStatus.TOO_MANY_REQUESTS,
+                    "'maxRate' of the page " + page.name() + " allows " + page.maxRate()
+                            + " sends and writes a second");
+        }
+        return user;
+    }
+
+    /** Never from a cookie: a browser would send that to every port of this host, and so to other pages. */
+    private static String session(HttpServletRequest request) {
+        String authorization = Objects.requireNonNullElse(request.getHeader("Authorization"), "");
+        return authorization.startsWith(BEARER) ? authorization.substring(BEARER.length()) : "";
+    }
+
+    /** The link carries its own proof, because a picture's request can't show a session. The service broker checks it. */
+    private void file(HttpServletRequest request, HttpServletResponse response)
+            throws IOException, InterruptedException {
+        Map<String, String> range = Stream.of("Range", "If-Range")
+                .filter(name -> request.getHeader(name) != null)
+                .collect(Collectors.toMap(name -> name, request::getHeader));
+        try (ServiceAnswer file =
+                pipeline.calls().file(request.getMethod(), String.valueOf(request.getQueryString()), range)) {
+            response.setStatus(file.status());
+            FILE_HEADERS.forEach(name -> file.header(name).ifPresent(value -> response.setHeader(name, value)));
+            file.body().transferTo(response.getOutputStream());
+        }
+    }
+
+    private static String parameter(HttpServletRequest request, String name) {
+        return Objects.requireNonNullElse(request.getParameter(name), "");
+    }
+
+    private static void json(HttpServletResponse response, Object value) throws IOException {
+        response.setContentType("application/json");
+        response.getOutputStream()
+                .write(JsonText.escapeHalves(JsonMapper.shared().writeValueAsString(value))
+                        .getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,178 @@
+package io.aion.avis.userpages.server;
+
+import io.aion.avis.userpages.pipeline.PageSurroundings;
+import io.aion.avis.userpages.pipeline.PipelineAccess;
+import io.aion.services.UserPage;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.websocket.CloseReason;
+import jakarta.websocket.DeploymentException;
+import jakarta.websocket.Endpoint;
+import jakarta.websocket.EndpointConfig;
+import jakarta.websocket.Extension;
+import jakarta.websocket.PongMessage;
+import jakarta.websocket.Session;
+import jakarta.websocket.server.ServerContainer;
+import jakarta.websocket.server.ServerEndpointConfig;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpStatus;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The WebSocket of one browser. The browser says all that it wants in each message, so a new connection needs no other state. One thread
+ * sends it what {@link PageUpdates} finds. Nothing is queued: a slow browser holds up only that thread.
+ */
+final class PageSocket extends Endpoint {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PageSocket.class);
+    /** The browser connects again after three missed ones. */
+    private static final Duration HEARTBEAT = Duration.ofSeconds(5);
+
+    private static final Duration SILENCE = Duration.ofSeconds(30);
+    private static final int MAX_MESSAGE = 32 << 10;
+    /** Codes from 4000 on are the application's. The rest is the status of HTTP that means the same. */
+    private static final int CLOSE_CODES = 4_000;
+
+    private final UserPage page;
+    private final PageSurroundings surroundings;
+    private final PipelineAccess pipeline;
+    private final Semaphore browsers;
+    private final Supplier<PageUpdates> newUpdates;
+    private final CallRate messages;
+    private volatile @Nullable JsonNode wanted;
+    private volatile long heard = System.nanoTime();
+
+    PageSocket(
+            UserPage page,
+            PageSurroundings surroundings,
+            PipelineAccess pipeline,
+            Semaphore browsers,
+            Supplier<PageUpdates> newUpdates) {
+        this.newUpdates = newUpdates;
+        this.page = page;
+        this.surroundings = surroundings;
+        this.pipeline = pipeline;
+        this.browsers = browsers;
+        // Two for each question, and some for following.
+        messages = new CallRate(2 * page.maxRate() + 100, System::nanoTime);
+    }
+
+    /** Makes the connection of this request a WebSocket. */
+    void accept(HttpServletRequest request, HttpServletResponse response) throws IOException, ServletException {
+        ServerEndpointConfig config = ServerEndpointConfig.Builder.create(PageSocket.class, "/aion/socket")
+                .configurator(new ServerEndpointConfig.Configurator() {
+                    @Override
+                    public <T> T getEndpointInstance(Class<T> type) {
+                        return type.cast(PageSocket.this);
+                    }
+
+                    /** No compression, which would be done once for each browser. */
+                    @Override
+                    public List<Extension> getNegotiatedExtensions(List<Extension> installed, List<Extension> asked) {
+                        return List.of();
+                    }
+                })
+                .build();
+        try {
+            ((ServerContainer) request.getServletContext().getAttribute(ServerContainer.class.getName()))
+                    .upgradeHttpToWebSocket(request, response, config, Map.of());
+        } catch (DeploymentException e) {
+            throw new ServletException(e);
+        }
+    }
+
+    @Override
+    public void onOpen(Session socket, EndpointConfig config) {
+        if (!browsers.tryAcquire()) {
+            close(socket, HttpStatus.TOO_MANY_REQUESTS);
+            return;
+        }
+        socket.setMaxTextMessageBufferSize(MAX_MESSAGE);
+        socket.addMessageHandler(PongMessage.class, _ -> heard = System.nanoTime());
+        socket.addMessageHandler(String.class, text -> {
+            if (messages.take()) {
+                wanted = JsonMapper.shared().readTree(text);
+                pipeline.changes().raise();
+            } else {
+                close(socket, HttpStatus.TOO_MANY_REQUESTS);
+            }
+        });
+        Thread.ofVirtual().name("page " + page.name()).start(() -> run(socket));
+    }
+
+    @Override
+    public void onClose(Session socket, CloseReason reason) {
+        pipeline.changes().raise();
+    }
+
+    @Override
+    public void onError(Session socket, Throwable error) {
+        LOG.debug("a socket of the page {} failed: {}", page.name(), error.toString());
+    }
+
+    private void run(Session socket) {
+        HttpStatus end = HttpStatus.REQUEST_TIMEOUT;
+        try (PageUpdates updates = newUpdates.get()) {
+            long seen = -1;
+            long beat = System.nanoTime() - HEARTBEAT.toNanos();
+            while (socket.isOpen() && System.nanoTime() - heard < SILENCE.toNanos()) {
+                long untilBeat = wanted == null ? HEARTBEAT.toNanos() : beat + HEARTBEAT.toNanos() - System.nanoTime();
+                seen = pipeline.changes().await(seen, Duration.ofNanos(untilBeat));
+                JsonNode now = wanted;
+                if (now == null) {
+                    continue;
+                }
+                Optional<String> user =
+                        surroundings.signIn().user(page, now.path("session").asString(""));
+                if (user.isEmpty()) {
+                    end = HttpStatus.UNAUTHORIZED;
+                    break;
+                }
+                boolean beats = System.nanoTime() - beat >= HEARTBEAT.toNanos();
+                if (beats) {
+                    beat = System.nanoTime();
+                    socket.getBasicRemote().sendPing(ByteBuffer.allocate(0));
+                }
+                if (updates.send(now, user.get(), beats, socket.getBasicRemote()::sendText)) {
+                    Thread.sleep(gather());
+                }
+            }
+        } catch (IOException | IllegalStateException | JacksonException | InterruptedException e) {
+            LOG.debug("a browser of the page {} has gone: {}", page.name(), e.toString());
+        } finally {
+            browsers.release();
+            close(socket, end);
+        }
+    }
+
+    /**
+     * The pause after followed kanban, so that a fast microservice costs one frame for several kanban. It grows with the browsers of the
+     * page, whose frames would otherwise take processor time from the pipeline.
+     */
+    private Duration gather() {
+        long open = PageServlet.MAX_BROWSERS - browsers.availablePermits();
+        return Duration.ofMillis(Math.clamp(3 * open, 40, 150));
+    }
+
+    private static void close(Session socket, HttpStatus why) {
+        try {
+            socket.close(new CloseReason(
+                    CloseReason.CloseCodes.getCloseCode(CLOSE_CODES + why.value()), why.getReasonPhrase()));
+        } catch (IOException | IllegalStateException e) {
+            LOG.debug("a socket was closed already: {}", e.toString());
+        }
+    }
+}

@@ -1,0 +1,253 @@
+package io.aion.avis.userpages.server;
+
+import io.aion.avis.userpages.followed.FollowedKanban;
+import io.aion.avis.userpages.followed.JsonText;
+import io.aion.avis.userpages.followed.PageMemory;
+import io.aion.avis.userpages.pipeline.FlowAnswers;
+import io.aion.avis.userpages.pipeline.KanbanFeed;
+import io.aion.avis.userpages.pipeline.PipelineAccess;
+import io.aion.avis.userpages.pipeline.TopicWatches;
+import io.aion.avis.userpages.sending.PageMetadata;
+import io.aion.avis.userpages.show.PageShow;
+import io.aion.services.UserPage;
+import java.io.IOException;
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Finds what one browser does not have yet.
+ *
+ * <p>The browser sends {@code {session, services, latest, topics, flows, show, position, round}}, with a new round when it wants its
+ * topics, its latest kanban and {@code show} again. It gets arrays of these messages:
+ *
+ * <ul>
+ *   <li>{@code {type: "kanban", position, gap, age, kanban}}
+ *   <li>{@code {type: "latest", age, kanban}}: the newest of a microservice, which the browser may have had
+ *   <li>{@code {type: "show", now, show}}
+ *   <li>{@code {type: "answer", flow, age, kanban}}, without the last two if the flow had no answer
+ *   <li>{@code {type: "static", topic, entries}}
+ *   <li>{@code {type: "state", position, state: {user, maxSize, problem, detail, version, missed}}} after a change, and as the heartbeat
+ * </ul>
+ *
+ * <p>A position is negative while the browser may have missed kanban, so that this outlasts the connection.
+ */
+final class PageUpdates implements AutoCloseable {
+
+    /** A frame is sent when it has this many characters. */
+    private static final int FRAME = 64 << 10;
+
+    private final UserPage page;
+    private final PipelineAccess pipeline;
+    private final KanbanFeed feed;
+    private final PageShow show;
+    private final Supplier<String> version;
+    private final Clock clock;
+    private final Map<String, TopicWatches.Listing> listed = new HashMap<>();
+    private final Set<String> answered = new HashSet<>();
+    private final StringBuilder frame = new StringBuilder();
+    private final Set<String> missed = new HashSet<>();
+    private final Set<String> withLatest = new HashSet<>();
+    private long position;
+    private long round;
+    private boolean waiting;
+    private String shown = "";
+    private String state = "";
+    private String problem = "";
+    private String detail = "";
+
+    PageUpdates(UserPage page, PipelineAccess pipeline, PageShow show, Supplier<String> version, Clock clock) {
+        this.show = show;
+        this.version = version;
+        this.page = page;
+        this.pipeline = pipeline;
+        this.clock = clock;
+        feed = pipeline.feed();
+    }
+
+    /** Sends a frame, and blocks while the browser does not read. */
+    interface Frames {
+        void send(String text) throws IOException;
+    }
+
+    /** Sends all that is new. Returns whether more kanban may gather now: it sent some, and the browser waits for no answer. */
+    boolean send(JsonNode wanted, String user, boolean heartbeat, Frames out) throws IOException, InterruptedException {
+        problem = "";
+        detail = "";
+        boolean needsLog = !page.follows().isEmpty()
+                || !page.sends().isEmpty()
+                || !page.show().isEmpty();
+        // The first browser has to wait for the reader. That is no problem to show on its screen.
+        boolean current = !needsLog || (state.isEmpty() ? feed.awaitReading() : feed.use());
+        if (!current) {
+            report("unavailable", "AION can't read the log of RabbitMQ now, or is catching up with it");
+        }
+        if (round != wanted.path("round").asLong(0)) {
+            round = wanted.path("round").asLong(0);
+            listed.clear();
+            withLatest.clear();
+            shown = "";
+        }
+        answers(names(wanted, "flows"), out);
+        topics(names(wanted, "topics"), out);
+        boolean followed = current && kanban(wanted, out);
+        if (wanted.path("show").asBoolean(false)) {
+            show(heartbeat, out);
+        }
+        String now = JsonMapper.shared()
+                .createObjectNode()
+                .put("user", user)
+                .put("maxSize", page.maxSize())
+                .put("problem", problem)
+                .put("detail", detail)
+                .put("version", version.get())
+                .put("missed", !missed.isEmpty())
+                .toString();
+        if (heartbeat || !now.equals(state)) {
+            state = now;
+            long told = position == 0 ? wanted.path("position").asLong(0) : told(position);
+            add("{\"type\":\"state\",\"position\":" + told + ",\"state\":" + state + "}", out);
+        }
+        flush(out);
+        return followed && !waiting;
+    }
+
+    private void answers(Set<String> flows, Frames out) throws IOException {
+        answered.retainAll(flows);
+        for (String flow : flows) {
+            Optional<FlowAnswers.Answer> answer = answered.contains(flow) ? Optional.empty() : feed.answer(page, flow);
+            if (answer.isPresent()) {
+                answered.add(flow);
+                String members = answer.get()
+                        .kanban()
+                        .map(kanban -> "," + kanban.members(clock))
+                        .orElse("");
+                add("{\"type\":\"answer\",\"flow\":\"" + flow + "\"" + members + "}", out);
+            }
+        }
+        waiting(answered.size() < flows.size());
+    }
+
+    private void topics(Set<String> topics, Frames out) throws IOException {
+        listed.keySet().retainAll(topics);
+        for (String topic : topics) {
+            if (!page.mayRead(topic)) {
+                refuse("reads", topic);
+                continue;
+            }
+            TopicWatches.Listing listing = pipeline.topics().current(topic);
+            if (!listing.problem().isEmpty()) {
+                report("unavailable", listing.problem());
+            } else if (!listing.entries().isEmpty() && !listing.equals(listed.put(topic, listing))) {
+                add("{\"type\":\"static\",\"topic\":\"" + topic + "\",\"entries\":" + listing.entries() + "}", out);
+            }
+        }
+    }
+
+    private void show(boolean heartbeat, Frames out) throws IOException {
+        String now = show.current().toString();
+        if (heartbeat || !now.equals(shown)) {
+            shown = now;
+            add("{\"type\":\"show\",\"now\":" + clock.millis() + ",\"show\":" + shown + "}", out);
+        }
+    }
+
+    private boolean kanban(JsonNode wanted, Frames out) throws IOException {
+        Set<String> services = names(wanted, "services");
+        services.stream()
+                .filter(service -> !page.follows().contains(service))
+                .forEach(service -> refuse("follows", service));
+        services.retainAll(page.follows());
+        if (position == 0) {
+            long given = wanted.path("position").asLong(0);
+            position = given == 0 ? pipeline.followed().position() : Math.abs(given);
+            services.stream()
+                    .filter(service ->
+                            given < 0 && pipeline.followed().newest(service).isEmpty())
+                    .forEach(missed::add);
+        }
+        FollowedKanban.News news = pipeline.followed().since(position, services);
+        missed.addAll(news.missed());
+        missed.retainAll(services);
+        for (FollowedKanban.Item item : news.kanban()) {
+            boolean gap = missed.remove(item.kanban().service()) || item.gap();
+            add(
+                    "{\"type\":\"kanban\",\"position\":" + told(item.position()) + ",\"gap\":" + gap + ","
+                            + item.kanban().members(clock) + "}",
+                    out);
+        }
+        position = news.position();
+        services.retainAll(names(wanted, "latest"));
+        latest(services, out);
+        return !news.kanban().isEmpty();
+    }
+
+    /** One that is newer than the position comes with the next news. */
+    private void latest(Set<String> services, Frames out) throws IOException {
+        withLatest.retainAll(services);
+        for (String service : services) {
+            Optional<PageMemory.Newest> newest =
+                    withLatest.add(service) ? pipeline.followed().newest(service) : Optional.empty();
+            if (newest.isPresent() && newest.get().position() <= position) {
+                add("{\"type\":\"latest\"," + newest.get().kanban().members(clock) + "}", out);
+            }
+        }
+    }
+
+    private long told(long at) {
+        return missed.isEmpty() ? at : -at;
+    }
+
+    private void refuse(String key, String name) {
+        report(
+                "forbidden",
+                String.valueOf(PageMetadata.notListed(page, key, name).getBody().getDetail()));
+    }
+
+    private void report(String code, String why) {
+        problem = code;
+        detail = why;
+    }
+
+    private void waiting(boolean now) {
+        if (now != waiting) {
+            waiting = now;
+            feed.hurry(now);
+        }
+    }
+
+    private void add(String message, Frames out) throws IOException {
+        frame.append(frame.isEmpty() ? '[' : ',').append(message);
+        if (frame.length() >= FRAME) {
+            flush(out);
+        }
+    }
+
+    private void flush(Frames out) throws IOException {
+        if (!frame.isEmpty()) {
+            String text = frame.append(']').toString();
+            frame.setLength(0);
+            frame.trimToSize();
+            out.send(JsonText.escapeHalves(text));
+        }
+    }
+
+    private static Set<String> names(JsonNode wanted, String member) {
+        return wanted.path(member)
+                .valueStream()
+                .map(name -> name.asString(""))
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    @Override
+    public void close() {
+        waiting(false);
+    }
+}

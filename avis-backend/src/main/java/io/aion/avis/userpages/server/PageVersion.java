@@ -1,0 +1,88 @@
+package io.aion.avis.userpages.server;
+
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/** A text that changes when the program in a page's folder does, so that open browsers load it again. */
+final class PageVersion {
+
+    private static final Duration LOOK_EVERY = Duration.ofSeconds(3);
+    /** Not pictures and data, which a microservice may replace all the time. */
+    private static final Pattern PROGRAM = Pattern.compile("(?i).*\\.(html?|m?js|css|wasm)");
+
+    private static final int MAX_FILES = 5_000;
+
+    private final Path folder;
+    private long looked = System.nanoTime();
+    private long found;
+    private long settled;
+
+    PageVersion(Path folder) {
+        this.folder = folder;
+        found = fingerprint();
+        settled = found;
+    }
+
+    /** A change counts when two looks agree, so that no browser loads a page that is half copied. */
+    synchronized String current() {
+        if (System.nanoTime() - looked >= LOOK_EVERY.toNanos()) {
+            looked = System.nanoTime();
+            long now = fingerprint();
+            settled = now == found && now != 0 ? now : settled;
+            found = now;
+        }
+        return Long.toHexString(settled);
+    }
+
+    /** 0 for a folder that is missing or empty. */
+    private long fingerprint() {
+        try {
+            Walk walk = new Walk(folder.toRealPath());
+            Files.walkFileTree(walk.root, walk);
+            return walk.sum;
+        } catch (IOException e) {
+            return 0;
+        }
+    }
+
+    private static final class Walk extends SimpleFileVisitor<Path> {
+
+        private final Path root;
+        private long sum;
+        private int files;
+
+        Walk(Path root) {
+            this.root = root;
+        }
+
+        @Override
+        public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+            String name = String.valueOf(directory.getFileName());
+            boolean foreign = !directory.equals(root) && (name.startsWith(".") || name.equals("node_modules"));
+            return foreign ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+        }
+
+        @Override
+        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+            if (PROGRAM.matcher(file.toString()).matches()) {
+                sum += Objects.hash(
+                        file.toString(),
+                        attributes.size(),
+                        attributes.lastModifiedTime().toMillis());
+            }
+            return ++files < MAX_FILES ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
+        }
+
+        @Override
+        public FileVisitResult visitFileFailed(Path file, IOException e) {
+            return FileVisitResult.CONTINUE;
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package io.aion.avis.userpages.server;
+
+import io.aion.avis.signin.PageSignIn;
+import io.aion.services.UserPage;
+import io.aion.spring.Problem;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.ErrorResponseException;
+import org.springframework.web.util.HtmlUtils;
+
+/**
+ * Asks for name and password. The form is on the page's port, but in a sandbox: it has an origin of its own, so the page's scripts
+ * can't read the password.
+ */
+final class SignInForm {
+
+    /** A path on this origin, and its fragment. */
+    private static final Pattern BACK = Pattern.compile("(/(?!/)[!-~&&[^#\\\\]]*)(#[!-~]*)?");
+
+    private static final String HTML = """
+            <!doctype html>
+            <html lang="en">
+            <meta charset="utf-8">
+            <meta name="viewport" content="width=device-width, initial-scale=1">
+            <meta name="color-scheme" content="light dark">
+            <title>Sign in to %1$s</title>
+            <style>
+              form { font: 1.1rem system-ui, sans-serif; display: grid; gap: 1rem; max-width: 20rem; margin: 10vh auto; }
+              label { display: grid; gap: .25rem; }
+              input, button { font: inherit; padding: .6rem; }
+              h1, p { margin: 0; }
+            </style>
+            <form method="post">
+              <h1>Sign in to %1$s</h1>
+              <label>Name <input name="name" autocomplete="username" autocapitalize="none" required></label>
+              <label>Password <input name="password" type="password" autocomplete="current-password" required></label>
+              <button>Sign in</button>
+              <p role="alert">%2$s</p>
+            </form>
+            </html>
+            """;
+
+    private final UserPage page;
+    private final PageSignIn signIn;
+
+    SignInForm(UserPage page, PageSignIn signIn) {
+        this.page = page;
+        this.signIn = signIn;
+    }
+
+    void show(HttpServletResponse response, String problem) throws IOException {
+        checkNeeded();
+        response.setHeader(
+                "Content-Security-Policy",
+                "sandbox allow-forms; default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'");
+        response.setContentType("text/html;charset=UTF-8");
+        response.getWriter().write(HTML.formatted(HtmlUtils.htmlEscape(page.name()), HtmlUtils.htmlEscape(problem)));
+    }
+
+    /** The session goes back in the fragment, which no server and no log sees. */
+    void submit(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        checkNeeded();
+        try {
+            String session = signIn.signIn(page, parameter(request, "name"), parameter(request, "password"), request);
+            Matcher back = BACK.matcher(parameter(request, "back"));
+            boolean known = back.matches();
+            response.setStatus(HttpStatus.SEE_OTHER.value());
+            response.setHeader(
+                    "Location",
+                    (known ? back.group(1) : "/") + "#aion-session=" + session
+                            + (known ? Objects.requireNonNullElse(back.group(2), "") : ""));
+        } catch (ErrorResponseException e) {
+            String detail = String.valueOf(e.getBody().getDetail());
+            response.setStatus(e.getStatusCode().value());
+            show(response, Character.toUpperCase(detail.charAt(0)) + detail.substring(1) + ".");
+        }
+    }
+
+    private void checkNeeded() {
+        if (page.access() == UserPage.Access.OPEN) {
+            throw Problem.notFound("nobody signs in to a page with 'access: open'");
+        }
+    }
+
+    private static String parameter(HttpServletRequest request, String name) {
+        return Objects.requireNonNullElse(request.getParameter(name), "");
+    }
+}

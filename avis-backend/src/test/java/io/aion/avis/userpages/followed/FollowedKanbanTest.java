@@ -1,0 +1,157 @@
+package io.aion.avis.userpages.followed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.avis.series.Curve;
+import io.aion.avis.series.SeriesStore;
+import io.aion.kanban.KanbanCodec;
+import io.aion.kanban.KanbanId;
+import io.aion.kanban.Trail;
+import io.aion.log.LogEntry;
+import io.aion.log.Position;
+import io.aion.messaging.message.TrailHeaders;
+import io.aion.services.ShowItem.FieldPath;
+import io.aion.services.parser.ServicesParser;
+import io.aion.spring.AionHome;
+import io.aion.spring.ApiToken;
+import io.aion.spring.DataLinks;
+import io.aion.spring.OwnFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+
+class FollowedKanbanTest {
+
+    private static final String FILE = """
+            microservices: {door: {}, camera: {}, press: {}}
+            pages:
+              wall: {port: 1, follows: [door, camera], show: [{curve: press.oil.bar}, {value: press.order}]}
+            """;
+    private static final FieldPath BAR = new FieldPath("press", "oil.bar");
+    private static final FieldPath ORDER = new FieldPath("press", "order");
+    private static final Set<String> DOOR = Set.of("door");
+
+    @TempDir
+    Path home;
+
+    private Clock clock = Clock.fixed(Instant.now(), ZoneOffset.UTC);
+    private SeriesStore series;
+    private FollowedKanban followed;
+    private long offset;
+
+    @BeforeEach
+    void start() throws IOException {
+        series = new SeriesStore(home.resolve("curves"), clock);
+        DataLinks links = new DataLinks(ApiToken.of(new AionHome(home)), clock);
+        followed = new FollowedKanban(new OwnFile(home.resolve("followed")), series, links, clock);
+        followed.follow(ServicesParser.parse(FILE.getBytes(StandardCharsets.UTF_8), "services.yml")
+                .file()
+                .orElseThrow());
+    }
+
+    @Test
+    void aBrowserThatWasAwayGetsTheNewestKanbanHoweverManyOthersCame() {
+        finish("door", "{'open':false}");
+        long asleep = followed.position();
+        finish("door", "{'open':true}");
+        long awake = followed.position();
+        for (int i = 0; i < 2_001; i++) {
+            finish("camera", "{}");
+        }
+        assertThat(followed.since(asleep, DOOR).kanban()).singleElement().satisfies(item -> {
+            assertThat(item.kanban().json()).contains("\"open\":true");
+            assertThat(item.gap()).isTrue();
+        });
+        assertThat(followed.since(awake, DOOR).kanban()).isEmpty();
+        assertThat(followed.since(awake, DOOR).missed()).isEmpty();
+    }
+
+    @Test
+    void itSaysAtOnceWhatItCannotKnow() {
+        finish("door", "{'open':false}");
+        long before = followed.position();
+        followed.interrupt();
+        assertThat(followed.newest("door")).isEmpty();
+        assertThat(followed.since(before, DOOR).missed()).isEqualTo(DOOR);
+        assertThat(followed.since(followed.position(), DOOR).missed()).isEmpty();
+    }
+
+    @Test
+    void allOutlastsARestartAndHalfAnEmojiDoesToo() throws IOException {
+        long asleep = followed.position();
+        finish("door", "{'name':'Kim \\ud83d'},'fileList':['a b.jpg']");
+        finish("press", "{'oil':{'bar':240},'order':340123450000000017}");
+        String link = link();
+        restartAfter(Duration.ofDays(3));
+        assertThat(followed.read()).extracting(Position::offset).isEqualTo(offset);
+        assertThat(followed.since(asleep, DOOR).kanban().getFirst().kanban().json())
+                .contains("Kim \ud83d");
+        assertThat(link()).isNotEqualTo(link).startsWith("/aion/file?path=door_1%2Fa+b.jpg&");
+        assertThat(followed.value(ORDER).orElseThrow().json()).isEqualTo("340123450000000017");
+        assertThat(followed.value(ORDER).orElseThrow().isOld(clock.millis())).isTrue();
+        assertThat(series.curve(BAR, "604800000").points())
+                .extracting(Curve.Point::max)
+                .containsExactly(240.0);
+    }
+
+    @Test
+    void aValueGoesByTheTimeOfItsFlowAndANullIsNoNumber() {
+        finish("press", "{'oil':{'bar':2}}");
+        finish("press", "{'oil':{'bar':1}}", Duration.ofMinutes(30));
+        finish("press", "{'order':'other field'}");
+        assertThat(followed.value(BAR).orElseThrow().json()).isEqualTo("2");
+        finish("press", "{'oil.bar':null}");
+        assertThat(followed.value(BAR).orElseThrow().json()).isEqualTo("null");
+        assertThat(series.curve(BAR, "3600000").points())
+                .extracting(Curve.Point::mean)
+                .containsExactly(1.0, 2.0);
+    }
+
+    @Test
+    void anErasureReachesMemoryAndDisk() throws IOException {
+        long before = followed.position();
+        finish("door", "{'person':'p-17'}");
+        finish("press", "{'order':'p-17'}");
+        followed.save();
+        followed.erase(kanban -> kanban.json().contains("p-17"));
+        assertThat(followed.since(before, DOOR).kanban()).isEmpty();
+        assertThat(followed.value(ORDER)).isEmpty();
+        assertThat(Files.readString(home.resolve("followed"))).doesNotContain("p-17");
+    }
+
+    private String link() {
+        return JsonMapper.shared()
+                .readTree(followed.newest("door").orElseThrow().kanban().json())
+                .at("/files/0/url")
+                .asString();
+    }
+
+    private void restartAfter(Duration pause) throws IOException {
+        followed.save();
+        clock = Clock.offset(clock, pause);
+        start();
+    }
+
+    private void finish(String service, String metadata) {
+        finish(service, metadata, Duration.ZERO);
+    }
+
+    private void finish(String service, String metadata, Duration sinceFlowBegan) {
+        Trail trail = Trail.first(
+                KanbanId.first(Clock.offset(clock, sinceFlowBegan.negated())), service, 1, clock.millis() * 1_000);
+        byte[] body = ("{'metadata':" + metadata + "}").replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+        LogEntry entry = new LogEntry(
+                ++offset, 0, TrailHeaders.write(trail, KanbanCodec.JSON), "after." + service, "default.1", body);
+        followed.add(LoggedKanban.of(entry, clock), Position.of(entry), true);
+    }
+}

@@ -1,0 +1,24 @@
+package io.aion.avis.userpages.followed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.avis.userpages.followed.RecentItems.Since;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RecentItemsTest {
+
+    @Test
+    void aSlowReaderFindsAGapAndTheNewestItems() {
+        RecentItems<String> recent = new RecentItems<>(3, 5, String::length, 100);
+        List.of("a", "b", "c", "d").forEach(recent::add);
+        assertThat(recent.since(102)).isEqualTo(new Since<>(List.of("c", "d"), 104, false));
+        assertThat(recent.since(100)).isEqualTo(new Since<>(List.of("b", "c", "d"), 104, true));
+        recent.add("long");
+        assertThat(recent.since(103)).isEqualTo(new Since<>(List.of("d", "long"), 105, false));
+        assertThat(recent.since(102).gap()).isTrue();
+        assertThat(recent.since(999).gap()).as("a position of another run").isTrue();
+        recent.interrupt();
+        assertThat(recent.since(105).gap()).isTrue();
+    }
+}

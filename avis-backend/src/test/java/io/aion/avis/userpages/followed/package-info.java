@@ -1,0 +1,4 @@
+@NullMarked
+package io.aion.avis.userpages.followed;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.aion.avis.userpages;
-
-import org.jspecify.annotations.NullMarked;

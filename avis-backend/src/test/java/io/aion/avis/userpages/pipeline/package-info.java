@@ -1,0 +1,4 @@
+@NullMarked
+package io.aion.avis.userpages.pipeline;
+
+import org.jspecify.annotations.NullMarked;

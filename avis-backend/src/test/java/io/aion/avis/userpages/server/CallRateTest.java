@@ -1,0 +1,21 @@
+package io.aion.avis.userpages.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class CallRateTest {
+
+    @Test
+    void aQuietTimeSavesTheCallsOfOneSecondAtMost() {
+        AtomicLong nanos = new AtomicLong();
+        CallRate rate = new CallRate(2, nanos::get);
+        nanos.addAndGet(Duration.ofHours(1).toNanos());
+        assertThat(List.of(rate.take(), rate.take(), rate.take())).containsExactly(true, true, false);
+        nanos.addAndGet(Duration.ofMillis(500).toNanos());
+        assertThat(List.of(rate.take(), rate.take())).containsExactly(true, false);
+    }
+}

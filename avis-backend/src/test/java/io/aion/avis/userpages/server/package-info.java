@@ -1,0 +1,4 @@
+@NullMarked
+package io.aion.avis.userpages.server;
+
+import org.jspecify.annotations.NullMarked;
