@@ -153,6 +153,24 @@ class ApplicationTest {
     }
 
     @Test
+    void eachSweepSeesWhatIsOpenNow() throws Exception {
+        Path folder = Files.createDirectories(home.resolve("Data/open_1"));
+        Path first = Files.writeString(folder.resolve("first"), "12345");
+        Path second = folder.resolve("second");
+        String all = "{\"dir_path\": \"HOME/Data/open_1\"}";
+        try (var _ = Files.newInputStream(first)) {
+            original(true, all);
+            assertThat(first).exists();
+        }
+        try (var _ = Files.newOutputStream(second)) {
+            original(true, all);
+            assertThat(first).doesNotExist();
+            assertThat(second).exists();
+        }
+        Files.delete(second);
+    }
+
+    @Test
     void emptiesAFolderAsTheOriginalDid() throws Exception {
         Path folder = home.resolve("Data/other_1/day");
         Files.createDirectories(folder.resolve("night"));

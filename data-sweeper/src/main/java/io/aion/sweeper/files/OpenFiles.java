@@ -13,6 +13,9 @@ import java.util.Set;
 /**
  * Files that a process has open, as far as this one may see: those of its own user or, as root, of all users. They are known by device and
  * inode, so that it does not matter by which name, link or container they were opened.
+ *
+ * <p>Each sweep needs one of its own. A file system gives the inode of a deleted file to the next new one, which an earlier look
+ * would take for open.
  */
 public final class OpenFiles {
 

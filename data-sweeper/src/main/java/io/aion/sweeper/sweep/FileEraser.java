@@ -42,7 +42,6 @@ public final class FileEraser {
     private final InUse waiting;
     private final Supplier<DatabasePaths> listed;
     private final long grace;
-    private final OpenFiles open = new OpenFiles();
     private final Calendar calendar;
 
     /**
@@ -61,6 +60,11 @@ public final class FileEraser {
         this.calendar = new Calendar(home.resolve(RuleScope.DATA), clock, new SteadyClock(clock));
     }
 
+    /** The folder with the files of all microservices. */
+    public Path data() {
+        return home.resolve(RuleScope.DATA);
+    }
+
     /** The date by which ages count now. */
     public SweepTime now() {
         return calendar.now();
@@ -75,7 +79,7 @@ public final class FileEraser {
     public final class Look {
 
         private final boolean dryRun;
-        private final FileUsers users = new FileUsers(waiting, open, listed.get());
+        private final FileUsers users = new FileUsers(waiting, new OpenFiles(), listed.get());
         private final LinkedFolders links = LinkedFolders.of(home);
         private final SweepTime now = now();
         private final RemainingReasons left = new RemainingReasons();

@@ -58,7 +58,6 @@ public final class Sweeper implements AutoCloseable {
     private final RulesSource source;
     private final KeptFiles kept;
     private final InUse waiting;
-    private final OpenFiles open = new OpenFiles();
     private final Tables tables;
     private final History history;
     private final Clock clock;
@@ -265,7 +264,8 @@ public final class Sweeper implements AutoCloseable {
     }
 
     private SweepRun round(RuleSet set, IntPredicate due, SweepTime now, DatabasePaths listed, double hurryAbove) {
-        return new SweepRun(home, set, due, now, kept, new FileUsers(waiting, open, listed), () -> closed, hurryAbove);
+        return new SweepRun(
+                home, set, due, now, kept, new FileUsers(waiting, new OpenFiles(), listed), () -> closed, hurryAbove);
     }
 
     /** Read before each sweep, so that a file stays from the moment on at which a table names it. */

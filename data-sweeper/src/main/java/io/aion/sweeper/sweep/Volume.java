@@ -7,7 +7,6 @@ import io.aion.sweeper.rules.RuleScope;
 import io.aion.sweeper.rules.RuleSet;
 import io.aion.sweeper.rules.Usage;
 import java.io.IOException;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,17 +36,19 @@ record Volume(List<String> folders, Usage usage, Need need, LinkedFolders links)
      * @param enough per cent that are used afterwards
      */
     static List<Volume> of(Path home, double full, double enough) {
-        Map<FileStore, List<String>> together = new LinkedHashMap<>();
+        Map<Object, List<String>> together = new LinkedHashMap<>();
         LinkedFolders links = LinkedFolders.of(home);
         for (String folder :
                 Stream.concat(SWEPT.stream(), links.names().stream()).toList()) {
             try {
                 if (Files.isDirectory(home.resolve(folder))) {
-                    together.computeIfAbsent(Files.getFileStore(home.resolve(folder)), store -> new ArrayList<>())
+                    // Not getFileStore: it fails where the table of mounts lacks the disk, as in a chroot.
+                    together.computeIfAbsent(
+                                    Files.getAttribute(home.resolve(folder), "unix:dev"), device -> new ArrayList<>())
                             .add(folder);
                 }
             } catch (IOException e) {
-                log.debug("{} is left out", folder, e);
+                log.warn("{} is not swept, because its disk does not answer: {}", folder, e.toString());
             }
         }
         return together.values().stream()
