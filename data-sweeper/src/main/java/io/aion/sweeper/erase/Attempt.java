@@ -42,6 +42,7 @@ final class Attempt {
     private final FileEraser.Look files;
     private final RemainingReasons left;
     private final RemoteErasure others;
+    private final HandlerJournals journals;
     /** Two answers may have the same kanban; while none goes, each is counted once. */
     private final Set<Long> counted = new HashSet<>();
 
@@ -62,6 +63,7 @@ final class Attempt {
         this.wanted = wanted;
         this.files = files.look(wanted.dryRun());
         this.left = this.files.left();
+        this.journals = new HandlerJournals(files.data());
         this.others = new RemoteErasure(keepers, data, this.files);
     }
 
@@ -71,6 +73,7 @@ final class Attempt {
         this.file = file;
         // First what is parked: files stay as long as a parked kanban needs them.
         others.erase(wanted);
+        journals.erase(wanted, files::remains);
         left.attempt(this::log);
         if (!wanted.dryRun()) {
             left.attempt(this::awaitDevices);

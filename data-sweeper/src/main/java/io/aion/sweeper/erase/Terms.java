@@ -71,7 +71,9 @@ final class Terms {
                 .attempt(() -> kanban[0] = keepers.ask(Keeper.KANBAN_REPLICATOR, LogCalls.OLD, old, Erased.class)
                         .gone());
         RemoteErasure others = new RemoteErasure(keepers, folder, look);
-        others.erase(new Wanted(null, old, old.to(), List.of(), false));
+        Wanted wanted = new Wanted(null, old, old.to(), List.of(), false);
+        others.erase(wanted);
+        new HandlerJournals(files.data()).erase(wanted, look::remains);
         if (!any[0] && look.left().count() == 0) {
             former.nothingLeft(service, believed());
         }

@@ -1,0 +1,156 @@
+package io.aion.sweeper.erase;
+
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+import static java.util.Objects.requireNonNullElse;
+
+import io.aion.spring.erase.Person;
+import io.aion.spring.erase.Span;
+import io.aion.spring.erase.Wanted;
+import io.aion.sweeper.rules.RuleScope;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.json.JsonFactory;
+
+/**
+ * Erases the outputs in the journals of handlers (docs/clients/amqp.md, "The journal"). A client needs an output only until it is sent, but
+ * leaves it in the file. The client may append meanwhile, and checks the file's size. So the outputs are overwritten in place.
+ *
+ * @param data AION's folder {@code Data}
+ */
+record HandlerJournals(Path data) {
+
+    private static final JsonFactory JSON =
+            JsonFactory.builder().disable(StreamReadFeature.AUTO_CLOSE_SOURCE).build();
+
+    /** Erases all sent outputs of the handlers that may have what is wanted, and tells {@code remains} of the states that stay. */
+    void erase(Wanted wanted, Consumer<String> remains) {
+        String[] names = data.toFile().list();
+        for (String name : names == null ? new String[0] : names) {
+            Path folder = data.resolve(name).resolve(".state");
+            String shown = RuleScope.DATA + "/" + name;
+            boolean concerned =
+                    !(wanted.span() instanceof Span span) || new RuleScope.Service(span.service()).covers(shown);
+            if (concerned && Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
+                try {
+                    if (erase(folder, wanted)) {
+                        remains.accept("what a handler keeps in " + shown
+                                + "/.state: delete that folder, and restart the microservice");
+                    }
+                } catch (IOException e) {
+                    remains.accept("the journal in " + shown + "/.state can't be changed: " + e);
+                }
+            }
+        }
+    }
+
+    /** Returns whether something that is wanted may stay. */
+    private static boolean erase(Path folder, Wanted wanted) throws IOException {
+        if (!wanted.dryRun()) {
+            Files.deleteIfExists(folder.resolve("journal.damaged"));
+        }
+        Predicate<String> about =
+                wanted.person() instanceof Person person ? person.new Search()::in : _ -> wanted.span() != null;
+        try (FileChannel file = FileChannel.open(folder.resolve("journal"), READ, WRITE, LinkOption.NOFOLLOW_LINKS)) {
+            Contents contents = new Contents(about);
+            contents.read(file);
+            if (!wanted.dryRun() && !contents.sent.isEmpty()) {
+                // A power cut must not take a "sent" whose output is overwritten.
+                file.force(true);
+                for (Body body : contents.sent) {
+                    ByteBuffer text = ByteBuffer.allocate(body.length());
+                    file.read(text, body.position());
+                    file.write(ByteBuffer.wrap(blank(text.array())), body.position());
+                }
+                file.force(false);
+            }
+            return contents.inState
+                    || contents.unsent.values().stream().flatMap(List::stream).anyMatch(Body::wanted);
+        } catch (NoSuchFileException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Overwrites the inside of a JSON text so that any mix of old and new bytes is valid, since a client drops all records behind a torn
+     * one. {@code f} is both an escape and a hexadecimal digit, and each character keeps its length in UTF-8.
+     */
+    static byte[] blank(byte[] text) {
+        byte[] blank = text.clone();
+        int before = 0;
+        for (int i = 0; i < text.length; i++) {
+            int old = text[i] & 0xFF;
+            if (old < 0x80 && (old != '\\' || before == '\\')) {
+                blank[i] = 'f';
+            } else if (old >= 0x80 && old < 0xC0) {
+                blank[i] = (byte) (before == 0xE0 || before == 0xF0 ? 0xA0 : 0x80);
+            }
+            before = blank[i] & 0xFF;
+        }
+        return blank;
+    }
+
+    /** The bytes between the quotes of an output. */
+    private record Body(long position, int length, boolean wanted) {}
+
+    /** What one journal holds. */
+    private static final class Contents {
+
+        private final Predicate<String> about;
+        private final Map<String, List<Body>> unsent = new HashMap<>();
+        private final List<Body> sent = new ArrayList<>();
+        private boolean inState;
+
+        Contents(Predicate<String> about) {
+            this.about = about;
+        }
+
+        void read(FileChannel file) {
+            List<Body> bodies = new ArrayList<>();
+            try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), Channels.newInputStream(file))) {
+                for (JsonToken token = in.nextToken(); token != null; token = in.nextToken()) {
+                    if (in.streamReadContext().inRoot()) {
+                        bodies = new ArrayList<>();
+                    } else if (token == JsonToken.VALUE_STRING) {
+                        text(in, bodies);
+                    }
+                }
+            } catch (StreamReadException e) {
+                // The client is writing this record, or will move it aside at its next start.
+            }
+        }
+
+        private void text(JsonParser in, List<Body> ofRecord) {
+            long begin = in.currentTokenLocation().getByteOffset() + 1;
+            String text = in.getString();
+            String path = in.streamReadContext().pathAsPointer().toString();
+            if (path.startsWith("/state/") || path.startsWith("/timers/")) {
+                inState = inState || about.test(in.currentName()) || about.test(text);
+            } else if (path.equals("/unsent/id")) {
+                sent.addAll(requireNonNullElse(unsent.put(text, ofRecord), List.of()));
+            } else if (path.equals("/sent")) {
+                sent.addAll(requireNonNullElse(unsent.remove(text), List.of()));
+            } else if (path.endsWith("/body") && text.contains("\"")) { // one without a quote is blank already
+                ofRecord.add(
+                        new Body(begin, (int) (in.currentLocation().getByteOffset() - 1 - begin), about.test(text)));
+            }
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package io.aion.sweeper.erase;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.messaging.state.Journal;
+import io.aion.messaging.state.JournalRecord;
+import io.aion.messaging.state.StoredState;
+import io.aion.spring.erase.Person;
+import io.aion.spring.erase.Span;
+import io.aion.spring.erase.Wanted;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+
+class HandlerJournalsTest {
+
+    private static final String COUNTED = """
+            {"state":{"count":"1"},"handled":"a","unsent":{"id":"a","flow":"a","traceparent":"","entered":1,"left":2,"outputs":[{"key":"default.1","body":"{\\"who\\":\\"P-4711 山田\\"}"}]}}
+            """;
+    private static final String SENT = "{\"sent\":\"a\"}\n";
+
+    private final List<String> remains = new ArrayList<>();
+
+    @TempDir
+    Path data;
+
+    @Test
+    void sentOutputsGoWhileTheClientWorksOn() throws IOException {
+        Path journal = journal("door_1", (COUNTED + SENT).repeat(200));
+        StoredState running = open("door_1");
+        erasePerson(true);
+        assertThat(Files.readString(journal)).contains("P-4711");
+
+        erasePerson(false);
+        running.commit(new JournalRecord(Map.of("later", "2"), Map.of(), "", null, ""));
+
+        assertThat(Files.readString(journal)).doesNotContain("4711", "山", "who");
+        assertThat(remains).isEmpty();
+        assertThat(open("door_1").entries()).isEqualTo(Map.of("count", "1", "later", "2"));
+        assertThat(open("door_1").unsent()).isEmpty();
+    }
+
+    @Test
+    void whatAHandlerStillNeedsStaysAndIsNamed() throws IOException {
+        Path unsent = journal("door_1", COUNTED + "{\"sen");
+        journal("desk_2", "{\"state\":{\"P-4711\":\"1\"}}\n");
+        journal("other_1", "{\"state\":{\"P-47110\":\"1\"}}\n");
+        erasePerson(false);
+        assertThat(Files.readString(unsent)).startsWith(COUNTED);
+        assertThat(String.join("\n", remains))
+                .contains("Data/door_1/.state", "Data/desk_2/.state")
+                .doesNotContain("other");
+    }
+
+    @Test
+    void aSpanConcernsOnlyItsMicroservice() throws IOException {
+        Path door = journal("door_1", COUNTED + SENT);
+        Path other = journal("other_1", COUNTED + SENT);
+        Instant now = Instant.now();
+        new HandlerJournals(data)
+                .erase(new Wanted(null, new Span("door", Instant.EPOCH, now), now, List.of(), false), remains::add);
+        assertThat(Files.readString(door)).doesNotContain("4711");
+        assertThat(Files.readString(other)).contains("4711");
+        assertThat(remains).singleElement().asString().contains("door_1");
+    }
+
+    @Test
+    void aWriteThatIsTornAnywhereLeavesValidJson() throws IOException {
+        byte[] old = "\\\"é\\\\\\\"\\u00e9 ก山힣😀\\\\".getBytes(UTF_8);
+        byte[] blank = HandlerJournals.blank(old);
+        for (int cut = 0; cut <= old.length; cut++) {
+            for (List<byte[]> halves : List.of(List.of(old, blank), List.of(blank, old))) {
+                ByteBuffer torn = ByteBuffer.wrap(halves.getLast().clone()).put(0, halves.getFirst(), 0, cut);
+                assertThat(JsonMapper.shared()
+                                .readTree("\"" + UTF_8.newDecoder().decode(torn) + "\"")
+                                .isString())
+                        .isTrue();
+            }
+        }
+    }
+
+    private void erasePerson(boolean dryRun) {
+        Person person = Person.of("00ff", "P-4711", List.of("who"));
+        new HandlerJournals(data).erase(new Wanted(person, null, Instant.now(), List.of(), dryRun), remains::add);
+    }
+
+    private StoredState open(String instance) {
+        return new StoredState(new Journal(data.resolve(instance + "/.state")));
+    }
+
+    private Path journal(String instance, String records) throws IOException {
+        return Files.writeString(
+                Files.createDirectories(data.resolve(instance + "/.state")).resolve("journal"), records);
+    }
+}
