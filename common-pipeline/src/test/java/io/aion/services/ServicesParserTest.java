@@ -12,9 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -45,22 +43,15 @@ class ServicesParserTest {
                 }));
     }
 
-    /** The file lies beside the repository where its users' files may not be copied into it. */
     @Test
-    void theFileOfAUserOfTheOriginalIsReadWithoutAnError() throws IOException {
-        Path sample = Path.of("shared", "samples", "service-definitions.services.yml");
-        Path at = Path.of("").toAbsolutePath();
-        while (at != null && !Files.exists(at.resolve(sample))) {
-            at = at.getParent();
-        }
-        Assumptions.assumeTrue(at != null, "no samples beside the repository");
-        Path file = Objects.requireNonNull(at).resolve(sample);
-        Parsed parsed = ServicesParser.parse(Files.readAllBytes(file), "service-definitions.services.yml");
-        assertThat(parsed.file().orElseThrow().microservices()).hasSize(8);
+    void aFileInTheStyleOfTheOriginalIsReadWithoutAnError() throws IOException {
+        Path file = Path.of("src/test/resources/services/named-queues.yml");
+        Parsed parsed = ServicesParser.parse(Files.readAllBytes(file), "services.yml");
+        assertThat(parsed.file().orElseThrow().microservices()).hasSize(4);
         assertThat(parsed.faults())
                 .extracting(Fault::line)
-                .as("the queues that none of the eight reads")
-                .containsExactly(13, 14);
+                .as("the queues that none of the four reads")
+                .containsExactly(10, 11);
     }
 
     @Test

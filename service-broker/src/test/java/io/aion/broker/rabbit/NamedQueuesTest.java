@@ -3,7 +3,6 @@ package io.aion.broker.rabbit;
 import static io.aion.testing.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.aion.broker.named.NamedQueueView;
 import io.aion.services.NamedQueues;
@@ -213,14 +212,13 @@ class NamedQueuesTest {
                 .anyMatch(view -> view.state().equals("fault") && view.reason().contains("answered 4")));
     }
 
-    /** The file that users of the original know, where it is there; names of virtual host and user are made the test's own. */
+    /** A file in the style of the original; names of virtual host and user are made the test's own. */
     @Test
-    void everyQueueOfTheRealFileIsThereForTheUserOfItsUrl() throws Exception {
-        Path real = Path.of("../../shared/samples/service-definitions.services.yml");
-        assumeTrue(Files.exists(real), "the real file lies beside the project, and is not part of it");
-        String yaml = Files.readString(real)
+    void everyQueueOfAFileIsThereForTheUserOfItsUrl() throws Exception {
+        Path sample = Path.of("../common-pipeline/src/test/resources/services/named-queues.yml");
+        String yaml = Files.readString(sample)
                 .replace("amqp://username:", "amqp://" + user + ":")
-                .replace(":5672/xxxxxxx", ":5672/" + host);
+                .replace(":5672/warehouse", ":5672/" + host);
         apply(yaml);
         List<String> named = NamedHosts.file(yaml).microservices().values().stream()
                 .flatMap(service -> NamedQueues.of(service).stream())
@@ -236,8 +234,8 @@ class NamedQueuesTest {
                 assertThat(client.take(true)).contains(queue);
             }
         }
-        assertThat(view("get-response-of-face-api-kube-queue").state()).isEqualTo("unread");
-        assertThat(view("register-face-to-guest-table-kube-queue").state()).isEqualTo("ok");
+        assertThat(view("unread-labels-queue").state()).isEqualTo("unread");
+        assertThat(view("parcel-table-kube-queue").state()).isEqualTo("ok");
     }
 
     private String policyOf(String queue) {
