@@ -19,6 +19,7 @@ import io.aion.broker.rabbit.TopologyStatus;
 import io.aion.broker.reconciler.InstanceReconciler;
 import io.aion.broker.reconciler.RabbitQueues;
 import io.aion.broker.reconciler.ReconcilerSettings;
+import io.aion.broker.reconciler.StateHandover;
 import io.aion.broker.reconciler.StuckQueuePoller;
 import io.aion.broker.runtime.InstanceRuntime;
 import io.aion.broker.runtime.LaunchResolver;
@@ -135,6 +136,7 @@ class InstanceConfiguration {
 
     @Bean
     InstanceReconciler instanceReconciler(
+            AionHome home,
             ServiceBrokerProperties properties,
             BrokerAddress address,
             InstanceRuntime runtime,
@@ -159,6 +161,7 @@ class InstanceConfiguration {
                         notYetReadable(properties, topology),
                         queue -> topology.queue(queue).map(QueueState::messages).orElse(-1L),
                         () -> Objects.requireNonNull(wake.get()).run()),
+                new StateHandover(home.data()),
                 new ReconcilerSettings(
                         properties.resync(),
                         ReconcilerSettings.DEFAULT.hintPause(),

@@ -55,6 +55,7 @@ public final class InstanceReconciler implements AutoCloseable {
     private final LaunchResolver launches;
     private final InstanceRuntime runtime;
     private final QueueWatch queues;
+    private final StateHandover states;
     private final ActionExecutor executor;
     private final ReconcilerSettings settings;
     private final SteadyClock clock;
@@ -93,6 +94,7 @@ public final class InstanceReconciler implements AutoCloseable {
             LaunchResolver launches,
             InstanceRuntime runtime,
             QueueWatch queues,
+            StateHandover states,
             ReconcilerSettings settings,
             LongSupplier leading,
             Clock clock) {
@@ -101,6 +103,7 @@ public final class InstanceReconciler implements AutoCloseable {
         this.launches = launches;
         this.runtime = runtime;
         this.queues = queues;
+        this.states = states;
         this.executor = new ActionExecutor(runtime, queues);
         this.settings = settings;
         this.clock = new SteadyClock(clock);
@@ -243,7 +246,7 @@ public final class InstanceReconciler implements AutoCloseable {
             List<Run> runs = steady.of(runtime.observe());
             seen.look(file, runs, all && round == 0, hinted, judging);
             outcome = InstancePlan.plan(
-                    file.wanted(),
+                    states.handOver(file, runs),
                     file.renamed(),
                     new Observed(runs, seen.backlogs(), examined, stuck, interventions.take()),
                     memory,

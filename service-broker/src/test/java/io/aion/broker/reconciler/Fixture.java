@@ -73,6 +73,7 @@ final class Fixture implements AutoCloseable {
                 launches,
                 runtime,
                 queues,
+                new StateHandover(home.resolve("Data")),
                 new ReconcilerSettings(resync, Duration.ofMillis(100), HINT_FOR, limits),
                 () -> term,
                 clock);

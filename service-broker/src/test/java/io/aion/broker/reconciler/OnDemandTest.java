@@ -70,6 +70,28 @@ class OnDemandTest {
     }
 
     @Test
+    void aNewNameStartsWithAllThatTheOldOneStored(TestVirtualHost host) throws Exception {
+        Path state = Files.createDirectories(home.resolve("Data/former_1/.state"));
+        try (OnDemandWorld world = new OnDemandWorld(home, host, Duration.ofMillis(200))) {
+            world.declare("before.former.001");
+            world.fixture.apply("""
+                microservices:
+                  former:
+                    startup: yes
+                    command: [sh, -c, 'trap "echo last >>$0; exit" TERM; echo first >$0; while :; do sleep 0.02; done', '%s/journal']
+                """.formatted(state));
+            await().until(() -> Files.exists(state.resolve("journal")));
+            world.fixture.apply("""
+                microservices:
+                  alert: {renamedFrom: former, startup: yes, command: [cp, '%s/Data/alert_1/.state/journal', seen]}
+                """.formatted(home));
+            await().untilAsserted(
+                            () -> assertThat(world.folder().resolve("seen")).hasContent("first\nlast"));
+            assertThat(state).doesNotExist();
+        }
+    }
+
+    @Test
     void whatHasRunForAWhileNeedsNoHintUntilItEnds(TestVirtualHost host) throws Exception {
         try (OnDemandWorld world = new OnDemandWorld(home, host, Duration.ofMillis(200))) {
             AtomicReference<Set<Instance>> awake = new AtomicReference<>(Set.of());

@@ -1,0 +1,62 @@
+package io.aion.broker.reconciler;
+
+import io.aion.broker.instances.InstanceId.Numbered;
+import io.aion.broker.instances.Run;
+import io.aion.broker.instances.WantedNumber;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Moves the state of a handler to the new name of its microservice. A client reads its state once, at its start. So the old
+ * instance must have ended before the move, and the new one may start only after it.
+ *
+ * @param data AION's folder {@code Data}
+ */
+public record StateHandover(Path data) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StateHandover.class);
+
+    /** Moves the states that are free. Returns the wanted numbers, without those that wait for theirs. */
+    List<WantedNumber> handOver(ResolvedFile file, List<Run> runs) {
+        List<WantedNumber> wanted = new ArrayList<>(file.wanted());
+        file.renamed()
+                .forEach((old, name) ->
+                        wanted.removeIf(number -> number.key().service().equals(name)
+                                && !handOver(new Numbered(old, number.key().number()), number.key(), runs)));
+        return wanted;
+    }
+
+    private boolean handOver(Numbered from, Numbered to, List<Run> runs) {
+        if (!Files.exists(state(from)) || Files.exists(state(to)) || isAlive(to, runs)) {
+            return true;
+        }
+        if (isAlive(from, runs)) {
+            return false;
+        }
+        try {
+            Files.createDirectories(state(to).getParent());
+            Files.move(state(from), state(to), StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            LOG.error(
+                    "{} begins with an empty state, because {} can't be moved: {}",
+                    to.service(),
+                    state(from),
+                    e.toString());
+        }
+        return true;
+    }
+
+    private static boolean isAlive(Numbered number, List<Run> runs) {
+        return runs.stream().anyMatch(run -> run.alive() && run.id().numbered().equals(number));
+    }
+
+    private Path state(Numbered number) {
+        return data.resolve(number.service() + "_" + number.number()).resolve(".state");
+    }
+}
