@@ -19,17 +19,16 @@ from aion.handling import Calls, Failed
 from aion.incoming import LOCAL, Delivery, is_tick, reread, unpack
 from aion.log import about
 from aion.marks import Marks
-from aion.outputs import PREFETCH as IN_MEMORY_PREFETCH, OutputSender
+from aion.outputs import OutputSender
 from aion.parking import Parking
-from aion.payloads import MEMBER, PayloadReference, to_free
+from aion.payloads import MEMBER, to_free
 from aion.receipts import Progress, Receipts
 from aion.store import Store
-from aion.window import Acks, Arrival, ReceiveWindow, Tag
-from aion.wire import CLOSE_LIMIT, Channel, Lost, Pauses, Wire
+from aion.subscription import Subscription
+from aion.window import Arrival, ReceiveWindow, Tag
+from aion.wire import CLOSE_LIMIT, Channel, Pauses, Wire
 from aion.work import Handler, Output, Work, trail_of
 
-FIRST_PREFETCH = 1  # a kanban that kills its receiver takes no innocent ones along
-PREFETCH = 64  # hides the way to RabbitMQ and back; more only has more come twice after a lost connection
 ATTEMPTS = 5  # a fault that five attempts within 1.5 s do not outlast is told to a person
 STOP_LIMIT = 10.0  # seconds; AION kills what has not ended 10 s after SIGTERM
 
@@ -59,10 +58,7 @@ class Receiver:
         self._stopping = asyncio.Event()
         self._parking = Parking(here, now, self._stopping)
         self._parked = 0
-        self._channel: Channel | None = None
-        self._acks = Acks()
-        self._consumer = ""
-        self._raised = False
+        self._subscription = Subscription(here, at_once, self._freeing, self._on_message)
         self._handled: Delivery | None = None
         self._last = 0.0
         self._tasks: set[asyncio.Task[None]] = set()
@@ -85,7 +81,7 @@ class Receiver:
             self._stopping.set()
             for task in (working, *self._tasks):
                 task.cancel()
-            channel = self._channel
+            channel = self._subscription.channel
             keeping.cancel()
             await asyncio.wait((keeping, working), timeout=CLOSE_LIMIT)
             if channel is not None:
@@ -118,8 +114,7 @@ class Receiver:
 
     def _quiet_for(self) -> float:
         """Seconds for which the queue has been empty; 0 while this does not consume it."""
-        reading = self._channel is not None and self._consumer
-        return asyncio.get_running_loop().time() - self._last if reading and not len(self._window) else 0
+        return asyncio.get_running_loop().time() - self._last if self._subscription.reading and not len(self._window) else 0
 
     async def _until_settled(self, working: asyncio.Task[None]) -> None:
         """What the handler has is finished, confirmed and acknowledged; what waits for it is given back."""
@@ -129,7 +124,7 @@ class Receiver:
         try:
             async with asyncio.timeout(STOP_LIMIT):
                 await asyncio.wait((working,))
-                while (len(self._window) or self._tasks) and self._channel is not None:
+                while (len(self._window) or self._tasks) and self._subscription.channel is not None:
                     self._settled.clear()
                     await self._settled.wait()
         except TimeoutError:
@@ -140,16 +135,14 @@ class Receiver:
 
     async def opened(self, channel: Channel) -> None:
         """Of Wire's User."""
-        self._acks, self._raised, self._consumer = Acks(), False, ""
-        self._channel = channel
-        self._consumer = await channel.consume(self._here.queue, FIRST_PREFETCH, self._on_message)
+        await self._subscription.open(channel)
         self._last = asyncio.get_running_loop().time()
         self._wire.proven()
         await self._make_way()
 
     def lost(self, channel: Channel) -> None:
         """Of Wire's User."""
-        self._channel = None
+        self._subscription.channel = None
         # They come again; what is in the handler goes on, and is known then.
         for delivery in self._next:
             self._window.release(delivery, delivery.trail.id)
@@ -157,7 +150,7 @@ class Receiver:
         self._settled.set()
 
     def _on_message(self, deliver: Any, properties: BasicProperties, body: bytes) -> None:
-        channel = self._channel
+        channel = self._subscription.channel
         if channel is None or self._stopping.is_set():
             return
         self._last = asyncio.get_running_loop().time()
@@ -165,7 +158,7 @@ class Receiver:
         tag = Tag(channel.number, deliver.delivery_tag)
         arrival = self._window.arrived(delivery, delivery.trail.id, tag, delivery.repeated)
         if arrival is Arrival.HANDLED:
-            self._acknowledge([tag])
+            self._subscription.acknowledge([tag])
         elif arrival is Arrival.NEW and delivery.fault:
             self._give_up(delivery, delivery.fault)
         elif arrival is Arrival.NEW:
@@ -317,9 +310,8 @@ class Receiver:
 
     async def _make_way(self) -> None:
         """What is given up holds a place of the prefetch until ``dead`` takes it: of the first prefetch the only one."""
-        if self._parked and self._channel is not None and self._consumer and not self._raised and not self._stopping.is_set():
-            self._raised = True
-            await self._raise_prefetch([], ())
+        if self._parked and self._subscription.reading and not self._subscription.raised and not self._stopping.is_set():
+            await self._subscription.raise_prefetch([], ())
 
     def _settle(self, delivery: Delivery, handled: bool) -> None:
         if delivery.channel == LOCAL:
@@ -327,46 +319,13 @@ class Receiver:
             return
         self._last = asyncio.get_running_loop().time()
         tags = self._window.settled(delivery, delivery.trail.id, handled)
-        channel = self._channel
+        channel = self._subscription.channel
         here = channel is not None and channel.number == delivery.channel
-        if handled and here and not delivery.repeated and not self._raised and not self._stopping.is_set():
-            self._raised = True
-            self._keep(asyncio.create_task(self._raise_prefetch(tags, delivery.freed)))
+        if handled and here and not delivery.repeated and not self._subscription.raised and not self._stopping.is_set():
+            self._keep(asyncio.create_task(self._subscription.raise_prefetch(tags, delivery.freed)))
         else:
-            self._acknowledge(tags, delivery.freed if handled else ())
+            self._subscription.acknowledge(tags, delivery.freed if handled else ())
         self._settled.set()
-
-    async def _raise_prefetch(self, tags: list[Tag], freed: Sequence[PayloadReference]) -> None:
-        """A prefetch is the consumer's, so that is made anew; before the acknowledgement that lets the next one come."""
-        channel = self._channel
-        if channel is None:
-            return
-        try:
-            await channel.cancel(self._consumer)
-            prefetch = self._at_once if self._at_once > 1 else IN_MEMORY_PREFETCH if self._here.in_memory else PREFETCH
-            self._consumer = await channel.consume(self._here.queue, prefetch, self._on_message,
-                                                   lambda: self._acknowledge(tags, freed))
-        except Lost:
-            pass  # it comes again, and is known
-
-    def _acknowledge(self, tags: list[Tag], freed: Sequence[PayloadReference] = ()) -> None:
-        channel = self._channel
-        if channel is None:
-            return
-        mine = [tag.number for tag in tags if tag.channel == channel.number]
-        for number in mine:
-            self._acks.settle(number)
-        # What was not acknowledged comes again, to another process perhaps: its payloads stay until their end.
-        if self._flush(channel) and mine and freed:
-            self._freeing.free(freed)
-
-    def _flush(self, channel: Channel) -> bool:
-        try:
-            for number, multiple in self._acks.take():
-                channel.ack(number, multiple)
-            return True
-        except Lost:
-            return False  # they come again, and are known
 
     def _keep(self, task: asyncio.Task[None]) -> None:
         def ended(task: asyncio.Task[None]) -> None:

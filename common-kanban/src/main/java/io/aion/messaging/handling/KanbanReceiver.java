@@ -1,18 +1,13 @@
 package io.aion.messaging.handling;
 
-import io.aion.cache.PayloadGone;
 import io.aion.cache.PayloadReference;
 import io.aion.cache.Payloads;
-import io.aion.kanban.Trail;
-import io.aion.messaging.GiveUp;
 import io.aion.messaging.Handler;
-import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.ReaderSettings;
 import io.aion.messaging.ReaderStats;
 import io.aion.messaging.ReceiverSettings;
 import io.aion.messaging.connection.Backoff;
 import io.aion.messaging.connection.BrokerConnection;
-import io.aion.messaging.message.KanbanLogLine;
 import io.aion.messaging.message.Micros;
 import io.aion.messaging.message.Receipt;
 import io.aion.messaging.receiving.KanbanReader;
@@ -23,17 +18,14 @@ import io.aion.topology.Names;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,7 +56,8 @@ public final class KanbanReceiver implements AutoCloseable {
     /** The kanban in the handler, if it is a repeated one. */
     private final AtomicReference<QueueDelivery> repeatedInHandler = new AtomicReference<>();
 
-    private final ReceiptSender receipts;
+    private final OutputPublisher publisher;
+    private final HandlerRetries retries;
     private final ProgressSender progress;
     private final CrashMarks marks;
     private final DurableState state;
@@ -90,10 +83,11 @@ public final class KanbanReceiver implements AutoCloseable {
         this.payloads = payloads;
         this.clock = clock;
         outputs = new KanbanOutputs(settings);
-        this.receipts = new ReceiptSender(sender.sender(), settings, receipts);
         progress = new ProgressSender(sender.sender(), settings);
         marks = new CrashMarks(settings.marks());
         state = new DurableState(settings);
+        publisher = new OutputPublisher(sender, outputs, new ReceiptSender(sender.sender(), settings, receipts), state);
+        retries = new HandlerRetries(settings, state, stopping, KanbanReceiver.class);
         // Dead kanban get their own sender: a full queue "dead" must not block the outputs.
         reader = KanbanReader.open(connection, null, queue, settings.reader(), this::received, clock);
         watchClock();
@@ -192,7 +186,7 @@ public final class KanbanReceiver implements AutoCloseable {
                 catchUp(kanban.trail().time(clock), () -> true);
             }
             if (state.isTick(kanban)) {
-                publish(kanban, List.of(), Micros.now(clock), Micros.now(clock));
+                publisher.publish(kanban, List.of(), Micros.now(clock), Micros.now(clock));
             } else {
                 handleMarked(kanban);
             }
@@ -217,7 +211,7 @@ public final class KanbanReceiver implements AutoCloseable {
         opened.join();
         while (!isStopping() && allowed.getAsBoolean()) {
             if (state.nextResend(reader).orElse(null) instanceof DurableState.Resend resend) {
-                publish(resend.parent(), resend.outputs(), resend.entered(), resend.left());
+                publisher.publish(resend.parent(), resend.outputs(), resend.entered(), resend.left());
             } else if (state.due(reader, until.toEpochMilli()).orElse(null) instanceof QueueDelivery call) {
                 handleMarked(call);
             } else {
@@ -269,12 +263,12 @@ public final class KanbanReceiver implements AutoCloseable {
                     work.writePayloads();
                     state.commit(kanban, work, entered, left);
                     freeWhenAcknowledged(kanban, work.toFree());
-                    publish(kanban, work.finished(), entered, left);
+                    publisher.publish(kanban, work.finished(), entered, left);
                     return;
                 }
             } catch (Throwable failure) {
                 // Errors too: a kanban that overflows the stack must not be redelivered for ever.
-                if (!isStopping() && !mayTryAgain(kanban, attempt, failure, backoff.next())) {
+                if (!isStopping() && !retries.mayTryAgain(kanban, attempt, failure, backoff.next())) {
                     return;
                 }
             }
@@ -282,87 +276,10 @@ public final class KanbanReceiver implements AutoCloseable {
         kanban.giveBack();
     }
 
-    private void publish(QueueDelivery kanban, List<HandlerAttempt.Output> finished, long entered, long left) {
-        if (finished.isEmpty()) {
-            receipts.add(kanban, outputs.trail(kanban.trail(), 0, entered, left));
-            return;
-        }
-        List<CompletableFuture<Void>> confirms = new ArrayList<>(finished.size());
-        try {
-            for (HandlerAttempt.Output output : finished) {
-                Trail trail = outputs.trail(kanban.trail(), confirms.size(), entered, left);
-                confirms.add(sender.send(output.target(), output.body(), trail).logged());
-            }
-            if (kanban.repeated()) {
-                // Redelivered kanban come one at a time, so no other one would join its batch.
-                sender.hurry();
-            }
-        } catch (InterruptedException | IllegalStateException e) {
-            KanbanLogLine.about(LOG.atInfo(), kanban.trail())
-                    .log(
-                            "stopped before the outputs of kanban {} of flow {} were sent; it comes again",
-                            kanban.trail().id(),
-                            kanban.trail().flow());
-            kanban.giveBack();
-            return;
-        }
-        CompletableFuture<Void> all = confirms.size() == 1
-                ? confirms.getFirst()
-                : CompletableFuture.allOf(confirms.toArray(CompletableFuture[]::new));
-        all.whenComplete((_, failure) -> confirmed(kanban, failure));
-    }
-
     private void freeWhenAcknowledged(QueueDelivery kanban, List<PayloadReference> unused) {
         if (!unused.isEmpty()) {
             kanban.whenAcknowledged(() -> payloads.free(unused));
         }
-    }
-
-    private void confirmed(QueueDelivery kanban, @Nullable Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        switch (cause) {
-            case null -> kanban.handled();
-            case KanbanRefused refused -> {
-                state.sent(kanban);
-                kanban.park("its output was refused: " + refused.getMessage());
-            }
-            default -> kanban.giveBack();
-        }
-    }
-
-    /** Pauses and returns true if the handler gets another attempt. Otherwise gives the kanban up. */
-    private boolean mayTryAgain(QueueDelivery kanban, int attempt, Throwable failure, Duration pause) {
-        if (failure instanceof GiveUp || failure instanceof PayloadGone) {
-            state.giveUp(kanban, String.valueOf(failure.getMessage()));
-            return false;
-        }
-        String reason = Failures.describe(failure, KanbanReceiver.class);
-        if (failure instanceof KanbanRefused) {
-            state.giveUp(kanban, "what its handler finished was refused: " + reason);
-            return false;
-        }
-        if (attempt >= settings.attempts()) {
-            state.giveUp(kanban, "its handler failed " + attempt + " times, at last with " + reason);
-            return false;
-        }
-        KanbanLogLine.about(LOG.atWarn(), kanban.trail())
-                .log(
-                        "the handler of {} failed on kanban {} of flow {}, attempt {} of {}, next in {} ms: {}",
-                        name(),
-                        kanban.trail().id(),
-                        kanban.trail().flow(),
-                        attempt,
-                        settings.attempts(),
-                        pause.toMillis(),
-                        reason);
-        try {
-            boolean stopped = stopping.await(pause.toNanos(), TimeUnit.NANOSECONDS);
-            LOG.debug("the pause is over, stopped: {}", stopped);
-        } catch (InterruptedException e) {
-            LOG.debug("the pause was cut short");
-        }
-        return true;
     }
 
     private boolean isStopping() {

@@ -1,0 +1,72 @@
+"""The consumer of an instance's queue: its channel, its prefetch and its acknowledgements."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Callable, Coroutine, Sequence
+from typing import Any
+
+from pika import BasicProperties
+
+from aion.environment import Environment
+from aion.freeing import Freeing
+from aion.outputs import PREFETCH as IN_MEMORY_PREFETCH
+from aion.payloads import PayloadReference
+from aion.window import Acks, Tag
+from aion.wire import Channel, Lost
+
+FIRST_PREFETCH = 1  # a kanban that kills its receiver takes no innocent ones along
+PREFETCH = 64  # hides the way to RabbitMQ and back; more only has more come twice after a lost connection
+
+
+class Subscription:
+    """On each new channel it takes one kanban at a time, until ``raise_prefetch``."""
+
+    def __init__(self, here: Environment, at_once: int, freeing: Freeing, on_message: Callable[[Any, BasicProperties, bytes], None]) -> None:
+        self.channel: Channel | None = None
+        self.raised = False
+        self._queue = here.queue
+        self._prefetch = at_once if at_once > 1 else IN_MEMORY_PREFETCH if here.in_memory else PREFETCH
+        self._freeing = freeing
+        self._on_message = on_message
+        self._acks = Acks()
+        self._consumer = ""
+
+    @property
+    def reading(self) -> bool:
+        """Whether it consumes the queue now."""
+        return self.channel is not None and bool(self._consumer)
+
+    async def open(self, channel: Channel) -> None:
+        """Raises Lost."""
+        self._acks, self.raised, self._consumer = Acks(), False, ""
+        self.channel = channel
+        self._consumer = await channel.consume(self._queue, FIRST_PREFETCH, self._on_message)
+
+    def raise_prefetch(self, tags: list[Tag], freed: Sequence[PayloadReference]) -> Coroutine[None, None, None]:
+        """Sets ``raised`` at once. The result does the rest, and acknowledges the tags."""
+        self.raised = True
+        return self._consume_anew(tags, freed)
+
+    async def _consume_anew(self, tags: list[Tag], freed: Sequence[PayloadReference]) -> None:
+        """A prefetch is the consumer's, so that is made anew; before the acknowledgement that lets the next one come."""
+        if channel := self.channel:
+            with contextlib.suppress(Lost):  # it comes again, and is known
+                await channel.cancel(self._consumer)
+                self._consumer = await channel.consume(self._queue, self._prefetch, self._on_message, lambda: self.acknowledge(tags, freed))
+
+    def acknowledge(self, tags: list[Tag], freed: Sequence[PayloadReference] = ()) -> None:
+        """Acknowledges the tags of the current channel, and then frees the payloads."""
+        channel = self.channel
+        if channel is None:
+            return
+        mine = [tag.number for tag in tags if tag.channel == channel.number]
+        for number in mine:
+            self._acks.settle(number)
+        try:
+            for number, multiple in self._acks.take():
+                channel.ack(number, multiple)
+        except Lost:
+            return  # they come again, to another process perhaps: their payloads stay until their end
+        if mine and freed:
+            self._freeing.free(freed)

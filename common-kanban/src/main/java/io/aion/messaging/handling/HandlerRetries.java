@@ -1,0 +1,59 @@
+package io.aion.messaging.handling;
+
+import io.aion.cache.PayloadGone;
+import io.aion.messaging.GiveUp;
+import io.aion.messaging.KanbanRefused;
+import io.aion.messaging.ReceiverSettings;
+import io.aion.messaging.message.KanbanLogLine;
+import io.aion.messaging.receiving.QueueDelivery;
+import io.aion.topology.Names;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides what follows when a handler throws.
+ *
+ * @param stopping ends a pause
+ * @param caller the class that calls the handler. A reason names only the frames above it
+ */
+record HandlerRetries(ReceiverSettings settings, DurableState state, CountDownLatch stopping, Class<?> caller) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HandlerRetries.class);
+
+    /** Pauses and returns true if the handler gets another attempt. Otherwise gives the kanban up. */
+    boolean mayTryAgain(QueueDelivery kanban, int attempt, Throwable failure, Duration pause) {
+        if (failure instanceof GiveUp || failure instanceof PayloadGone) {
+            state.giveUp(kanban, String.valueOf(failure.getMessage()));
+            return false;
+        }
+        String reason = Failures.describe(failure, caller);
+        if (failure instanceof KanbanRefused) {
+            state.giveUp(kanban, "what its handler finished was refused: " + reason);
+            return false;
+        }
+        if (attempt >= settings.attempts()) {
+            state.giveUp(kanban, "its handler failed " + attempt + " times, at last with " + reason);
+            return false;
+        }
+        KanbanLogLine.about(LOG.atWarn(), kanban.trail())
+                .log(
+                        "the handler of {} failed on kanban {} of flow {}, attempt {} of {}, next in {} ms: {}",
+                        Names.instance(settings.service(), settings.number()),
+                        kanban.trail().id(),
+                        kanban.trail().flow(),
+                        attempt,
+                        settings.attempts(),
+                        pause.toMillis(),
+                        reason);
+        try {
+            boolean stopped = stopping.await(pause.toNanos(), TimeUnit.NANOSECONDS);
+            LOG.debug("the pause is over, stopped: {}", stopped);
+        } catch (InterruptedException e) {
+            LOG.debug("the pause was cut short");
+        }
+        return true;
+    }
+}

@@ -1,0 +1,64 @@
+package io.aion.messaging.handling;
+
+import io.aion.kanban.Trail;
+import io.aion.messaging.KanbanRefused;
+import io.aion.messaging.message.KanbanLogLine;
+import io.aion.messaging.receiving.QueueDelivery;
+import io.aion.messaging.sending.OutputSender;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends the outputs of a kanban, or its receipt, and settles the kanban by RabbitMQ's answers. */
+record OutputPublisher(OutputSender sender, KanbanOutputs outputs, ReceiptSender receipts, DurableState state) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OutputPublisher.class);
+
+    /** Blocks while the sender's window is full. The times are microseconds since the epoch. */
+    void publish(QueueDelivery kanban, List<HandlerAttempt.Output> finished, long entered, long left) {
+        if (finished.isEmpty()) {
+            receipts.add(kanban, outputs.trail(kanban.trail(), 0, entered, left));
+            return;
+        }
+        List<CompletableFuture<Void>> confirms = new ArrayList<>(finished.size());
+        try {
+            for (HandlerAttempt.Output output : finished) {
+                Trail trail = outputs.trail(kanban.trail(), confirms.size(), entered, left);
+                confirms.add(sender.send(output.target(), output.body(), trail).logged());
+            }
+            if (kanban.repeated()) {
+                // Redelivered kanban come one at a time, so no other one would join its batch.
+                sender.hurry();
+            }
+        } catch (InterruptedException | IllegalStateException e) {
+            KanbanLogLine.about(LOG.atInfo(), kanban.trail())
+                    .log(
+                            "stopped before the outputs of kanban {} of flow {} were sent; it comes again",
+                            kanban.trail().id(),
+                            kanban.trail().flow());
+            kanban.giveBack();
+            return;
+        }
+        CompletableFuture<Void> all = confirms.size() == 1
+                ? confirms.getFirst()
+                : CompletableFuture.allOf(confirms.toArray(CompletableFuture[]::new));
+        all.whenComplete((_, failure) -> confirmed(kanban, failure));
+    }
+
+    private void confirmed(QueueDelivery kanban, @Nullable Throwable failure) {
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        switch (cause) {
+            case null -> kanban.handled();
+            case KanbanRefused refused -> {
+                state.sent(kanban);
+                kanban.park("its output was refused: " + refused.getMessage());
+            }
+            default -> kanban.giveBack();
+        }
+    }
+}
