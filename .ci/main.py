@@ -77,8 +77,6 @@ def end_group(process: subprocess.Popen[bytes]) -> None:
 
 def run_suite(suite: Suite, times: Times, began: float) -> tuple[str, str]:
     """`passed`, `FAILED` or `left out`, and the words that go with it."""
-    if not times.may_start(suite, time.monotonic() - began):
-        return "left out", "this machine is less than half as fast as planned"
     note(f"{suite.name}: {suite.command}")
     installed = run([".ci/install", *suite.needs], times.whole_run - (time.monotonic() - began))
     if installed == NOT_ON_THIS_MACHINE and not suite.always:
@@ -100,19 +98,30 @@ def main() -> int:
     times, suites = Times(**table["times"]), {name: Suite(name, **fields) for name, fields in table["suites"].items()}
     parser = argparse.ArgumentParser(prog=".ci/run", description=__doc__)
     parser.add_argument("names", nargs="*", metavar="SUITE", help=f"runs only these, of: {', '.join(suites)}")
+    parser.add_argument("--all", action="store_true", help="runs every suite, which takes hours")
     parser.add_argument("--plan", action="store_true", help="prints what would run, and runs nothing")
     parser.add_argument("--since", metavar="COMMIT", help="where the changes begin. Default: the last commit 4 hours or more before HEAD")
     asked = parser.parse_args()
     if unknown := [name for name in asked.names if name not in suites]:
         parser.error(f"there is no suite {', '.join(unknown)}. There are: {', '.join(suites)}")
-    choices = [Choice(suites[name], True, "named") for name in asked.names] or choose(list(suites.values()), times, asked.since)
+    names = list(suites) if asked.all else asked.names
+    choices = [Choice(suites[name], True, "named") for name in names] or choose(list(suites.values()), times, asked.since)
     for choice in choices:
         note(f"{'runs' if choice.runs else 'waits':6}{choice.suite.name:16}{choice.suite.seconds:5} s  {choice.reason}")
     note(f"planned: {sum(choice.suite.seconds for choice in choices if choice.runs)} s")
     if asked.plan:
         return 0
 
-    outcomes = {choice.suite.name: run_suite(choice.suite, times, began) for choice in choices if choice.runs}
+    outcomes: dict[str, tuple[str, str]] = {}
+    planned = 0
+    for suite in (choice.suite for choice in choices if choice.runs):
+        if names:  # only each suite's own limit holds
+            outcomes[suite.name] = run_suite(suite, times, time.monotonic())
+        elif times.may_start(suite, time.monotonic() - began, planned):
+            outcomes[suite.name] = run_suite(suite, times, began)
+            planned += suite.seconds
+        else:
+            outcomes[suite.name] = "left out", "this machine is slower than planned"
     outcomes |= {choice.suite.name: ("left out", f"no time in this run; {choice.reason}") for choice in choices if not choice.runs}
     note(f"after {time.monotonic() - began:.0f} s. `.ci/run SUITE` runs one alone:")
     for name, (outcome, words) in outcomes.items():

@@ -11,7 +11,7 @@ from pathlib import Path
 from plan import Suite, Times, plan
 
 HERE = Path(__file__).resolve().parent
-TIMES = Times(for_one_module=80, for_changes=100, for_turns=80, whole_run=250, slack=5)
+TIMES = Times(for_changes=100, for_turns=80, whole_run=250, slack=5)
 SUITES = [
     Suite("unit", "", 40, always=True),
     Suite("go", "", 30, paths=["go/*"]),
@@ -27,25 +27,24 @@ def running(recent=(), earlier=(), turn=0, suites=SUITES, times=TIMES):
 class Plan(unittest.TestCase):
     def test_a_suite_whose_paths_changed_runs_whoever_has_the_turn(self):
         for turn in range(len(SUITES)):
-            self.assertEqual(running(["page/src/a.ts"], turn=turn), ["unit", "page"])
+            self.assertEqual(running(["page/src/a.ts"], turn=turn)[:2], ["unit", "page"])
 
     def test_changed_suites_get_the_time_in_the_order_of_the_table(self):
         self.assertEqual(running(["run", "page/a", "go/a"], turn=2), ["unit", "go", "package"])
 
-    def test_a_change_to_one_module_gets_less_time(self):
-        suites = [*SUITES, Suite("go-more", "", 25, paths=["go/*", "other/*"])]
-        self.assertEqual(running(["go/a", "go/b", "docs/go.md"], suites=suites), ["unit", "go"])
-        self.assertEqual(running(["go/a", "other/a"], suites=suites), ["unit", "go", "go-more"])
+    def test_the_nearest_suite_goes_first(self):
+        suites = [*SUITES, Suite("go-cache", "", 50, paths=["go/cache/*"])]
+        self.assertEqual(running(["go/cache/a", "docs/go.md"], suites=suites), ["unit", "go-cache"])
 
     def test_the_others_take_turns(self):
         self.assertEqual({name for turn in range(len(SUITES)) for name in running(turn=turn)}, {suite.name for suite in SUITES})
 
     def test_earlier_changes_come_after_recent_ones_and_before_turns(self):
-        self.assertEqual(running(["run"], ["page/a"], turn=1, times=Times(100, 100, 100, 250, 5)), ["unit", "package", "page"])
+        self.assertEqual(running(["run"], ["page/a"], turn=0, times=Times(100, 100, 250, 5)), ["unit", "package", "page"])
 
     def test_a_suite_of_every_run_needs_no_time_left(self):
-        self.assertEqual(running(times=Times(1, 1, 1, 1, 1)), ["unit"])
-        self.assertEqual([TIMES.may_start(suite, 200) for suite in SUITES], [True, False, False, True])
+        self.assertEqual(running(times=Times(1, 1, 1, 1)), ["unit"])
+        self.assertEqual([TIMES.may_start(suite, 180, 90) for suite in SUITES], [True, False, False, True])
 
 
 class Table(unittest.TestCase):
@@ -65,11 +64,17 @@ class Table(unittest.TestCase):
             "status-kanban/src/main/java/A.java": "more",
             "scripts/lint": "scripts",
             "avis-frontend/src/main.tsx": "web-page",
+            "avis-backend/src/main/java/io/aion/avis/userpages/PageShow.java": "web-page",
+            "clients/web/src/page.js": "web-page",
             "package/debian/postinst": "package",
             "microservices/sql/main.py": "ready-mades",
             "k8s/base/kustomization.yaml": "cluster",
         }.items():
             self.assertIn(name, running([file], suites=self.suites, times=self.times))
+
+    def test_each_suite_can_get_a_turn(self):
+        for turn, suite in enumerate(self.suites):
+            self.assertIn(suite.name, running(turn=turn, suites=self.suites, times=self.times))
 
     def test_a_change_to_everything_tests_the_clients_the_ready_mades_and_whole_devices(self):
         chosen = running(self.files, suites=self.suites, times=self.times)
@@ -84,7 +89,7 @@ class Run(unittest.TestCase):
         shutil.copytree(HERE, project / ".ci")
         (project / ".ci/install").write_text('#!/bin/sh\n[ "$*" != gpu ] || exit 3\n')
         (project / ".ci/suites.toml").write_text(f"""
-            times = {{for_one_module = 1, for_changes = 1, for_turns = 0, whole_run = 600, slack = 2}}
+            times = {{for_changes = 1, for_turns = 0, whole_run = 600, slack = 2}}
             suites.go = {{seconds = 1, paths = ["go"], {go}}}
             suites.page = {{seconds = 1, paths = ["page"], {page}}}""")
         for day, file in enumerate(["go", "page"], 1):
@@ -100,7 +105,7 @@ class Run(unittest.TestCase):
         self.assertRegex(said, r"passed page \d+ s .* left out go no time in this run.* 1 passed, 0 failed, 1 skipped$")
 
     def test_a_failure_is_red_and_the_next_suite_still_runs(self):
-        code, said = self.run_ci('command = "exit 7"', 'command = "true"', "go", "page")
+        code, said = self.run_ci('command = "exit 7"', 'command = "true"', "--all")
         self.assertEqual(code, 1, said)
         self.assertRegex(said, "FAILED go ended with 7 .* passed page")
 
