@@ -1,0 +1,71 @@
+package io.aion.spring;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Messages for a person, one a file in {@code AION_HOME/notices}. They are files so that a script can leave one while AION is down. A
+ * name is the code of a trouble, and may go on with a dot and a subject: {@code restarted.rabbitmq}. A failure is only logged, because
+ * it must not stop the repair that the notice is about.
+ */
+public final class Notices {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Notices.class);
+    private static final int MOST = 100;
+
+    private final Path folder;
+
+    /** @param written tells a notice from an earlier one of that name */
+    public record Notice(String name, String text, Instant written) {}
+
+    public Notices(AionHome home) {
+        folder = home.root().resolve("notices");
+    }
+
+    /** Replaces an earlier notice of that name. */
+    public void leave(String name, String text) {
+        try {
+            new OwnFile(folder.resolve(name)).write(text);
+        } catch (IOException e) {
+            LOG.warn("the notice '{}' can't be written to {}: {}", text, folder, e.toString());
+        }
+    }
+
+    /** Does nothing if there is no such notice. */
+    public void remove(String name) {
+        try {
+            Files.deleteIfExists(folder.resolve(name));
+        } catch (IOException e) {
+            LOG.warn("the notice {} can't be deleted: {}", name, e.toString());
+        }
+    }
+
+    /** The first 100 by name. */
+    public List<Notice> all() {
+        return Stream.ofNullable(folder.toFile().list((_, name) -> !name.startsWith(".")))
+                .flatMap(Arrays::stream)
+                .sorted()
+                .limit(MOST)
+                .flatMap(name -> read(name).stream())
+                .toList();
+    }
+
+    private Optional<Notice> read(String name) {
+        OwnFile file = new OwnFile(folder.resolve(name));
+        return file.date().map(date -> {
+            try {
+                return new Notice(name, file.read().strip(), date);
+            } catch (IOException e) {
+                return new Notice(name, "AION can't read the details in " + file, date);
+            }
+        });
+    }
+}

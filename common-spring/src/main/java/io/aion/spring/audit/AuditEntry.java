@@ -1,0 +1,37 @@
+package io.aion.spring.audit;
+
+import java.time.Instant;
+import java.util.Objects;
+
+/**
+ * One line of the audit log.
+ *
+ * @param action such as {@code sign-in}, {@code apply} or {@code set}
+ * @param person the signed-in user, or the account that ran aionctl; empty if AION does not know it
+ * @param source the program and its address, such as {@code page 192.0.2.7}
+ * @param subject what the action was about; may be empty
+ * @param result {@code done}, or else {@code refused} or {@code failed} with the cause
+ */
+public record AuditEntry(Instant at, String action, String person, String source, String subject, String result) {
+
+    /** The result of an action that worked. */
+    public static final String DONE = "done";
+
+    private static final int LONGEST = 300;
+
+    /** Cuts each text after 300 characters. */
+    public AuditEntry {
+        Objects.requireNonNull(at);
+        action = cut(action);
+        person = cut(person);
+        source = cut(source);
+        subject = cut(subject);
+        result = cut(result);
+    }
+
+    private static String cut(String text) {
+        return text.codePointCount(0, text.length()) <= LONGEST
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, LONGEST - 1)) + "…";
+    }
+}

@@ -1,0 +1,110 @@
+package io.aion.spring.audit;
+
+import io.aion.spring.AionHome;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The audit log in {@code AION_HOME/audit}: JSON Lines, a file for each month in UTC. Several processes and scripts append to it, each
+ * entry with one write. Entries are not synced one by one, which would wear the flash when a program sends kanban over HTTP.
+ */
+public final class AuditLog {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
+    private static final Pattern MONTH = Pattern.compile("\\d{4}-\\d\\d\\.jsonl");
+
+    /** A year and the current month, and two for a wrong clock. Files are counted, so that a clock far ahead can't empty the log. */
+    private static final int FILES_KEPT = 15;
+
+    private final Path folder;
+    private final Clock clock;
+
+    public AuditLog(AionHome home, Clock clock) {
+        folder = home.root().resolve("audit");
+        this.clock = clock;
+    }
+
+    /** Appends an {@link AuditEntry}. If it can't, AION's log gets the entry: a full disk must not lock the operator out. */
+    public void add(String action, String person, String source, String subject, String result) {
+        Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+        String line =
+                JsonMapper.shared().writeValueAsString(new AuditEntry(now, action, person, source, subject, result));
+        Path file = fileOf(now);
+        try {
+            if (Files.notExists(file)) {
+                Files.createDirectories(
+                        folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                for (Path old : files().reversed().stream().skip(FILES_KEPT - 1).toList()) {
+                    Files.deleteIfExists(old);
+                }
+            }
+            Files.write(
+                    file,
+                    (line + "\n").getBytes(StandardCharsets.UTF_8),
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            LOG.warn("the audit log can't be written ({}), and lacks this entry: {}", e.toString(), line);
+        }
+    }
+
+    /** Passes on each entry from that time on, the oldest first. */
+    public void read(Instant since, Consumer<AuditEntry> reader) throws IOException {
+        for (Path file : files()) {
+            if (file.compareTo(fileOf(since)) >= 0) {
+                try (BufferedReader in =
+                        new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
+                    in.lines()
+                            .flatMap(line -> parse(line).stream())
+                            .filter(entry -> !entry.at().isBefore(since))
+                            .forEach(reader);
+                }
+            }
+        }
+    }
+
+    /** After a power cut, a line can begin with zeros or with half an entry. */
+    private static Optional<AuditEntry> parse(String line) {
+        try {
+            return Optional.ofNullable(JsonMapper.shared()
+                    .readValue(line.substring(Math.max(0, line.lastIndexOf("{\"at\""))), AuditEntry.class));
+        } catch (JacksonException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Path fileOf(Instant time) {
+        return folder.resolve(YearMonth.from(time.atZone(ZoneOffset.UTC)) + ".jsonl");
+    }
+
+    private List<Path> files() throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(file -> MONTH.matcher(file.toFile().getName()).matches())
+                    .sorted()
+                    .toList();
+        } catch (NoSuchFileException e) {
+            return List.of();
+        }
+    }
+}
