@@ -28,7 +28,7 @@ services:
     restart: unless-stopped
 
   redis:
-    image: redis:8.0
+    image: redis:8.2
     entrypoint: ["redis-server", "/etc/aion-redis.conf", "--include", "/etc/aion-redis-user.conf", "--bind", "0.0.0.0", "--protected-mode", "no", "--dir", "/data"]
     ports: ["127.0.0.1:6379:6379"]
     volumes:

@@ -1555,7 +1555,7 @@ spec:
             rm -rf appendonlydir.damaged && cp -R appendonlydir appendonlydir.damaged && echo y | redis-check-aof --fix $manifest
           fi
           exec redis-server /etc/aion-redis/redis.conf --include /etc/aion-redis/user.conf --bind "*" --protected-mode no --dir /data
-        image: redis:8.0
+        image: redis:8.2
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 6

@@ -4,7 +4,9 @@
 # Sourced after state.sh.
 
 rabbitmq_image=rabbitmq:4.3-management
-redis_image=redis:8.0
+redis_image=redis:8.2
+# A device without internet still has only this one after an upgrade.
+earlier_redis_image=redis:8.0
 
 # AION_ENGINE names the program; else the first of docker and podman that answers.
 engines=${AION_ENGINE:-docker podman}
@@ -46,8 +48,14 @@ engine_usable() {
   local image
   for image in "$rabbitmq_image" "$redis_image"; do
     "$engine" image inspect "$image" >/dev/null 2>&1 && continue
-    step "$engine pulls $image" "$state/log/pull.log" within 900 "$engine" pull "$image" ||
-      { why="$engine has no image $image and can't pull it"; return 1; }
+    step "$engine pulls $image" "$state/log/pull.log" within 900 "$engine" pull "$image" && continue
+    if [ "$image" = "$redis_image" ] && "$engine" image inspect "$earlier_redis_image" >/dev/null 2>&1; then
+      say "  $engine can't pull $image. AION goes on with $earlier_redis_image, which gets no more security fixes."
+      redis_image=$earlier_redis_image
+    else
+      why="$engine has no image $image and can't pull it"
+      return 1
+    fi
   done
 }
 

@@ -215,7 +215,7 @@ test_k8s_certificates_are_made_and_renewed() {
 
 # a_node CPUINFO IMAGES [KERNEL]: a kubectl that knows one such node.
 a_node() {
-  local has="registry/aion-servicebroker redis:8.0 mongo:4.4.18 $2"
+  local has="registry/aion-servicebroker redis:8.2 mongo:4.4.18 $2"
   mkdir -p "$own/bin"
   cat >"$own/bin/kubectl" <<T
 #!/usr/bin/env bash
@@ -241,7 +241,7 @@ T
   done
   # shellcheck disable=SC2034 # for what was sourced
   kubectl=$own/bin/kubectl manifest=$own/manifest namespace=prj node=edge host=edge directories_advice=make
-  printf '%s\n' "      - image: registry/aion-servicebroker" "      - image: redis:8.0" "      - image: mongo:8.0" "        name: processor" \
+  printf '%s\n' "      - image: registry/aion-servicebroker" "      - image: redis:8.2" "      - image: mongo:8.0" "        name: processor" \
     "          path: /var/lib/aion/prj/volumes/mongo" >"$manifest"
 }
 

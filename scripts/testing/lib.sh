@@ -19,3 +19,11 @@ free_base() {
   done
   echo "$base"
 }
+
+# redis_at_hand: prints the image of Redis that scripts/lib/engine.sh takes without a registry; false if Docker has none.
+redis_at_hand() {
+  local image
+  for image in redis:8.2 redis:8.0; do
+    docker image inspect "$image" >/dev/null 2>&1 && echo "$image" && return
+  done
+}

@@ -10,14 +10,15 @@ test_redis_starts_after_a_power_cut_from_packages() {
 append_zeros_packages() { head -c 4096 /dev/zero >>"$(echo "$state"/redis/appendonlydir/*.incr.aof)"; }
 
 test_redis_starts_after_a_power_cut_from_an_engine() {
-  docker image inspect redis:8.0 >/dev/null 2>&1 || { left_out "no engine with redis:8.0"; return 0; }
+  redis_at_hand >/dev/null || { left_out "no engine with redis:8.2"; return 0; }
   server_parts engine
+  redis_image=$(redis_at_hand)
   keep servers engine # so that its volume goes with the test
   engine_find
   a_redis_survives_zeros engine
 }
 append_zeros_engine() {
-  docker run --rm --volume "$(name_of redis)-data:/data" --entrypoint sh redis:8.0 -c 'head -c 4096 /dev/zero >>"$(echo /data/appendonlydir/*.incr.aof)"'
+  docker run --rm --volume "$(name_of redis)-data:/data" --entrypoint sh "$redis_image" -c 'head -c 4096 /dev/zero >>"$(echo /data/appendonlydir/*.incr.aof)"'
 }
 
 a_redis_survives_zeros() { # PROVIDER

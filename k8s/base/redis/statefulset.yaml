@@ -12,7 +12,7 @@ spec:
       terminationGracePeriodSeconds: 60
       containers:
         - name: redis-cluster
-          image: redis:8.0
+          image: redis:8.2
           # After a power cut some file systems leave zeros at the end of Redis's last file, and Redis refuses it.
           command:
             - sh

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Why is it not running: causes injected into a cluster, all at once, and each recognised. Sourced by scripts/system-test.
 
-works="image: redis:8.0, command: [sleep, '1000']"
+works="image: redis:8.2, command: [sleep, '1000']"
 all_causes="causes causes-narrow causes-strict causes-blind"
 data="volumeMounts: [{name: data, mountPath: /var/lib/aion/Data}]"
 
@@ -49,7 +49,7 @@ Y
 host_path() { echo "volumes: [{name: data, hostPath: {path: $1, type: Directory}}]"; }
 a_volume() { echo "volumes: [{name: data, $1}]"; }
 value_from() { echo "$works, env: [{name: KEY, valueFrom: {$1}}]"; }
-limited() { echo "image: redis:8.0, command: [sh, -c, '$1'], resources: {limits: {$2}}"; }
+limited() { echo "image: redis:8.2, command: [sh, -c, '$1'], resources: {limits: {$2}}"; }
 
 causes_are_written_down() {
   cat >"$work/causes.yml" <<'Y'
@@ -74,11 +74,11 @@ Y
   kept image-refused refused-image "image: 'localhost:5001/secret:1'"
   kept pull-secret-missing no-pull-secret "image: 'localhost:5001/secret:1'" "imagePullSecrets: [{name: dockerhub}]"
   kept image-name-invalid wrong-image "image: 'latonaio/Camera:1'"
-  kept crash-loop crashes "image: redis:8.0, command: [sh, -c, 'echo no camera; exit 3']"
-  kept command-not-found no-program "image: redis:8.0, command: [/app/camera]"
-  kept command-not-executable no-right-to-run "image: redis:8.0, command: [/etc/passwd]"
-  kept command-not-executable other-processor "image: redis:8.0, command: [/made/camera], volumeMounts: [{name: made, mountPath: /made}]" \
-    "volumes: [{name: made, emptyDir: {}}], initContainers: [{name: make, image: redis:8.0, command: [sh, -c, 'echo machine code >/made/camera; chmod 755 /made/camera'],
+  kept crash-loop crashes "image: redis:8.2, command: [sh, -c, 'echo no camera; exit 3']"
+  kept command-not-found no-program "image: redis:8.2, command: [/app/camera]"
+  kept command-not-executable no-right-to-run "image: redis:8.2, command: [/etc/passwd]"
+  kept command-not-executable other-processor "image: redis:8.2, command: [/made/camera], volumeMounts: [{name: made, mountPath: /made}]" \
+    "volumes: [{name: made, emptyDir: {}}], initContainers: [{name: make, image: redis:8.2, command: [sh, -c, 'echo machine code >/made/camera; chmod 755 /made/camera'],
       volumeMounts: [{name: made, mountPath: /made}]}]"
   kept no-node-cpu much-cpu "$works, resources: {requests: {cpu: '1000'}}"
   kept no-node-memory much-memory "$works, resources: {requests: {memory: 900Ti}}"
@@ -94,13 +94,13 @@ Y
   kept secret-missing no-secret "$(value_from 'secretKeyRef: {name: aion-microservices, key: camera}')"
   kept config-map-missing no-config-map "$works, $data" "$(a_volume 'configMap: {name: colours}')"
   kept not-ready not-ready "$works, readinessProbe: {exec: {command: ['false']}, periodSeconds: 1}"
-  kept not-live not-live "image: redis:8.0, command: [sleep, '1000'], livenessProbe: {exec: {command: ['false']}, periodSeconds: 1, failureThreshold: 1}"
+  kept not-live not-live "image: redis:8.2, command: [sleep, '1000'], livenessProbe: {exec: {command: ['false']}, periodSeconds: 1, failureThreshold: 1}"
   kept scaled-to-zero scaled "$works" "" master 0
   kept node-port-taken port-taken "$works"
   kept no-right without-rights "$works"
   kept kubernetes-unreachable nobody-answers "$works"
   run_once out-of-memory eats-once "$(limited 'tail /dev/zero' 'memory: 32Mi')"
-  run_once command-not-found no-program-once "image: redis:8.0, command: [/app/camera]"
+  run_once command-not-found no-program-once "image: redis:8.2, command: [/app/camera]"
   namespace=causes-narrow
   kept quota over-quota "$works"
   run_once quota over-quota-once "$works"

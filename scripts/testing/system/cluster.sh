@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Tests of AION on a cluster, in their order. Sourced by scripts/system-test, which sets `cluster`, the folder of its scripts.
 
-servers=(rabbitmq:4.3-management redis:8.0 ferretdb:1 envoyproxy/envoy:v1.40-latest)
+servers=(rabbitmq:4.3-management redis:8.2 "$ferretdb_image" envoyproxy/envoy:v1.40-latest)
 # The component in MongoDB's place when the master first starts; empty for the manifests' own MongoDB.
 other_store=ferretdb
 started=no

@@ -7,7 +7,19 @@
 mapfile -t services < <(service_images && echo aion-all-in-one)
 examples=(host-sensor load-watch recorder alert-report)
 
-engine_has() { docker image inspect "$1" >/dev/null 2>&1 || docker pull -q "$1" >/dev/null 2>&1; }
+engine_has() { docker image inspect "$1" >/dev/null 2>&1 || docker pull -q "$1" >/dev/null 2>&1 || stand_in "$1"; }
+
+ferretdb_image=$(grep -o 'ghcr.io/[^"]*' "$project/k8s/components/ferretdb/kustomization.yaml")
+
+# stand_in IMAGE: without a registry, a local image takes that name until no_stand_ins.
+stand_in() {
+  local other
+  case $1 in redis:8.2) other=redis:8.0 ;; "$ferretdb_image") other=ferretdb:1 ;; *) return 1 ;; esac
+  docker tag "$other" "$1" 2>/dev/null || return 1
+  echo "$1" >>"$work/stand-ins"
+  say "  $1 can't be pulled, so $other takes its place"
+}
+no_stand_ins() { [ ! -s "$work/stand-ins" ] || xargs docker rmi <"$work/stand-ins" >/dev/null 2>&1 || true; }
 
 # config_of TAR: the image's configuration.
 config_of() { tar -xOf "$1" config.json; }
@@ -92,8 +104,8 @@ images_up() {
   docker run -d --rm --name "$id-rabbitmq" --network "$id" --network-alias rabbitmq -p "127.0.0.1:$management:15672" \
     -e RABBITMQ_DEFAULT_VHOST=aion -e RABBITMQ_DEFAULT_USER=aion -e RABBITMQ_DEFAULT_PASS=aion rabbitmq:4.3-management >/dev/null
   broker_of_images=http://127.0.0.1:$management/api
-  ! engine_has redis:8.0 || docker run -d --rm --name "$id-redis" --network "$id" --network-alias redis redis:8.0 >/dev/null
-  ! engine_has ferretdb:1 || docker run -d --rm --name "$id-mongo" --network "$id" --network-alias mongo ferretdb:1 >/dev/null
+  ! engine_has redis:8.2 || docker run -d --rm --name "$id-redis" --network "$id" --network-alias redis redis:8.2 >/dev/null
+  ! engine_has "$ferretdb_image" || docker run -d --rm --name "$id-mongo" --network "$id" --network-alias mongo -e FERRETDB_HANDLER=sqlite -e FERRETDB_SQLITE_URL=file:/state/ -e FERRETDB_TELEMETRY=disable "$ferretdb_image" >/dev/null
   until_true 60 rabbit GET /overview >/dev/null 2>&1 || fail "RabbitMQ does not answer." "$(docker logs "$id-rabbitmq" 2>&1 | tail -n 5)"
 }
 images_down() {

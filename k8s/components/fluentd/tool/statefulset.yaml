@@ -11,7 +11,7 @@ spec:
     spec:
       containers:
         - name: fluentd
-          image: fluent/fluentd:v1.18-debian
+          image: fluent/fluentd:v1.19-debian
           # The image's own start script looks for a configuration elsewhere. Fluentd's files know no end: seven days, as the
           # log of kanban.
           command:

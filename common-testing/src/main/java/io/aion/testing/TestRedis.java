@@ -16,17 +16,19 @@ import org.testcontainers.containers.GenericContainer;
  * A Redis for tests. {@link #get()} is shared by all tests of this JVM, each under its own {@linkplain #newPrefix() key
  * prefix}; {@link #own()} belongs to one test, which may kill it. Each write is on disk before it is answered.
  *
- * <p>Order: named by {@code AION_TEST_REDIS}; a container ({@code redis:8.0}); the distribution's package.
+ * <p>Order: named by {@code AION_TEST_REDIS}; a container ({@code redis:8.2}); the distribution's package.
  */
 public final class TestRedis implements AutoCloseable {
 
     private static final String HELP = """
             One of these gets one:
               sudo apt-get install redis-server        (then private instances are started; no service is needed)
-              a container engine that answers to this user and has or can pull redis:8.0
+              a container engine that answers to this user and has or can pull redis:8.2
               AION_TEST_REDIS=redis://host:port""";
 
-    private static final List<String> IMAGES = List.of("redis:8.0");
+    /** The older one serves where it is at hand. */
+    private static final List<String> IMAGES = List.of("redis:8.2", "redis:8.0");
+
     private static final StoreServer.Kind KIND =
             new StoreServer.Kind("Redis", Settings.REDIS, "redis", 6379, Duration.ofSeconds(60), HELP);
 

@@ -1,4 +1,4 @@
-FROM golang:1.25 AS build
+FROM golang:1.26 AS build
 WORKDIR /app/{{name}}
 COPY . .
 RUN ./run --prepare
