@@ -71,3 +71,4 @@ microservices:
     network: NodePort
     ports: [{name: ui, port: 3000, nodePort: 30040}]
     targetNode: worker-1
+timeZone: Asia/Tokyo

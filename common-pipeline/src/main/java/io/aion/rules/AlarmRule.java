@@ -1,6 +1,7 @@
 package io.aion.rules;
 
 import io.aion.kanban.Kanban;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,6 +27,7 @@ final class AlarmRule implements Rule {
     private static final String NORMAL = "normal";
 
     private final Series series;
+    private final ZoneId zone;
     private final Optional<Expression> when;
     private final Optional<Expression> until;
     /** {@code for} or {@code silence}, in milliseconds. */
@@ -35,6 +37,7 @@ final class AlarmRule implements Rule {
 
     AlarmRule(RuleSettings settings) {
         series = Series.of(settings);
+        zone = settings.context.zone();
         when = settings.expression("when");
         until = settings.expression("until");
         boolean silence = settings.has("silence");
@@ -70,9 +73,12 @@ final class AlarmRule implements Rule {
     }
 
     @Override
-    public Step receive(RuleState state, Kanban kanban, long flowStart, long now) {
+    public Step receive(RuleState state, RuleInput input, long now) {
+        Kanban kanban = input.kanban();
+        long flowStart = input.time();
         Map<String, Object> group = series.group(kanban.metadata());
         long own = series.ownTime(kanban.metadata(), flowStart);
+        Scope scope = new Scope(own, input.sender(), zone);
         String name = mode() + series.name(group);
         Alarm alarm = new Alarm(state.value(name));
         if (own + MAX_OVERTAKEN < alarm.latest) {
@@ -88,7 +94,7 @@ final class AlarmRule implements Rule {
         alarm.group = new HashMap<>(group);
         alarm.latest = time;
         if (alarm.phase.equals(RAISED)) {
-            if (!isOver(kanban, own)) {
+            if (!isOver(kanban, scope)) {
                 return state.write(name, alarm.entry(StateEntry.NEVER), outputs);
             }
             outputs.add(output(alarm, kanban, CLEARED, time));
@@ -98,7 +104,7 @@ final class AlarmRule implements Rule {
                 return state.write(name, alarm.entry(StateEntry.NEVER), outputs);
             }
         }
-        if (when.isPresent() && !when.get().holds(kanban.metadata(), own)) {
+        if (when.isPresent() && !when.get().holds(kanban.metadata(), scope)) {
             alarm.phase = NORMAL;
         } else {
             if (when.isEmpty() || alarm.phase.equals(NORMAL)) {
@@ -119,12 +125,13 @@ final class AlarmRule implements Rule {
     }
 
     @Override
-    public List<RaisedAlarm> raised(RuleState state) {
+    public List<ListedAlarm> alarms(RuleState state) {
         return state.entries().values().stream()
                 .filter(entry -> RAISED.equals(entry.value().get("phase")))
                 .map(entry -> new Alarm(entry.value()))
-                .map(alarm -> new RaisedAlarm(alarm.text, Times.text(alarm.since), Map.copyOf(alarm.group)))
-                .sorted(Comparator.comparing(RaisedAlarm::since)
+                .map(alarm -> new ListedAlarm(
+                        RAISED, NORMAL, alarm.text, Times.text(alarm.since), Map.copyOf(alarm.group), null, null))
+                .sorted(Comparator.comparing(ListedAlarm::since)
                         .thenComparing(alarm -> alarm.by().toString()))
                 .toList();
     }
@@ -133,10 +140,10 @@ final class AlarmRule implements Rule {
         return when.isPresent() ? "when\n" : "silence\n";
     }
 
-    private boolean isOver(Kanban kanban, long time) {
+    private boolean isOver(Kanban kanban, Scope scope) {
         return until.isPresent()
-                ? until.get().holds(kanban.metadata(), time)
-                : when.isEmpty() || !when.get().holds(kanban.metadata(), time);
+                ? until.get().holds(kanban.metadata(), scope)
+                : when.isEmpty() || !when.get().holds(kanban.metadata(), scope);
     }
 
     private Output raise(Alarm alarm) {

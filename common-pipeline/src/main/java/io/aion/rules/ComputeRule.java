@@ -1,6 +1,7 @@
 package io.aion.rules;
 
 import io.aion.kanban.Kanban;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ final class ComputeRule implements Rule {
     private static final int MAX_ELEMENTS = 1_000;
 
     private final String split;
+    private final ZoneId zone;
     private final Optional<Expression> where;
     private final Map<String, Expression> set = new LinkedHashMap<>();
     private final Optional<Expression> key;
@@ -27,24 +29,33 @@ final class ComputeRule implements Rule {
             settings.expression("set", field).ifPresent(expression -> set.put(field, expression));
         }
         key = settings.expression("key");
+        zone = settings.context.zone();
     }
 
     @Override
-    public Step receive(RuleState state, Kanban kanban, long time, long now) {
+    public boolean keepsState() {
+        return false;
+    }
+
+    @Override
+    public Step receive(RuleState state, RuleInput input, long now) {
+        Kanban kanban = input.kanban();
+        long time = input.time();
+        Scope scope = new Scope(time, input.sender(), zone);
         List<Output> outputs = new ArrayList<>(1);
         long size = 0;
         for (Map<String, @Nullable Object> part : parts(kanban.metadata())) {
-            if (where.isEmpty() || where.get().holds(part, time)) {
+            if (where.isEmpty() || where.get().holds(part, scope)) {
                 Map<String, @Nullable Object> metadata = part;
                 for (Map.Entry<String, Expression> field : set.entrySet()) {
                     metadata = Metadata.with(
-                            metadata, field.getKey(), field.getValue().value(metadata, time));
+                            metadata, field.getKey(), field.getValue().value(metadata, scope));
                 }
                 size += Metadata.size(metadata);
                 if (size > RuleState.MAX_SIZE) {
                     throw new Refusal("its outputs would have more than " + (RuleState.MAX_SIZE >> 20) + " MiB");
                 }
-                outputs.add(Output.of(kanban, key(metadata, time), metadata, time));
+                outputs.add(Output.of(kanban, key(metadata, scope), metadata, time));
             }
         }
         return new Step(outputs, Map.of(), Set.of());
@@ -71,11 +82,11 @@ final class ComputeRule implements Rule {
                 .toList();
     }
 
-    private String key(Map<String, @Nullable Object> metadata, long time) {
+    private String key(Map<String, @Nullable Object> metadata, Scope scope) {
         if (key.isEmpty()) {
             return Kanban.DEFAULT_KEY;
         }
-        Object value = key.get().value(metadata, time);
+        Object value = key.get().value(metadata, scope);
         if (value == null || value instanceof Map || value instanceof List) {
             throw new Refusal("'key' gives " + Metadata.describe(value) + ", but a connection key is a text");
         }

@@ -33,7 +33,7 @@ final class Evaluation {
     private static final Set<String> EXACT = Set.of("=", "!=", "+", "-", "%");
 
     private final Set<Symbol> optional;
-    private final long time;
+    private final Scope scope;
     private final Deque<Symbol> open = new ArrayDeque<>();
     private int steps;
     private String failure = "";
@@ -44,16 +44,17 @@ final class Evaluation {
 
     /**
      * @param optional nodes that may name a missing field
-     * @param time what {@code $now()} and {@code $millis()} give
      */
-    Evaluation(Set<Symbol> optional, long time) {
+    Evaluation(Set<Symbol> optional, Scope scope) {
         this.optional = optional;
-        this.time = time;
+        this.scope = scope;
     }
 
     /** The bindings to evaluate with. */
     Frame frame() {
+        long time = scope.time();
         Frame frame = new Frame(null);
+        frame.bind("sender", scope.sender());
         frame.setEvaluateEntryCallback((node, _, _) -> enter(node));
         frame.setEvaluateExitCallback((node, _, _, result) -> leave(node, result));
         frame.bind("millis", new JFunction((_, _) -> time, null));

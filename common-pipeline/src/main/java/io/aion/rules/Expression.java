@@ -44,15 +44,15 @@ final class Expression {
     }
 
     /** Whether it is true of a kanban, by JSONata's {@code $boolean}. No match counts as false. */
-    boolean holds(Map<String, @Nullable Object> metadata, long time) {
-        Object result = evaluate(metadata, time);
+    boolean holds(Map<String, @Nullable Object> metadata, Scope scope) {
+        Object result = evaluate(metadata, scope);
         return result != null && Jsonata.boolize(result);
     }
 
     /** Its value for a kanban, as a JSON value. */
     @Nullable
-    Object value(Map<String, @Nullable Object> metadata, long time) {
-        Object result = evaluate(metadata, time);
+    Object value(Map<String, @Nullable Object> metadata, Scope scope) {
+        Object result = evaluate(metadata, scope);
         if (result == null) {
             throw new Refusal(
                     "'" + setting + "' has no value for this kanban; give it one with ??, as in: a[0] ?? null");
@@ -60,8 +60,8 @@ final class Expression {
         return plain(result, new int[1]);
     }
 
-    private @Nullable Object evaluate(Map<String, @Nullable Object> metadata, long time) {
-        Evaluation evaluation = new Evaluation(optional, time);
+    private @Nullable Object evaluate(Map<String, @Nullable Object> metadata, Scope scope) {
+        Evaluation evaluation = new Evaluation(optional, scope);
         try {
             return jsonata.evaluate(metadata, evaluation.frame());
         } catch (RuntimeException | StackOverflowError e) {

@@ -1,6 +1,5 @@
 package io.aion.rules;
 
-import io.aion.kanban.Kanban;
 import java.util.List;
 import java.util.Map;
 
@@ -11,7 +10,7 @@ import java.util.Map;
  * <em>Now</em> is the caller's clock, and says only how long the rule has waited: a window with 3 s left asks to be woken 3 s
  * after now. So kanban that are an hour old give the same outputs as live ones.
  */
-public sealed interface Rule permits ComputeRule, WindowRule, AlarmRule, ScheduleRule {
+public interface Rule {
 
     /**
      * Makes a rule.
@@ -20,8 +19,8 @@ public sealed interface Rule permits ComputeRule, WindowRule, AlarmRule, Schedul
      * @param settings that match its schema
      * @throws BadSettings with all faults that the schema can't find
      */
-    static Rule of(String kind, Map<String, Object> settings) {
-        RuleSettings read = new RuleSettings(settings);
+    static Rule of(String kind, Map<String, Object> settings, RuleContext context) {
+        RuleSettings read = new RuleSettings(settings, context);
         Rule rule = switch (kind) {
             case "alarm" -> new AlarmRule(read);
             case "compute" -> new ComputeRule(read);
@@ -33,7 +32,20 @@ public sealed interface Rule permits ComputeRule, WindowRule, AlarmRule, Schedul
         return rule;
     }
 
-    /** The first step. The state is empty, or comes from a rule of the same kind, perhaps with other settings. */
+    /** Whether it has a state. If not, each step has only outputs, and any empty state will do. */
+    default boolean keepsState() {
+        return true;
+    }
+
+    /** For how many milliseconds a kanban can wait in the rule before it shows in an output: a window's length, an alarm's delays. */
+    default long memory() {
+        return 0;
+    }
+
+    /**
+     * The first step. The state is empty, or comes from a rule of the same kind, perhaps with other settings. For a rule that
+     * follows the wall clock, call it again whenever that clock has gone back.
+     */
     default Step start(RuleState state, long now) {
         return Step.NONE;
     }
@@ -41,16 +53,25 @@ public sealed interface Rule permits ComputeRule, WindowRule, AlarmRule, Schedul
     /**
      * Handles a kanban.
      *
-     * @param time when its flow began
      * @throws Refusal if the kanban belongs in {@code dead}
      */
-    Step receive(RuleState state, Kanban kanban, long time, long now);
+    Step receive(RuleState state, RuleInput input, long now);
 
     /** Handles the entry of the state whose time has come. The step removes it, or gives it a later time or none. */
     Step wake(RuleState state, String name, long now);
 
-    /** The alarms that are raised in this state, oldest first. */
-    default List<RaisedAlarm> raised(RuleState state) {
+    /** Removes what the erasure covers. The step has no outputs, and names only the entries that it changes. */
+    default Step erase(RuleState state, Erasure erasure) {
+        return Step.NONE;
+    }
+
+    /** The fields that it keeps in this state, ordered by the value of {@code by}. */
+    default List<KeptFields> kept(RuleState state) {
+        return List.of();
+    }
+
+    /** The alarms of this state that are raised, shelved, or have cleared unseen; oldest first. */
+    default List<ListedAlarm> alarms(RuleState state) {
         return List.of();
     }
 }

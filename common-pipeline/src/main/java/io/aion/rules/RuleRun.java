@@ -10,7 +10,7 @@ import java.util.OptionalLong;
  * and now must not go back. Not thread-safe.
  *
  * {@snippet :
- * RuleRun run = new RuleRun(microservice.rule().orElseThrow(), now);
+ * RuleRun run = new RuleRun(file.rule(microservice), now);
  * send(run.advance(now));                  // before each kanban, and when nextTime() has come
  * send(run.receive(kanban, time, now));    // throws Refusal
  * }
@@ -34,7 +34,17 @@ public final class RuleRun {
      * @throws Refusal if it belongs in {@code dead}
      */
     public List<Output> receive(Kanban kanban, long time, long now) {
-        return apply(rule.receive(state, kanban, time, now));
+        return receive(new RuleInput(kanban, "", time, now), now);
+    }
+
+    /** The same for a kanban with a sender. */
+    public List<Output> receive(RuleInput input, long now) {
+        try {
+            return apply(rule.receive(state, input, now));
+        } catch (Refusal e) {
+            apply(e.noted());
+            throw e;
+        }
     }
 
     /**
@@ -55,8 +65,8 @@ public final class RuleRun {
     }
 
     /** The alarms that are raised, oldest first. */
-    public List<RaisedAlarm> raised() {
-        return rule.raised(state);
+    public List<ListedAlarm> raised() {
+        return rule.alarms(state);
     }
 
     private List<Output> apply(Step step) {

@@ -15,10 +15,13 @@ final class RuleSettings {
 
     private static final Pattern SPAN = Pattern.compile("([0-9]{1,6})(ms|s|m|h|d)");
 
+    final RuleContext context;
+
     private final Map<String, Object> values;
     private final List<BadSettings.Setting> faults = new ArrayList<>();
 
-    RuleSettings(Map<String, Object> values) {
+    RuleSettings(Map<String, Object> values, RuleContext context) {
+        this.context = context;
         this.values = values;
     }
 

@@ -3,7 +3,6 @@ package io.aion.rules;
 import io.aion.kanban.Kanban;
 import java.time.DateTimeException;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +22,7 @@ final class ScheduleRule implements Rule {
     ScheduleRule(RuleSettings settings) {
         // Without a valid line there is a fault, and nobody gets this rule.
         cron = settings.parsed(Cron::new, "cron").orElseGet(() -> new Cron("0 0 * * *"));
-        zone = settings.parsed(ScheduleRule::zone, "timeZone").orElse(ZoneOffset.UTC);
+        zone = settings.parsed(ScheduleRule::zone, "timeZone").orElse(settings.context.zone());
         written = settings.text("cron") + " " + zone;
     }
 
@@ -39,7 +38,7 @@ final class ScheduleRule implements Rule {
     }
 
     @Override
-    public Step receive(RuleState state, Kanban kanban, long time, long now) {
+    public Step receive(RuleState state, RuleInput input, long now) {
         throw new Refusal("a schedule takes no kanban; send it to the microservice that follows the schedule");
     }
 

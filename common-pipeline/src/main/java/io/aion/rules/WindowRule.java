@@ -72,7 +72,9 @@ final class WindowRule implements Rule {
     }
 
     @Override
-    public Step receive(RuleState state, Kanban kanban, long flowStart, long now) {
+    public Step receive(RuleState state, RuleInput input, long now) {
+        Kanban kanban = input.kanban();
+        long flowStart = input.time();
         Map<String, Object> group = series.group(kanban.metadata());
         long time = series.ownTime(kanban.metadata(), flowStart);
         String name = every + "\n" + series.name(group);

@@ -1,7 +1,6 @@
 package io.aion.services;
 
 import io.aion.catalog.Trait;
-import io.aion.rules.Rule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -100,11 +99,6 @@ public record Microservice(
     /** Whether it is a ready-made with this trait, or a copy of one. */
     public boolean has(Trait trait) {
         return readyMade.isPresent() && readyMade.get().has(trait);
-    }
-
-    /** The rule that it is, made anew at each call; empty if it is none. */
-    public Optional<Rule> rule() {
-        return readyMade.filter(_ -> isRule()).map(chosen -> Rule.of(chosen.name(), chosen.settings()));
     }
 
     /** Started by a waiting kanban and ended by itself: neither {@code always} nor {@code interval} nor only run. */

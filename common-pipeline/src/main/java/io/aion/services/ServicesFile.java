@@ -1,7 +1,13 @@
 package io.aion.services;
 
+import io.aion.rules.Rule;
+import io.aion.rules.RuleContext;
+import java.time.ZoneId;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,6 +17,7 @@ import java.util.regex.Pattern;
  *
  * @param deviceName this device's own name; empty where the file gives none
  * @param debug whether microservices are told to be verbose
+ * @param timeZone the plant's, if the file names one
  * @param devices other devices by name, in the file's order
  * @param microservices microservices by name, in the file's order
  * @param pages the user's web pages by name, in the file's order
@@ -19,10 +26,14 @@ import java.util.regex.Pattern;
 public record ServicesFile(
         String deviceName,
         boolean debug,
+        Optional<ZoneId> timeZone,
         Map<String, Device> devices,
         Map<String, Microservice> microservices,
         Map<String, UserPage> pages,
         Map<String, String> programs) {
+
+    /** The environment variable that gives programs the name of {@link #timeZone}. It is not set without one. */
+    public static final String TIME_ZONE_VARIABLE = "AION_TIME_ZONE";
 
     private static final Pattern INSTANCE = Pattern.compile("(.+)-([0-9]{3})");
     private static final ServicesFile EMPTY = new ServicesFile("", false, Map.of(), Map.of());
@@ -34,20 +45,10 @@ public record ServicesFile(
         programs = Ordered.copy(programs);
     }
 
-    /** A file whose programs are installed on the device. */
-    public ServicesFile(
-            String deviceName,
-            boolean debug,
-            Map<String, Device> devices,
-            Map<String, Microservice> microservices,
-            Map<String, UserPage> pages) {
-        this(deviceName, debug, devices, microservices, pages, Map.of());
-    }
-
-    /** A file without pages. */
+    /** A file without time zone and pages, whose programs are installed on the device. */
     public ServicesFile(
             String deviceName, boolean debug, Map<String, Device> devices, Map<String, Microservice> microservices) {
-        this(deviceName, debug, devices, microservices, Map.of());
+        this(deviceName, debug, Optional.empty(), devices, microservices, Map.of(), Map.of());
     }
 
     /** A file that runs nothing. */
@@ -59,12 +60,29 @@ public record ServicesFile(
     public ServicesFile withPrograms(Map<String, String> pins) {
         Map<String, String> used = new TreeMap<>();
         microservices.values().forEach(service -> used.putAll(ProgramFolders.pinned(service, pins)));
-        return new ServicesFile(deviceName, debug, devices, microservices, pages, used);
+        return new ServicesFile(deviceName, debug, timeZone, devices, microservices, pages, used);
     }
 
     /** The microservice of that name, if the file has one. */
     public Optional<Microservice> microservice(String name) {
         return Optional.ofNullable(microservices.get(name));
+    }
+
+    /** The rule that a microservice is, made anew at each call. It must {@linkplain Microservice#isRule be one}. */
+    public Rule rule(Microservice service) {
+        ReadyMade chosen = service.readyMade().orElseThrow();
+        return Rule.of(chosen.name(), chosen.settings(), ruleContext(service));
+    }
+
+    /** What this file means to one of its rules. */
+    public RuleContext ruleContext(Microservice service) {
+        Set<String> named = new HashSet<>(service.nextService().keySet());
+        named.removeIf(key -> service.nextService().getOrDefault(key, List.of()).isEmpty());
+        boolean beforeQuery = service.nextService().values().stream()
+                .flatMap(List::stream)
+                .flatMap(next -> microservice(next.name()).flatMap(Microservice::readyMade).stream())
+                .anyMatch(next -> next.settings().containsKey("query"));
+        return new RuleContext(timeZone, named, beforeQuery);
     }
 
     /**

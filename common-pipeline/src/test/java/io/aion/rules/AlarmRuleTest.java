@@ -32,7 +32,9 @@ class AlarmRuleTest {
                     .isEqualTo(json(
                             "{bar: 240, alarm: {state: raised, text: Too high, since: '2026-03-02T08:00:00.000Z'}}"));
         });
-        assertThat(bench.raised()).containsExactly(new RaisedAlarm("Too high", "2026-03-02T08:00:00.000Z", Map.of()));
+        assertThat(bench.raised())
+                .containsExactly(new ListedAlarm(
+                        "raised", "normal", "Too high", "2026-03-02T08:00:00.000Z", Map.of(), null, null));
         bench.live(4_000, "{bar: 178}").live(5_000, "{bar: 200}").live(9_000, "{bar: 174}");
         assertThat(bench.takeKeys()).containsExactly("cleared 9000");
         assertThat(bench.raised()).isEmpty();
@@ -47,7 +49,8 @@ class AlarmRuleTest {
 
         assertThat(bench.takeKeys()).containsExactly("raised 1", "raised 2", "cleared 3");
         assertThat(bench.raised())
-                .containsExactly(new RaisedAlarm("hot", "2026-03-02T08:00:00.002Z", Map.of("m", "b")));
+                .containsExactly(new ListedAlarm(
+                        "raised", "normal", "hot", "2026-03-02T08:00:00.002Z", Map.of("m", "b"), null, null));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aion.kanban.Kanban;
 import java.math.BigInteger;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -90,11 +91,11 @@ class ExpressionTest {
     }
 
     private static @Nullable Object value(String text) {
-        return new Expression("x", text).value(KANBAN.metadata(), RuleBench.ZERO);
+        return new Expression("x", text).value(KANBAN.metadata(), new Scope(RuleBench.ZERO, "m1", ZoneOffset.UTC));
     }
 
     private static boolean holds(String text) {
-        return new Expression("x", text).holds(KANBAN.metadata(), RuleBench.ZERO);
+        return new Expression("x", text).holds(KANBAN.metadata(), new Scope(RuleBench.ZERO, "m1", ZoneOffset.UTC));
     }
 
     private static void refuses(String text, String reason) {

@@ -2,6 +2,7 @@ package io.aion.rules;
 
 import io.aion.kanban.Kanban;
 import io.aion.services.Parsed;
+import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -37,11 +38,8 @@ final class RuleBench {
 
     static Rule rule(String yaml) {
         Parsed parsed = parse(yaml);
-        return parsed.file()
-                .orElseThrow(() -> new AssertionError(parsed.faults()))
-                .microservice("a")
-                .flatMap(service -> service.rule())
-                .orElseThrow();
+        ServicesFile file = parsed.file().orElseThrow(() -> new AssertionError(parsed.faults()));
+        return file.rule(file.microservice("a").orElseThrow());
     }
 
     static Kanban kanban(String yaml) {
@@ -63,7 +61,7 @@ final class RuleBench {
     }
 
     RuleBench old(long time, Kanban kanban) {
-        apply(rule.receive(state, kanban, ZERO + time, ZERO + now));
+        apply(rule.receive(state, new RuleInput(kanban, "", ZERO + time, ZERO + now), ZERO + now));
         return this;
     }
 
@@ -81,8 +79,8 @@ final class RuleBench {
         return this;
     }
 
-    List<RaisedAlarm> raised() {
-        return rule.raised(state);
+    List<ListedAlarm> raised() {
+        return rule.alarms(state);
     }
 
     /** The outputs since the last call. */

@@ -123,7 +123,7 @@ class RuleKillTest {
         ServicesFile file = ServicesParser.parse(SERVICES.getBytes(UTF_8), "services.yml")
                 .file()
                 .orElseThrow();
-        return new RuleRun(file.microservice(name).orElseThrow().rule().orElseThrow(), time);
+        return new RuleRun(file.rule(file.microservice(name).orElseThrow()), time);
     }
 
     private MicroserviceClient sink(Apart device) {

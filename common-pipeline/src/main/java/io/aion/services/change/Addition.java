@@ -70,6 +70,7 @@ public final class Addition {
                 && before.equals(new ServicesFile(
                         after.get().deviceName(),
                         after.get().debug(),
+                        after.get().timeZone(),
                         after.get().devices(),
                         others,
                         after.get().pages(),

@@ -7,6 +7,7 @@ import io.aion.services.ProgramFolders;
 import io.aion.services.Secrets;
 import io.aion.services.ServicesFile;
 import io.aion.services.change.Change.Kind;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -40,6 +41,7 @@ public final class Changes {
         Map<String, Value> facts = new LinkedHashMap<>();
         facts.put("deviceName", Value.of(file.deviceName()));
         facts.put("debug", Value.of(file.debug() ? "yes" : "no"));
+        facts.put("timeZone", Value.of(file.timeZone().map(ZoneId::getId).orElse("")));
         return facts;
     }
 

@@ -2,7 +2,6 @@ package io.aion.services.check;
 
 import io.aion.catalog.Trait;
 import io.aion.rules.BadSettings;
-import io.aion.rules.Rule;
 import io.aion.services.At;
 import io.aion.services.Faults;
 import io.aion.services.Microservice;
@@ -39,7 +38,7 @@ public final class RuleChecks implements ServicesCheck {
 
     private static void settings(ServicesDraft draft, Microservice service, ReadyMade chosen, Faults faults) {
         try {
-            Rule.of(chosen.name(), chosen.settings());
+            draft.file().rule(service);
         } catch (BadSettings e) {
             for (BadSettings.Setting fault : e.faults()) {
                 Object[] path = Stream.concat(Stream.of(KEY, chosen.name()), fault.path().stream())

@@ -23,6 +23,7 @@ import io.aion.services.shape.Item.Fields;
 import io.aion.services.shape.Item.Items;
 import io.aion.services.shape.Item.Leaf;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,9 +42,14 @@ public final class ModelBuilder {
         return new ServicesFile(
                 deviceName,
                 bool(root, "debug"),
+                Optional.of(text(root, "timeZone", ""))
+                        .filter(name ->
+                                !name.isEmpty() && ZoneId.getAvailableZoneIds().contains(name))
+                        .map(ZoneId::of),
                 named(root, "devices", ModelBuilder::device),
                 services,
-                named(root, "pages", (field, name) -> UserPageKeys.page(field, name, services.keySet())));
+                named(root, "pages", (field, name) -> UserPageKeys.page(field, name, services.keySet())),
+                Map.of());
     }
 
     private static Device device(Field field, String name) {

@@ -416,6 +416,13 @@ public final class ServicesKeys {
                             "asks the microservices for verbose logs, by the variable `DEBUG`",
                             "verbose"),
                     Key.of(
+                            "timeZone",
+                            new Text(TextRules.ANY),
+                            "`UTC`",
+                            "[the plant's time zone](../ready-made/rules.md#the-plants-time-zone), such as `Europe/Berlin`. Programs get it as `AION_TIME_ZONE`",
+                            "tz",
+                            "zone"),
+                    Key.of(
                             "devices",
                             new MapOf(TextRules.DEVICE_NAME, DEVICE, MAX_DEVICES, "device-002: {addr: 192.168.0.12}"),
                             "none",

@@ -193,9 +193,11 @@ public final class ServicesSplitter {
     /** A worker's part without its microservices. */
     private Node head(Worker worker) {
         Node head = YamlNodes.with(YamlNodes.emptyMapping(root), "deviceName", YamlNodes.text(worker.name(), root));
-        Optional<Node> debug = YamlNodes.find(root, "debug");
-        if (debug.isPresent()) {
-            head = YamlNodes.with(head, "debug", debug.get());
+        for (String key : List.of("debug", "timeZone")) {
+            Optional<Node> value = YamlNodes.find(root, key);
+            if (value.isPresent()) {
+                head = YamlNodes.with(head, key, value.get());
+            }
         }
         return YamlNodes.with(head, DEVICES, links.devicesOf(worker));
     }

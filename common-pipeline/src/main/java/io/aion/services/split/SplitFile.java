@@ -36,6 +36,7 @@ public record SplitFile(
         ServicesFile master = own.orElse(ServicesFile.empty());
         Map<String, Microservice> all = new LinkedHashMap<>(master.microservices());
         workers.values().forEach(part -> part.file().microservices().forEach(all::putIfAbsent));
-        return new ServicesFile(master.deviceName(), master.debug(), master.devices(), all);
+        return new ServicesFile(
+                master.deviceName(), master.debug(), master.timeZone(), master.devices(), all, Map.of(), Map.of());
     }
 }

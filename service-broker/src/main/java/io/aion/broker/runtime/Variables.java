@@ -87,6 +87,7 @@ public record Variables(Map<String, String> all, Set<String> hidden, List<String
         // The original leaves it empty for no. But Spring Boot takes every text except "false" for yes, also an empty
         // one.
         all.put("DEBUG", Boolean.toString(file.debug()));
+        file.timeZone().ifPresent(zone -> all.put(ServicesFile.TIME_ZONE_VARIABLE, zone.getId()));
         all.put("OTEL_SERVICE_NAME", service.name());
         all.merge(
                 "OTEL_RESOURCE_ATTRIBUTES",

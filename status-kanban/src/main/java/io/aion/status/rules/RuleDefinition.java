@@ -5,6 +5,7 @@ import io.aion.catalog.Trait;
 import io.aion.routes.Destination;
 import io.aion.routes.InstanceRoutes;
 import io.aion.rules.Rule;
+import io.aion.rules.RuleContext;
 import io.aion.services.Microservice;
 import io.aion.services.ReadyMade;
 import io.aion.services.ServicesFile;
@@ -27,6 +28,7 @@ import java.util.Set;
 record RuleDefinition(
         Instance instance,
         ReadyMade readyMade,
+        RuleContext context,
         String renamedFrom,
         String device,
         boolean strictOrder,
@@ -48,6 +50,7 @@ record RuleDefinition(
                         new RuleDefinition(
                                 instance,
                                 service.readyMade().orElseThrow(),
+                                file.ruleContext(service),
                                 service.renamedFrom(),
                                 file.deviceName().isEmpty() ? ownName : file.deviceName(),
                                 service.order() == Microservice.Order.STRICT,
@@ -63,7 +66,7 @@ record RuleDefinition(
     }
 
     boolean hasState() {
-        return has(Trait.KEEPS_STATE);
+        return rule().keepsState();
     }
 
     boolean has(Trait trait) {
@@ -71,7 +74,7 @@ record RuleDefinition(
     }
 
     Rule rule() {
-        return Rule.of(kind(), readyMade.settings());
+        return Rule.of(kind(), readyMade.settings(), context);
     }
 
     String queue() {

@@ -4,7 +4,7 @@ import io.aion.cache.Cache;
 import io.aion.cache.CacheSettings;
 import io.aion.catalog.Trait;
 import io.aion.messaging.BrokerAddress;
-import io.aion.rules.RaisedAlarm;
+import io.aion.rules.ListedAlarm;
 import io.aion.services.ServicesFile;
 import io.aion.spring.AionHome;
 import io.aion.spring.ServicesView;
@@ -86,7 +86,7 @@ public final class RuleHost implements AutoCloseable {
         List<Alarm> alarms = new ArrayList<>();
         for (RuleInstance rule : instances.values()) {
             if (rule.definition.has(Trait.RAISES_ALARMS)) {
-                Optional<List<RaisedAlarm>> raised = rule.raised();
+                Optional<List<ListedAlarm>> raised = rule.raised();
                 if (raised.isEmpty()) {
                     return Optional.empty();
                 }

@@ -12,10 +12,11 @@ import io.aion.messaging.handling.KanbanReceiver;
 import io.aion.messaging.handling.Receipts;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.messaging.sending.OutputSender;
+import io.aion.rules.ListedAlarm;
 import io.aion.rules.Output;
-import io.aion.rules.RaisedAlarm;
 import io.aion.rules.Refusal;
 import io.aion.rules.Rule;
+import io.aion.rules.RuleInput;
 import io.aion.rules.RuleState;
 import io.aion.status.rules.journal.RuleJournal;
 import io.aion.topology.Names.Instance;
@@ -96,7 +97,7 @@ final class RuleInstance implements AutoCloseable {
     }
 
     /** The alarms that are raised; empty while its state has not been read. */
-    Optional<List<RaisedAlarm>> raised() {
+    Optional<List<ListedAlarm>> raised() {
         return stateful == null ? Optional.of(List.of()) : stateful.raised();
     }
 
@@ -119,8 +120,9 @@ final class RuleInstance implements AutoCloseable {
                 stateful.receive(work.kanban(), work.trail(), time);
                 return;
             }
-            for (Output output :
-                    rule.receive(NO_STATE, work.kanban(), time, time).outputs()) {
+            for (Output output : rule.receive(
+                            NO_STATE, new RuleInput(work.kanban(), work.trail().service(), time, clock.millis()), time)
+                    .outputs()) {
                 work.finish(output.kanban());
             }
         } catch (Refusal e) {

@@ -10,7 +10,7 @@ import io.aion.messaging.message.KanbanLogLine;
 import io.aion.messaging.message.Micros;
 import io.aion.messaging.message.Target;
 import io.aion.messaging.sending.KanbanSender;
-import io.aion.rules.RaisedAlarm;
+import io.aion.rules.ListedAlarm;
 import io.aion.rules.Refusal;
 import io.aion.rules.Rule;
 import io.aion.status.rules.journal.Commit;
@@ -129,7 +129,7 @@ final class StatefulRule implements AutoCloseable {
     }
 
     /** Empty until the state has been read. */
-    Optional<List<RaisedAlarm>> raised() {
+    Optional<List<ListedAlarm>> raised() {
         return Optional.ofNullable(journal).map(RuleJournal::raised);
     }
 

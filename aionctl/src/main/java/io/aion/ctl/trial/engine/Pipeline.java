@@ -59,7 +59,7 @@ public final class Pipeline {
                 for (int number = 1; number <= service.scale(); number++) {
                     Instance instance = new Instance(name, number);
                     Stage stage = service.isRule()
-                            ? new RuleStage(instance, service.rule().orElseThrow())
+                            ? new RuleStage(instance, wiring.file().rule(service))
                             : stages.apply(service, number);
                     running.put(instance, new Running(stage, new ArrayList<>()));
                 }

@@ -4,6 +4,7 @@ import io.aion.kanban.KanbanId;
 import io.aion.rules.Output;
 import io.aion.rules.Refusal;
 import io.aion.rules.Rule;
+import io.aion.rules.RuleInput;
 import io.aion.rules.RuleRun;
 import io.aion.topology.Names.Instance;
 import java.time.Clock;
@@ -39,7 +40,16 @@ final class RuleStage implements Stage {
         for (Finished one : kanban) {
             advance(run, one.at(), SLACK_MILLIS, results);
             try {
-                finish(run.receive(one.kanban(), one.time().toEpochMilli(), now), one, results);
+                finish(
+                        run.receive(
+                                new RuleInput(
+                                        one.kanban(),
+                                        one.sender().service(),
+                                        one.time().toEpochMilli(),
+                                        one.at().toEpochMilli()),
+                                now),
+                        one,
+                        results);
             } catch (Refusal e) {
                 results.gaveUp(one, e.reason());
             }

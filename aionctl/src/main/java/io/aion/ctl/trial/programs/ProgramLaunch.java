@@ -108,6 +108,7 @@ record ProgramLaunch(Env env, ServicesFile file, Path servicesDir, Microservice 
         all.put("AION_QUEUE", queue());
         all.put("AION_EXCHANGE", exchange());
         all.put("DEBUG", Boolean.toString(file.debug()));
+        file.timeZone().ifPresent(zone -> all.put(ServicesFile.TIME_ZONE_VARIABLE, zone.getId()));
         service.env().forEach((name, value) -> all.put(name, filled(value, all)));
         service.readyMade().ifPresent(own -> {
             Map<String, String> settings = new HashMap<>();

@@ -3,10 +3,11 @@ package io.aion.status.rules.journal;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
+import io.aion.rules.ListedAlarm;
 import io.aion.rules.Output;
-import io.aion.rules.RaisedAlarm;
 import io.aion.rules.Refusal;
 import io.aion.rules.Rule;
+import io.aion.rules.RuleInput;
 import io.aion.rules.RuleState;
 import io.aion.rules.StateEntry;
 import io.aion.rules.Step;
@@ -150,7 +151,14 @@ public final class RuleJournal {
         if (handled.contains(trail.id())) {
             return;
         }
-        Step step = rule.receive(state, kanban, time, Math.max(now, time));
+        Step step;
+        try {
+            step = rule.receive(
+                    state, new RuleInput(kanban, trail.service(), time, entered / 1_000), Math.max(now, time));
+        } catch (Refusal e) {
+            change(e.noted());
+            throw e;
+        }
         now = Math.max(now, time);
         change(step);
         // The kanban's receipt has the ordinal 0.
@@ -191,8 +199,8 @@ public final class RuleJournal {
     }
 
     /** The alarms that are raised, oldest first. */
-    public synchronized List<RaisedAlarm> raised() {
-        return rule.raised(state);
+    public synchronized List<ListedAlarm> raised() {
+        return rule.alarms(state);
     }
 
     private void apply(Step step) {

@@ -7,6 +7,7 @@ import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
 import io.aion.rules.Output;
 import io.aion.rules.Rule;
+import io.aion.rules.RuleContext;
 import io.aion.rules.RuleRun;
 import io.aion.rules.StateEntry;
 import io.aion.testing.Seeds;
@@ -48,7 +49,7 @@ class KillPropertyTest {
 
     /** Returns what the killed host has sent, with the repetitions. */
     private List<Message> same(String kind, Map<String, Object> settings, List<Message> queue, Random random) {
-        Rule rule = Rule.of(kind, settings);
+        Rule rule = Rule.of(kind, settings, RuleContext.NONE);
         RuleRun run = new RuleRun(rule, END);
         List<Output> expected = new ArrayList<>();
         distinct(queue).forEach(one -> expected.addAll(run.receive(one.kanban(), one.time(), END)));
