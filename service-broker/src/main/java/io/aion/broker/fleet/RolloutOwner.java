@@ -3,24 +3,18 @@ package io.aion.broker.fleet;
 import io.aion.broker.desired.DesiredFile;
 import io.aion.broker.desired.FileInEffect;
 import io.aion.broker.desired.TextVersion;
-import io.aion.broker.fleet.rollout.Activity;
 import io.aion.broker.fleet.rollout.ActivityHistory;
 import io.aion.broker.fleet.rollout.AffectedWorker;
-import io.aion.broker.fleet.rollout.Baseline;
-import io.aion.broker.fleet.rollout.ComparedWorker;
 import io.aion.broker.fleet.rollout.PartChanges;
 import io.aion.broker.fleet.rollout.ReleasePlan;
 import io.aion.broker.fleet.rollout.Rollout;
 import io.aion.broker.fleet.rollout.Rollout.State;
 import io.aion.broker.fleet.rollout.RolloutPlan;
-import io.aion.broker.fleet.rollout.RolloutPlan.Phase;
 import io.aion.broker.fleet.rollout.RolloutState;
 import io.aion.broker.fleet.rollout.RolloutState.Release;
 import io.aion.broker.fleet.rollout.RolloutView;
 import io.aion.broker.fleet.rollout.RolloutWords;
 import io.aion.broker.fleet.rollout.StepVerdict;
-import io.aion.broker.fleet.rollout.TrialVerdict;
-import io.aion.broker.fleet.rollout.TrialVerdict.Outcome;
 import io.aion.services.DevicePart;
 import io.aion.services.split.SplitFile;
 import io.aion.spring.Problem;
@@ -32,10 +26,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,19 +39,13 @@ final class RolloutOwner {
 
     private static final Logger log = LoggerFactory.getLogger(RolloutOwner.class);
 
-    /** Reports of a hundred workers arrive far more often than a verdict can change. */
-    private static final int VERDICTS_IN_A_SLOT = 5;
-
     private final DesiredFile file;
     private final FleetStore store;
     private final WorkerHolds holds;
-    private final LogTrials trials;
     private final boolean staged;
-    private final long slotNanos;
     private final Clock clock;
-    private final LongSupplier nanos;
-    private final Map<String, ActivityHistory> histories = new HashMap<>();
-    private Map<String, WorkerReport> connected = Map.of();
+    private final WorkerActivity activity;
+    private final StepWatch watch;
 
     /** The file and the state that {@link #changes} was made from. */
     private SplitFile split = SplitFile.wrong(List.of());
@@ -69,14 +54,6 @@ final class RolloutOwner {
     private String revisionInEffect = "";
 
     private Map<String, PartChanges.Entry> changes = Map.of();
-    private StepVerdict verdict = StepVerdict.NONE;
-    private long judgedAt;
-    private long worseSince;
-    private @Nullable Watch watch;
-    private @Nullable StepTrial trial;
-
-    /** The step and phase that have lasted since a time. */
-    private record Watch(List<String> devices, Phase phase, long since) {}
 
     /** @param step shortest time of a step; zero for no roll-outs */
     RolloutOwner(
@@ -87,28 +64,31 @@ final class RolloutOwner {
             Duration step,
             Clock clock,
             LongSupplier nanos) {
-        this.trials = trials;
         this.file = file;
         this.store = store;
         this.holds = holds;
         staged = step.isPositive();
-        slotNanos = Math.max(1, step.toNanos() / ActivityHistory.STEP);
         this.clock = clock;
-        this.nanos = nanos;
+        long slotNanos = Math.max(1, step.toNanos() / ActivityHistory.STEP);
+        activity = new WorkerActivity(slotNanos, nanos);
+        watch = new StepWatch(activity, trials, slotNanos, nanos);
     }
 
     /** Takes the reports of the connected workers, and makes the moves that are due. */
     void update(Map<String, WorkerReport> reports) {
-        connected = reports;
-        long slot = slot();
-        reports.forEach((name, report) -> history(name).add(slot, report.file().version(), report.health()));
+        activity.add(reports);
         followFile();
-        boolean due = watch == null || nanos.getAsLong() - judgedAt >= slotNanos / VERDICTS_IN_A_SLOT;
-        if (due && planned instanceof RolloutState state && state.rollout() instanceof Rollout now && now.judged()) {
-            advance(state, now);
+        if (watch.isDue()
+                && planned instanceof RolloutState state
+                && state.rollout() instanceof Rollout now
+                && now.judged()) {
+            Rollout next = watch.judge(state, now, affected(), changes, clock.instant());
+            if (!next.equals(now)) {
+                set(state.with(next));
+            }
         }
-        if (watch == null || planned == null || !planned.active()) {
-            endTrial();
+        if (planned == null || !planned.active()) {
+            watch.endTrial();
         }
     }
 
@@ -144,21 +124,17 @@ final class RolloutOwner {
         if (!(planned instanceof RolloutState state && state.rollout() instanceof Rollout now)) {
             return RolloutView.NONE;
         }
-        long left = now.state() == State.RUNNING && watch != null && watch.phase() == Phase.WATCHING
-                ? Math.max(0, watch.since() + ActivityHistory.STEP * slotNanos - nanos.getAsLong())
-                : 0;
+        boolean running = now.state() == State.RUNNING;
         return RolloutView.of(
                 now,
                 affected(),
-                now.judged() ? verdict : now.verdict(),
+                now.judged() ? watch.verdict() : now.verdict(),
                 state.target().revision(),
                 state.earlier().revision(),
-                Duration.ofNanos(left).toSeconds(),
+                running ? watch.timeLeft().toSeconds() : 0,
                 split.workers().keySet().stream().filter(this::isHeld).toList(),
-                now.state() == State.RUNNING
-                        && hasWaitedLong()
-                        && trialVerdict().outcome() != Outcome.RUNNING,
-                now.active() ? trialVerdict().text() : "");
+                running && watch.staysUntried(),
+                now.active() ? watch.trialVerdict().text() : "");
     }
 
     /** See {@link Workers#steer}. */
@@ -167,6 +143,7 @@ final class RolloutOwner {
             throw Problem.conflict("there is no roll-out; one begins when 'aionctl apply' changes a worker's part");
         }
         Instant at = clock.instant();
+        StepVerdict verdict = watch.verdict();
         if (now.active()) {
             set(state.with(
                     switch (wanted) {
@@ -209,8 +186,9 @@ final class RolloutOwner {
         if (state != null || !parts.isEmpty()) {
             Release release = new Release(TextVersion.of(inEffect.text()), inEffect.revision(), inEffect.text());
             ReleasePlan plan = plan(release, parts);
-            RolloutState next =
-                    state == null ? RolloutState.of(release) : plan.next(state, release, verdict, clock.instant());
+            RolloutState next = state == null
+                    ? RolloutState.of(release)
+                    : plan.next(state, release, watch.verdict(), clock.instant());
             if (!next.equals(state) && !store(state, next)) {
                 return false;
             }
@@ -219,7 +197,7 @@ final class RolloutOwner {
         }
         split = inEffect.split();
         revisionInEffect = inEffect.revision();
-        histories.keySet().retainAll(parts.keySet());
+        activity.retain(parts.keySet());
         return true;
     }
 
@@ -231,69 +209,8 @@ final class RolloutOwner {
                         release.version(),
                         _ -> file.parseAccepted(release.bytes()).workers()),
                 store.workerList().of(false),
-                histories,
+                activity.histories(),
                 staged);
-    }
-
-    private void advance(RolloutState state, Rollout now) {
-        judgedAt = nanos.getAsLong();
-        List<AffectedWorker> workers = affected();
-        List<String> step = now.step().devices();
-        Phase phase = RolloutPlan.phase(now, workers);
-        if (watch == null || watch.phase() != phase || !watch.devices().equals(step)) {
-            watch = new Watch(step, phase, judgedAt);
-            endTrial();
-        }
-        long slots = (judgedAt - watch.since()) / slotNanos;
-        if (trial == null && now.active() && phase == Phase.UNTRIED && slots >= ActivityHistory.STEP) {
-            trial = StepTrial.start(trials, state, now, workers, changes).orElse(null);
-        }
-        List<ComparedWorker> changed = new ArrayList<>();
-        List<ComparedWorker> others = new ArrayList<>();
-        new TreeMap<>(histories).forEach((name, history) -> {
-            PartChanges.Entry entry = changes.get(name);
-            Map<String, Baseline> before = state.baselines().getOrDefault(name, Map.of());
-            if (entry == null || !now.judges(name)) {
-                others.add(new ComparedWorker(name, history, before, false));
-            } else if (history.version().equals(entry.version())) {
-                changed.add(
-                        new ComparedWorker(name, history, before, entry.change().rewires()));
-            }
-        });
-        worseSince = verdict.worse() ? worseSince : judgedAt;
-        verdict = StepVerdict.of(changed, others);
-        if (now.accepted() || hasWaitedLong()) {
-            Set<String> concerned = changes.values().stream()
-                    .flatMap(entry -> entry.toTry().stream())
-                    .collect(Collectors.toSet());
-            verdict = verdict.onlyFailures(concerned);
-        }
-        Rollout next =
-                RolloutPlan.next(now, workers, verdict, slots, (judgedAt - worseSince) / slotNanos, clock.instant());
-        if (next.equals(now)) {
-            next = RolloutPlan.afterTrial(now, workers, verdict, trialVerdict(), clock.instant());
-        }
-        if (!next.equals(now)) {
-            watch = null;
-            set(state.with(next));
-        }
-    }
-
-    private TrialVerdict trialVerdict() {
-        return trial == null ? TrialVerdict.NONE : trial.verdict();
-    }
-
-    private void endTrial() {
-        if (trial != null) {
-            trial.result().cancel(true);
-            trial = null;
-        }
-    }
-
-    private boolean hasWaitedLong() {
-        return watch != null
-                && watch.phase() == Phase.UNTRIED
-                && nanos.getAsLong() - watch.since() >= ActivityHistory.LONGEST_STEP * slotNanos;
     }
 
     private boolean isHeld(String worker) {
@@ -302,29 +219,8 @@ final class RolloutOwner {
 
     private List<AffectedWorker> affected() {
         List<AffectedWorker> all = new ArrayList<>();
-        changes.forEach((name, entry) -> {
-            WorkerReport report = connected.get(name);
-            ActivityHistory history = history(name);
-            boolean changed = history.version().equals(entry.version());
-            boolean held = isHeld(name);
-            all.add(new AffectedWorker(
-                    name,
-                    report != null && !(changed ? history.lacksFigures(slot()) : held),
-                    held,
-                    name.equals(holds.ledger().first()),
-                    report != null
-                            && !held
-                            && report.obeys()
-                            && !report.refusedVersion().equals(entry.version()),
-                    changed,
-                    history.troubled(),
-                    history.idle(),
-                    entry.change().after().microservices().keySet(),
-                    entry.toTry().stream()
-                            .collect(Collectors.toMap(
-                                    service -> service,
-                                    service -> changed ? history.sinceChange(service) : Activity.NONE))));
-        });
+        changes.forEach((name, entry) -> all.add(activity.affected(
+                name, entry, isHeld(name), name.equals(holds.ledger().first()))));
         return all;
     }
 
@@ -345,17 +241,8 @@ final class RolloutOwner {
                 log.info(summary);
             }
         } else {
-            verdict = StepVerdict.NONE;
-            watch = null;
+            watch.reset();
         }
         return true;
-    }
-
-    private long slot() {
-        return Math.floorDiv(nanos.getAsLong(), slotNanos);
-    }
-
-    private ActivityHistory history(String worker) {
-        return histories.computeIfAbsent(worker, _ -> new ActivityHistory());
     }
 }
