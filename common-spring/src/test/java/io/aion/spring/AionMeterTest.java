@@ -12,10 +12,13 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusNamingConvention;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +50,21 @@ class AionMeterTest {
                             meter.meaning()));
         }
         Generated.part(Path.of("../docs/reference/metrics.md"), "meters", table.toString());
+    }
+
+    /** The test above holds the table of the docs against the code. */
+    @Test
+    void alertsAndDashboardUseOnlyMetersThatExist() throws IOException {
+        String table = Files.readString(Path.of("../docs/reference/metrics.md"));
+        for (String file : List.of("prometheus-rules.yml", "grafana-dashboard.json")) {
+            assertThat(Pattern.compile("aion_\\w+")
+                            .matcher(Files.readString(Path.of("../config/monitoring", file)))
+                            .results()
+                            .map(MatchResult::group))
+                    .as(file)
+                    .isNotEmpty()
+                    .allMatch(name -> table.contains("\n| `" + name + "` |"));
+        }
     }
 
     @Test
