@@ -1,6 +1,6 @@
 # make help lists what there is. Recipes are scripts/*, which say more about themselves.
 .DEFAULT_GOAL := help
-.PHONY: help build clients lint test test-more test-mongodb test-long test-clients conformance system-test run format clean bench images docker-build docker-push package bundle build-single build-master build-worker apply apply-master apply-worker delete delete-master delete-worker status certificates directories backup restore
+.PHONY: help build clients lint test test-more test-mongodb test-long test-clients conformance system-test run format clean bench images docker-build docker-push package release bundle build-single build-master build-worker apply apply-master apply-worker delete delete-master delete-worker status certificates directories backup restore
 MAKEFLAGS += --no-print-directory
 
 help: ## this list
@@ -53,6 +53,9 @@ apply_options = $(place_options) $(if $(LOAD),--load "$(LOAD)")
 
 package: ## AION with its own Java, as a tar.gz and a Debian package in target/; PLATFORM=linux/arm64, JMODS=folder of that processor's modules
 	@scripts/package $(if $(PLATFORM),--platform "$(PLATFORM)") $(if $(JMODS),--jmods "$(JMODS)")
+
+release: ## a version with a number: packages, clients and checksums in target/release; VERSION=1.2.0, PLATFORM=linux/amd64
+	@scripts/release "$(VERSION)" "$(PLATFORM)"
 
 images: ## an image of each service and example; TO=tar|engine|registry, PREFIX=, TAG=, PLATFORM=linux/arm64, BASE=, READY_MADE=all
 	@scripts/images $(image_options)

@@ -9,6 +9,9 @@
   <version>${revision}</version>
   <packaging>pom</packaging>
   <name>AION for the JVM</name>
+  <licenses>
+    <license><name>Apache-2.0</name></license>
+  </licenses>
 
   <modules>
     <module>common-testing</module>
@@ -302,9 +305,55 @@
           <artifactId>maven-clean-plugin</artifactId>
           <version>3.5.0</version>
         </plugin>
+        <!-- scripts/clients: poms that need no parent, and sources for a user's IDE. -->
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>flatten-maven-plugin</artifactId>
+          <version>1.8.0</version>
+          <configuration>
+            <flattenMode>oss</flattenMode>
+            <embedBuildProfileDependencies>true</embedBuildProfileDependencies>
+            <outputDirectory>${project.build.directory}</outputDirectory>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-source-plugin</artifactId>
+          <version>3.4.0</version>
+        </plugin>
+        <!-- scripts/notices: the libraries with their licences, and where their jars are. -->
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>${cyclonedx-plugin.version}</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-help-plugin</artifactId>
+          <version>3.5.1</version>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.6.2</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>[${maven.compiler.release},)</version>
+                  <message>AION needs a JDK ${maven.compiler.release}, but Maven runs on ${java.version} in ${java.home}. Use ./mvnw, which finds or fetches one.</message>
+                </requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
@@ -480,7 +529,6 @@
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
-            <version>${cyclonedx-plugin.version}</version>
             <executions>
               <execution>
                 <id>sbom</id>
@@ -550,6 +598,10 @@
                   <path>
                     <from>${project.build.directory}/sbom</from>
                     <into>/app/sbom</into>
+                  </path>
+                  <path>
+                    <from>${maven.multiModuleProjectDirectory}/target/notices</from>
+                    <into>/app</into>
                   </path>
                 </paths>
               </extraDirectories>

@@ -32,6 +32,7 @@ fill() { # FOLDER, in which java is already
   "$jdk/bin/java" -jar "$root/lib/aionctl.jar" completion >"$root/share/completions/aionctl"
   sed "s/@VERSION@/$version/" "$project/package/aion.1" >"$root/share/man/man1/aion.1"
   aionctl_page >"$root/share/man/man1/aionctl.1"
+  "$here/notices" "$root" all-in-one aionctl embedded-store "$example"
   # The same for every user's umask, and for every time it is made.
   chmod -R u=rwX,go=rX "$root"
   find "$root" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +

@@ -43,6 +43,7 @@ every_image_says_who_it_is_and_what_is_inside() {
     has "$config" '"org.opencontainers.image.licenses":"Apache-2.0"'
     files=$(files_of "$images/$image.tar")
     has "$files" app/sbom/application.cdx.json
+    has "$files" app/THIRD-PARTY-NOTICES.txt
     has "$files" app/libs/common-kanban-
     # Packaged: the module's own jar, no loose classes.
     has "$files" app/classpath/

@@ -1,0 +1,13 @@
+#!/usr/bin/env bash
+# ./mvnw ARGUMENT...: Maven on a JDK 25. It offers to fetch what the machine lacks, checked by its hash, as `make` does.
+# shellcheck source-path=SCRIPTDIR
+set -euo pipefail
+here=$(dirname "${BASH_SOURCE[0]}")
+# shellcheck source=scripts/lib/common.sh
+. "$here/scripts/lib/common.sh"
+# shellcheck source=scripts/building/maven.sh
+. "$here/scripts/building/maven.sh"
+need_tools
+JAVA_HOME=$("$project/scripts/jdk")
+export JAVA_HOME TESTCONTAINERS_RYUK_DISABLED=${TESTCONTAINERS_RYUK_DISABLED:-true}
+exec "$(maven_program)" "$@"

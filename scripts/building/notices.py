@@ -1,0 +1,120 @@
+"""Writes the licences of the libraries that AION passes on: THIRD-PARTY-NOTICES.txt for people, sbom.cdx.json (CycloneDX) for tools."""
+
+import argparse
+import base64
+import importlib.metadata
+import json
+import re
+import sys
+import zipfile
+from collections.abc import Iterator
+from pathlib import Path
+from typing import NamedTuple
+from urllib.parse import quote
+
+LEGAL = re.compile(r"(?i)(^|[/_-])(licen[cs]e|notice|copying|e[dp]l-v)(?!.*\.(class|pyc?)$)[^/]*$")
+
+
+class Library(NamedTuple):
+    """`texts` are its licence files. A jar often has none, so it also gets the standard texts of its licences."""
+
+    purl: str
+    name: str
+    version: str
+    licences: list[str]
+    origin: str
+    texts: list[str]
+
+
+def of_maven(bom: Path, repository: Path) -> Iterator[Library]:
+    """Those in a BOM of Maven's CycloneDX plugin."""
+    for one in json.loads(bom.read_bytes())["components"]:
+        group, name, version = one["group"], one["name"], one["version"]
+        if group == "io.aion":
+            continue
+        licences = [entry.get("license") or {"id": entry["expression"]} for entry in one.get("licenses", [])]
+        texts = [text for jar in repository.joinpath(*group.split("."), name, version).glob(f"{name}-{version}.jar") for text in in_jar(jar)]
+        standard = [base64.b64decode(each["text"]["content"]).decode() if "text" in each else each.get("url", "") for each in licences]
+        sites = [link["url"] for link in one.get("externalReferences", []) if link["type"] in ("website", "vcs")]
+        origin = " ".join([one.get("publisher", ""), *sites]).strip()
+        yield Library(one["purl"], f"{group}:{name}", version, [each.get("id") or each["name"] for each in licences], origin, texts + standard)
+
+
+def in_jar(path: Path) -> list[str]:
+    """Its licence files and notices."""
+    with zipfile.ZipFile(path) as jar:
+        return [jar.read(name).decode(errors="replace") for name in sorted(jar.namelist()) if LEGAL.search(name)]
+
+
+def of_npm(folder: Path) -> Iterator[Library]:
+    """The installed packages that are not only for development. There are none where the page was not built."""
+    for path, one in json.loads((folder / "package-lock.json").read_bytes())["packages"].items():
+        if path and not one.get("dev") and (folder / path).is_dir():
+            about = json.loads((folder / path / "package.json").read_bytes())
+            name, version = about["name"], about["version"]
+            texts = [file.read_text("utf-8") for file in sorted((folder / path).iterdir()) if LEGAL.search(file.name)]
+            yield Library(f"pkg:npm/{quote(name)}@{version}", name, version, [about.get("license", "")], about.get("homepage", ""), texts)
+
+
+def of_python(folder: Path) -> Iterator[Library]:
+    """The wheels and the installed packages anywhere in the folder."""
+    places = sorted(str(path) for pattern in ("*.whl", "site-packages") for path in folder.rglob(pattern))
+    for one in importlib.metadata.distributions(path=places):
+        about = one.metadata
+        classified = [line.split(" :: ")[-1] for line in about.get_all("Classifier", []) if line.startswith("License ::")]
+        texts = [file.read_text("utf-8") for file in one.files or [] if LEGAL.search(str(file))]
+        first_lines = [text.strip().partition("\n")[0] for text in [*about.get_all("License", []), *texts]]
+        licences = about.get_all("License-Expression") or classified or first_lines[:1]
+        origin = " ".join([*about.get_all("Home-page", []), *about.get_all("Project-URL", [])][:1])
+        yield Library(f"pkg:pypi/{one.name.lower().replace('_', '-')}@{one.version}", one.name, one.version, licences, origin, texts)
+
+
+def notices(libraries: list[Library]) -> str:
+    """A list of the libraries, and then each text once."""
+    numbers: dict[str, int] = {}
+    lines = ["AION contains these libraries of others, unchanged. The numbered texts follow the list.", ""]
+    for one in libraries:
+        own = sorted({numbers.setdefault(text.strip(), len(numbers) + 1) for text in one.texts if text})
+        lines += [f"{one.name} {one.version}", f"    {', '.join(one.licences)} {own or ''}".rstrip(), f"    {one.origin}".rstrip()]
+    for text, number in numbers.items():
+        lines += ["", f" [{number}] ".center(80, "="), "", text]
+    return "\n".join([*lines, ""])
+
+
+def sbom(libraries: list[Library]) -> str:
+    """Without a date or serial number, so that the same sources make the same bytes."""
+    components = [
+        {
+            "type": "library",
+            "name": one.name,
+            "version": one.version,
+            "purl": one.purl,
+            "licenses": [{"license": {"name": name}} for name in one.licences],
+        }
+        for one in libraries
+    ]
+    return json.dumps({"bomFormat": "CycloneDX", "specVersion": "1.6", "version": 1, "components": components}, indent=1)
+
+
+def main() -> None:
+    """Fails if a library names no licence."""
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("folder", type=Path, help="gets both files, and is searched for Python packages")
+    parser.add_argument("--npm", type=Path, help="a folder with package-lock.json and node_modules")
+    parser.add_argument("--maven", type=Path, nargs="+", default=[], help="BOMs with licence texts")
+    parser.add_argument("--repository", type=Path, help="Maven's local repository")
+    asked = parser.parse_args()
+    found = [
+        *of_python(asked.folder),
+        *(of_npm(asked.npm) if asked.npm else []),
+        *(one for bom in asked.maven for one in of_maven(bom, asked.repository)),
+    ]
+    libraries = sorted({one.purl: one for one in found}.values())
+    if unknown := [one.purl for one in libraries if not any(one.licences)]:
+        sys.exit(f"These libraries name no licence, so AION can't pass them on. Take another version or library: {', '.join(unknown)}")
+    (asked.folder / "THIRD-PARTY-NOTICES.txt").write_text(notices(libraries), "utf-8")
+    (asked.folder / "sbom.cdx.json").write_text(sbom(libraries), "utf-8")
+
+
+if __name__ == "__main__":
+    main()
