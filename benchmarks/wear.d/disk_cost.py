@@ -1,0 +1,68 @@
+"""What the processes that work on one file system cost: its disk's writes and flushes, their processor time and their memory."""
+
+import os
+import subprocess
+import sys
+import time
+from collections import defaultdict
+from contextlib import suppress
+from pathlib import Path
+from typing import NamedTuple
+
+SECTOR = 512
+DAY = 86_400
+
+
+class Usage(NamedTuple):
+    """Of one process, since it began."""
+
+    name: str
+    written: int  # bytes, without the file system's journal
+    seconds: float
+    mebibytes: float
+
+
+def disk_counters(mount: Path) -> tuple[int, int]:
+    """Bytes written and flushes, including what waited in the page cache."""
+    subprocess.run(["sync", "--file-system", mount], check=True)
+    device = mount.stat().st_dev
+    fields = Path(f"/sys/dev/block/{os.major(device)}:{os.minor(device)}/stat").read_text().split()
+    return int(fields[6]) * SECTOR, int(fields[15])
+
+
+def processes(mount: Path) -> dict[str, Usage]:
+    """By process id, without this one."""
+    found = {}
+    for folder in Path("/proc").glob("[0-9]*"):
+        with suppress(OSError, IndexError):  # it has ended
+            command = (folder / "cmdline").read_text(errors="replace")
+            if int(folder.name) != os.getpid() and (str(mount) in command or (folder / "cwd").readlink().is_relative_to(mount)):
+                name = next((jar for jar in ("all-in-one", "embedded-store") if f"{jar}.jar" in command), (folder / "comm").read_text().strip())
+                # With the children that have ended.
+                ticks = sum(map(int, (folder / "stat").read_text().rsplit(")", 1)[1].split()[11:15]))
+                written, memory = number(folder / "io", "write_bytes"), number(folder / "smaps_rollup", "Pss")
+                found[folder.name] = Usage(name, written, ticks / os.sysconf("SC_CLK_TCK"), memory / 1024)
+    return found
+
+
+def number(file: Path, key: str) -> int:
+    return int(file.read_text().split(f"\n{key}:")[1].split()[0])
+
+
+def measure(mount: Path, seconds: float) -> str:
+    """Cells of a table: GB a day, flushes a second, percent of a core, MiB. Details go to standard error."""
+    (written, flushes), before, began = disk_counters(mount), processes(mount), time.time()
+    time.sleep(seconds)
+    (written_now, flushes_now), after, seconds = disk_counters(mount), processes(mount), time.time() - began
+    to_gigabytes_a_day = DAY / seconds / 1e9
+    programs = defaultdict(list)
+    for pid, now in after.items():
+        then = before.get(pid, Usage(now.name, 0, 0, 0))
+        programs[now.name].append(((now.written - then.written) * to_gigabytes_a_day, 100 * (now.seconds - then.seconds) / seconds, now.mebibytes))
+    core = memory = 0.0
+    for name, each in sorted(programs.items()):
+        gigabytes, percent, mebibytes = (sum(column) for column in zip(*each, strict=True))
+        core, memory = core + percent, memory + mebibytes
+        print(f"  {len(each):2} x {name:16} {gigabytes:7.2f} GB a day {percent:5.1f} % {mebibytes:5.0f} MiB", file=sys.stderr)
+    subprocess.run(["find", mount, "-type", "f", "-newermt", f"@{began}", "-printf", "  changed: %P, %s bytes\n"], stdout=sys.stderr, check=False)
+    return f"{(written_now - written) * to_gigabytes_a_day:.1f} | {(flushes_now - flushes) / seconds:.1f} | {core:.1f} | {memory:.0f}"

@@ -1,0 +1,130 @@
+"""One row of `benchmarks/wear`, on servers that run."""
+
+import argparse
+import itertools
+import json
+import os
+import socketserver
+import threading
+import time
+import urllib.error
+import urllib.request
+import uuid
+from collections.abc import Callable
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+import pika
+from disk_cost import measure
+
+BARE_RATE = 10
+WARM_UP = 30  # seconds
+
+
+class MailSink(socketserver.StreamRequestHandler):
+    """Accepts the alarms of the press, which would otherwise be tried again and again."""
+
+    def handle(self) -> None:
+        self.wfile.write(b"220 ready\r\n")
+        for line in self.rfile:
+            if line.upper().startswith(b"DATA"):
+                self.wfile.write(b"354 go on\r\n")
+                while self.rfile.readline() not in (b".\r\n", b""):
+                    pass
+            self.wfile.write(b"221 bye\r\n" if line.upper().startswith(b"QUIT") else b"250 ok\r\n")
+
+
+def connect(disk: Path) -> pika.BlockingConnection:
+    settings = dict(line.split("=", 1) for line in (disk / "state/aion.properties").read_text().splitlines() if "=" in line)
+    return pika.BlockingConnection(pika.URLParameters(settings["aion.rabbitmq.url"]))
+
+
+def reading(number: int) -> tuple[str, pika.BasicProperties]:
+    """A message like one of the press. Its id is a UUIDv7."""
+    micros = time.time_ns() // 1000
+    name = str(uuid.UUID(f"{micros // 1000:012x}7{uuid.uuid4().hex[13:]}"))
+    properties = pika.BasicProperties("application/json", headers={"aion-sent": micros}, delivery_mode=2, message_id=name, correlation_id=name)
+    return json.dumps({"connectionKey": "default", "metadata": {"raw": number % 20_000, "strokes": number}}), properties
+
+
+def send_bare(disk: Path, kinds: list[str], sent: list[float]) -> None:
+    """Publishes with confirms into a queue of each kind, for ever, and notes the times."""
+    connection = connect(disk)
+    channel = connection.channel()
+    channel.confirm_delivery()
+    for kind in kinds:
+        channel.queue_declare(kind, durable=True, arguments={"x-queue-type": kind})
+        channel.queue_bind(kind, "amq.fanout")
+    if "quorum" in kinds:
+        channel.basic_consume("quorum", lambda _, got, *__: got.delivery_tag % (5 * BARE_RATE) or channel.basic_ack(got.delivery_tag, multiple=True))
+    began = time.monotonic()
+    for number in itertools.count(1):
+        channel.basic_publish("amq.fanout", "", *reading(number))
+        sent.append(time.time())
+        connection.sleep(max(0, began + number / BARE_RATE - time.monotonic()))
+
+
+def ask(path: str) -> dict[str, Any]:
+    with urllib.request.urlopen(os.environ["AION_URL"] + path, timeout=60) as answer:
+        return json.load(answer)
+
+
+def until(condition: Callable[[], object], what: str) -> None:
+    for _ in range(300):
+        with suppress(urllib.error.HTTPError):
+            if condition():
+                return
+        time.sleep(1)
+    raise SystemExit(f"waited 5 minutes for {what}")
+
+
+def fill_log(disk: Path, count: int) -> None:
+    """Returns when AION has begun to remove the oldest kanban."""
+    oldest = ask("/api/kanban?limit=1")["oldest"]
+    with connect(disk) as connection:
+        channel = connection.channel()
+        for number in range(count):
+            channel.basic_publish("", "kanban.log", *reading(number))
+    until(lambda: ask("/api/kanban?limit=1")["oldest"] != oldest and not ask("/api/kanban/lag")["behind"], "a full log")
+
+
+def logged_readings(seconds: int) -> int:
+    """How many the first rule has handed on lately. A row that handles fewer writes less, too."""
+    since = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() - seconds - 5))
+    to = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() - 5))
+    path = f"/api/kanban?service=to-bar&receipts=false&limit=1000&from={since}&to={to}"
+    pages = [ask(path)]
+    while not pages[-1]["complete"]:
+        pages.append(ask(f"{path}&next={pages[-1]['next']}"))
+    return sum(len(page["kanban"]) for page in pages)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--disk", type=Path, required=True)
+    for option in ("--seconds", "--smtp", "--full"):
+        parser.add_argument(option, type=int, required=True)
+    parser.add_argument("row")
+    parser.add_argument("label")
+    given = parser.parse_args()
+    bare = given.row.startswith("bare-")
+    sent: list[float] = []
+    if bare:
+        kinds = ["stream", "quorum"] if given.row == "bare-queue" else ["stream"]
+        threading.Thread(target=send_bare, args=(given.disk, kinds, sent), daemon=True).start()
+        until(lambda: sent, "the first message")
+    elif given.row != "idle":
+        socketserver.ThreadingTCPServer.allow_reuse_address = socketserver.ThreadingTCPServer.daemon_threads = True
+        threading.Thread(target=socketserver.ThreadingTCPServer(("127.0.0.1", given.smtp), MailSink).serve_forever, daemon=True).start()
+        until(lambda: ask("/api/kanban?service=history&limit=1")["kanban"], "the first row in the press's table")
+    if given.row == "full-log":
+        fill_log(given.disk, given.full)
+    time.sleep(min(WARM_UP, given.seconds / 4))
+    cells = measure(given.disk, given.seconds)
+    readings = sum(at > time.time() - given.seconds for at in sent) if bare else logged_readings(given.seconds)
+    print(f"| {given.label} | {readings / given.seconds:.1f} | {cells} |")
+
+
+if __name__ == "__main__":
+    main()
