@@ -31,6 +31,8 @@ export interface TriedService {
   timeline: TrialMark[];
 }
 
+export type UntriedReason = "READY_MADE" | "SOURCE" | "PROGRAM" | "NO_KANBAN" | "SHORT_SPAN" | "UNKNOWN_SENDER";
+
 export interface TrialResult {
   kanban: number;
   leftOut: number;
@@ -39,7 +41,8 @@ export interface TrialResult {
   tookMillis: number;
   differs: boolean;
   ran: TriedService[];
-  watched: { name: string; got: number; wouldGet: number; changedProgram: boolean }[];
+  watched: { name: string; got: number; wouldGet: number; changedProgram: boolean; givenUp: TrialDifference[]; gaveUpBefore: number }[];
+  untried: { name: string; reason: UntriedReason }[];
 }
 
 export interface TrialRequest {

@@ -10,7 +10,7 @@ const rule = (name: string, own: Partial<TriedService> = {}): TriedService => ({
   ...{ gaveUpBefore: 0, notCompared: 0, tookMicros: 0, wouldTakeMicros: 0, ...own },
 });
 function said(own: Partial<TrialResult>) {
-  const result = { ...SPAN, kanban: 9, leftOut: 0, tookMillis: 1, differs: false, ran: [], watched: [], ...own };
+  const result = { ...SPAN, kanban: 9, leftOut: 0, tookMillis: 1, differs: false, ran: [], watched: [], untried: [], ...own };
   const { tone, strong } = answerOfTrial({ request: { text: "", since: "24h", device: "", run: [] }, event: { result } }, en);
   return `${tone}: ${strong}`;
 }
@@ -24,7 +24,9 @@ describe("the sentence of a trial", () => {
 
   it("says that all is the same only of what ran", () => {
     expect(said({ ran: [rule("to-bar")] })).toMatch(/^ok: /);
-    expect(said({ ran: [rule("to-bar")], watched: [{ name: "detector", got: 4, wouldGet: 4, changedProgram: true }] })).toMatch(/^note: /);
+    expect(said({ ran: [rule("to-bar")], untried: [{ name: "press", reason: "READY_MADE" }] })).toBe("note: The trial could not try press.");
+    const history = { name: "history", got: 4, wouldGet: 4, changedProgram: false, givenUp: three("GIVEN_UP"), gaveUpBefore: 0 };
+    expect(said({ watched: [history] })).toBe("bad: With this change, history would have given up 3 kanban.");
     expect(said({ kanban: 0, ran: [rule("to-bar", { finished: 0 })] })).toMatch(/^note: /);
   });
 });

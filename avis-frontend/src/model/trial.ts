@@ -13,10 +13,10 @@ export interface Trial {
 export const resultOf = ({ event }: Trial) => (event && "result" in event ? event.result : null);
 export const hasEnded = ({ event }: Trial) => event !== null && !("percent" in event);
 
-export const givenUpBy = ({ givenUp }: TriedService) => givenUp.reduce((sum, { count }) => sum + count, 0);
+export const givenUpBy = ({ givenUp }: Pick<TriedService, "givenUp">) => givenUp.reduce((sum, { count }) => sum + count, 0);
 
 /** The first microservice that would give up more kanban than it does today. */
-export const harmedIn = ({ ran }: TrialResult) => ran.find((one) => givenUpBy(one) > one.gaveUpBefore);
+export const harmedIn = ({ ran, watched }: TrialResult) => [...ran, ...watched].find((one) => givenUpBy(one) > one.gaveUpBefore);
 
 export const untriedPrograms = ({ watched }: TrialResult) => watched.filter(({ changedProgram }) => changedProgram).map(({ name }) => name);
 
@@ -34,8 +34,9 @@ export function answerOfTrial(trial: Trial, { trial: words, format: { count } }:
   const receiver = result.watched.find(({ got, wouldGet }) => got !== wouldGet);
   if (receiver) return tell("rest", words.wouldGet(receiver.name, count(receiver.wouldGet), count(receiver.got)));
   if (result.differs) return tell("rest", words.fewerGivenUp);
+  if (result.untried.length > 0) return tell("note", words.notAllTried(result.untried.map(({ name }) => name).join(", ")));
   if (result.kanban === 0 && result.ran.every(({ finished }) => finished === 0)) return tell("note", words.nothingRan);
-  return untriedPrograms(result).length > 0 ? tell("note", words.rulesAlike) : tell("ok", words.alike);
+  return tell("ok", words.alike);
 }
 
 /** Where a mark lies on a line of the whole span, in per cent. */

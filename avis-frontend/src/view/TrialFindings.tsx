@@ -1,4 +1,4 @@
-import type { TrialResult, TriedService } from "../api/trial";
+import type { TrialDifference, TrialResult, TriedService } from "../api/trial";
 import { visible } from "../model/readable";
 import { givenUpBy, placeOf } from "../model/trial";
 import { useWords } from "../words";
@@ -6,7 +6,7 @@ import { useWords } from "../words";
 /** The result of a trial: when the outputs differ, and how. */
 export function TrialFindings({ result }: { result: TrialResult }) {
   const { trial: words, format } = useWords();
-  const { ran, watched } = result;
+  const { ran, watched, untried } = result;
   const changed = ran.filter(({ differences }) => differences.length > 0);
   if (ran.length + watched.length === 0) return <p>{words.noRuleChanged}</p>;
   return (
@@ -15,6 +15,19 @@ export function TrialFindings({ result }: { result: TrialResult }) {
         {words.tried(format.count(result.kanban), format.moment(Date.parse(result.from)), format.time(result.tookMillis))}{" "}
         {result.leftOut > 0 && words.leftOut(format.count(result.leftOut))}
       </p>
+      {untried.length > 0 && (
+        <table className="tried receivers">
+          <caption>{words.notTried}</caption>
+          <tbody>
+            {untried.map(({ name, reason }) => (
+              <tr key={name}>
+                <th scope="row">{name}</th>
+                <td>{words.whyUntried[reason]}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
       {changed.length > 0 && (
         <div>
           <h2>{words.where}</h2>
@@ -41,7 +54,7 @@ export function TrialFindings({ result }: { result: TrialResult }) {
           </thead>
           <tbody>
             {ran.map((service) => (
-              <Row key={service.name} service={service} />
+              <Row key={service.name} service={service} untried={untried.some(({ name }) => name === service.name)} />
             ))}
           </tbody>
         </table>
@@ -52,11 +65,12 @@ export function TrialFindings({ result }: { result: TrialResult }) {
             {words.wouldLeave} <span className="quiet">{words.didNotRun}</span>
           </caption>
           <tbody>
-            {watched.map(({ name, got, wouldGet }) => (
+            {watched.map(({ name, got, wouldGet, givenUp, gaveUpBefore }) => (
               <tr key={name}>
                 <th scope="row">{name}</th>
                 <td className={got === wouldGet ? "quiet" : "now"}>
                   {got === wouldGet ? words.asMany(format.count(got)) : words.insteadOf(format.count(wouldGet), format.count(got))}
+                  <Kinds kinds={givenUp} harm={givenUpBy({ givenUp }) > gaveUpBefore} />
                 </td>
               </tr>
             ))}
@@ -90,7 +104,20 @@ function Pasts({ service: { name, timeline }, result }: { service: TriedService;
   );
 }
 
-function Row({ service }: { service: TriedService }) {
+function Kinds({ kinds, harm }: { kinds: TrialDifference[]; harm: boolean }) {
+  const { trial: words, format } = useWords();
+  return kinds.map((kind, index) => (
+    <details key={index}>
+      <summary className={kind.type === "GIVEN_UP" && harm ? "bad" : undefined}>
+        {words.difference[kind.type](format.count(kind.count), visible(kind.subject), visible(kind.earlier))}
+      </summary>
+      <p className="quiet">{words.firstAt(format.stamp(Date.parse(kind.first)))}</p>
+      <code>{visible(kind.example)}</code>
+    </details>
+  ));
+}
+
+function Row({ service, untried }: { service: TriedService; untried: boolean }) {
   const { trial: words, format } = useWords();
   const { name, finished, wouldFinish, differences, givenUp, gaveUpBefore, notCompared, tookMicros, wouldTakeMicros } = service;
   const kinds = [...givenUp, ...differences];
@@ -103,16 +130,8 @@ function Row({ service }: { service: TriedService }) {
         {format.count(wouldFinish)}
       </td>
       <td>
-        {differences.length === 0 && !harm && <p className="quiet">{words.same}</p>}
-        {kinds.map((kind, index) => (
-          <details key={index}>
-            <summary className={kind.type === "GIVEN_UP" && harm ? "bad" : undefined}>
-              {words.difference[kind.type](format.count(kind.count), visible(kind.subject), visible(kind.earlier))}
-            </summary>
-            <p className="quiet">{words.firstAt(format.stamp(Date.parse(kind.first)))}</p>
-            <code>{visible(kind.example)}</code>
-          </details>
-        ))}
+        {differences.length === 0 && !harm && <p className="quiet">{untried ? words.notTried : words.same}</p>}
+        <Kinds kinds={kinds} harm={harm} />
         {gaveUpBefore > 0 && <p className="quiet">{words.givesUpToday(format.count(gaveUpBefore))}</p>}
         {tookMicros > 0 && wouldTakeMicros > 0 && <p>{words.takes(format.time(wouldTakeMicros / 1_000), format.time(tookMicros / 1_000))}</p>}
         {notCompared > 0 && <p className="quiet">{words.notCompared(format.count(notCompared))}</p>}

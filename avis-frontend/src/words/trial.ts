@@ -1,3 +1,5 @@
+import type { UntriedReason } from "../api/trial";
+
 type OfDifference = (count: string, subject: string, earlier: string) => string;
 
 /** A change, tried on the kanban of the past. */
@@ -22,7 +24,7 @@ export interface TrialWords {
   wouldGet: (service: string, count: string, before: string) => string;
   fewerGivenUp: string;
   nothingRan: string;
-  rulesAlike: string;
+  notAllTried: (services: string) => string;
   alike: string;
 
   noRuleChanged: string;
@@ -39,6 +41,8 @@ export interface TrialWords {
   givesUpToday: (count: string) => string;
   takes: (time: string, before: string) => string;
   notCompared: (count: string) => string;
+  notTried: string;
+  whyUntried: Record<UntriedReason, string>;
   wouldLeave: string;
   didNotRun: string;
   asMany: (count: string) => string;
@@ -74,7 +78,7 @@ export const trialInEnglish: TrialWords = {
   wouldGet: (service, count, before) => `With this change, ${service} would have got ${count} kanban instead of ${before}.`,
   fewerGivenUp: "With this change, fewer kanban would have been given up.",
   nothingRan: "No kanban has tried the change.",
-  rulesAlike: "The rules would have done the same. Changed programs did not run.",
+  notAllTried: (services) => `The trial could not try ${services}.`,
   alike: "All that ran would have done the same.",
 
   noRuleChanged: "The change concerns no rule, program or edge of this device.",
@@ -98,9 +102,18 @@ export const trialInEnglish: TrialWords = {
   givesUpToday: (count) => `gives up ${count} without the change`,
   takes: (time, before) => `${time} for each kanban instead of ${before}`,
   notCompared: (count) => `${count} at the ends of the span not compared`,
+  notTried: "Not tried",
+  whyUntried: {
+    READY_MADE: "It has changed, and no trial runs this ready-made.",
+    SOURCE: "It has changed, and the log does not have what a source reads.",
+    PROGRAM: "It has changed, and runs only if you allow it.",
+    NO_KANBAN: "No kanban of this span reached it.",
+    SHORT_SPAN: "Its outputs depend on kanban outside the span. Try a longer one.",
+    UNKNOWN_SENDER: "The file has no such microservice.",
+  },
   wouldLeave: "What would have left the pipeline",
   didNotRun: "these did not run",
-  asMany: (count) => `${count} kanban, as before`,
+  asMany: (count) => `${count} kanban, as many as before`,
   insteadOf: (count, before) => `${count} kanban instead of ${before}`,
 
   theChange: "The change",
@@ -133,7 +146,7 @@ export const trialInJapanese: TrialWords = {
   wouldGet: (service, count, before) => `この変更では、${service} に届くのは ${before} 件ではなく ${count} 件でした。`,
   fewerGivenUp: "この変更では、処理をあきらめるかんばんが減っていました。",
   nothingRan: "この変更を通ったかんばんはありません。",
-  rulesAlike: "ルールの結果は同じでした。変更されたプログラムは実行していません。",
+  notAllTried: (services) => `${services} は試せませんでした。`,
   alike: "実行したものの結果はすべて同じでした。",
 
   noRuleChanged: "この変更は、このデバイスのルール、プログラム、接続のどれにも関係しません。",
@@ -157,6 +170,15 @@ export const trialInJapanese: TrialWords = {
   givesUpToday: (count) => `変更前も ${count} 件をあきらめています`,
   takes: (time, before) => `1 件あたり ${before} ではなく ${time}`,
   notCompared: (count) => `期間の両端の ${count} 件は比較していません`,
+  notTried: "未試行",
+  whyUntried: {
+    READY_MADE: "変更されていますが、この既製マイクロサービスは試行では実行しません。",
+    SOURCE: "変更されていますが、送信元が読み取る内容はログにありません。",
+    PROGRAM: "変更されていますが、許可された場合にのみ実行します。",
+    NO_KANBAN: "この期間に届いたかんばんはありません。",
+    SHORT_SPAN: "結果が期間外のかんばんに依存します。期間を長くしてください。",
+    UNKNOWN_SENDER: "ファイルにこのマイクロサービスはありません。",
+  },
   wouldLeave: "パイプラインから出ていくもの",
   didNotRun: "これらは実行していません",
   asMany: (count) => `${count} 件で変わらず`,

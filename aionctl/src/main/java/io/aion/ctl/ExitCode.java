@@ -10,7 +10,9 @@ public enum ExitCode {
     REFUSED(5, "not found, or refused: the token is missing, or the current state does not allow it"),
     FAILED(6, "AION failed, or gave an unexpected answer"),
     TAKEN_BACK(7, "`rollout status`: the roll-out was stopped or undone"),
-    UNTRIED(8, "`rollout status`: the roll-out waits for kanban that try the change"),
+    UNTRIED(
+            8,
+            "`try`: nothing differs, but some of the change was not tried; `rollout status`: the roll-out waits for kanban that try the change"),
     INTERRUPTED(130, "ended by Ctrl-C");
 
     private final int code;

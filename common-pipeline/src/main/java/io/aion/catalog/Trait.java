@@ -16,6 +16,8 @@ public enum Trait {
     RAISES_ALARMS,
     /** It hands on one kanban for each that it gets, unless its settings have {@code where}. */
     HANDS_ON_EACH,
+    /** With {@code table} it adds a row for each kanban, or replaces the row with the same {@code key}. */
+    WRITES_ROWS,
     /** It downloads models, and needs a folder for them that outlasts it. */
     LOADS_MODELS
 }

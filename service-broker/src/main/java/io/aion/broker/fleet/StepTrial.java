@@ -6,7 +6,6 @@ import io.aion.broker.fleet.rollout.Rollout;
 import io.aion.broker.fleet.rollout.RolloutState;
 import io.aion.broker.fleet.rollout.TrialResult;
 import io.aion.broker.fleet.rollout.TrialVerdict;
-import io.aion.services.Microservice;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +21,7 @@ import java.util.stream.Collectors;
  */
 record StepTrial(String worker, Set<String> changed, boolean rewires, Future<TrialResult> result) {
 
-    /** Empty if no connected worker of the step runs a changed rule. */
+    /** Empty if no connected worker of the step runs a changed rule or other ready-made. */
     static Optional<StepTrial> start(
             LogTrials trials,
             RolloutState state,
@@ -35,7 +34,7 @@ record StepTrial(String worker, Set<String> changed, boolean rewires, Future<Tri
         return workers.stream()
                 .filter(one -> one.changed() && one.connected() && step.contains(one.name()))
                 .map(AffectedWorker::name)
-                .filter(name -> changes.get(name) instanceof PartChanges.Entry entry && changesRule(entry))
+                .filter(name -> changes.get(name) instanceof PartChanges.Entry entry && changesReadyMade(entry))
                 .findFirst()
                 .map(name -> new StepTrial(
                         name,
@@ -44,10 +43,10 @@ record StepTrial(String worker, Set<String> changed, boolean rewires, Future<Tri
                         trials.start(name, state.target(), state.earlier().revision(), rollout.startedAt())));
     }
 
-    private static boolean changesRule(PartChanges.Entry entry) {
+    private static boolean changesReadyMade(PartChanges.Entry entry) {
         return entry.toTry().stream()
                 .flatMap(name -> entry.change().after().microservice(name).stream())
-                .anyMatch(Microservice::isRule);
+                .anyMatch(service -> service.readyMade().isPresent());
     }
 
     TrialVerdict verdict() {

@@ -89,6 +89,25 @@ class RolloutTrialTest {
     }
 
     @Test
+    void aRuleWhoseOutputsWereNotComparedPassesNoStep() throws Exception {
+        List<TrialResult.Untried> untried = List.of(new TrialResult.Untried("zfilter", "the span is too short"));
+        change("good")
+                .complete(new TrialResult(
+                        864_000, false, result(false, 864_000, 0, 0).ran(), List.of(), untried));
+
+        stillWaits("zfilter was not tried: the span is too short");
+    }
+
+    @Test
+    void aPlaceholderWithoutAFieldStopsIt() throws Exception {
+        TrialResult.Receiver history = new TrialResult.Receiver("history", List.of(new Group("no field 'bar'", 40)), 0);
+        change("good").complete(new TrialResult(40, true, List.of(), List.of(history), List.of()));
+        fleet.runToEnd();
+
+        assertThat(fleet.rollout().summary()).contains("taken back", "history gives up 40 instead of 0");
+    }
+
+    @Test
     void aFailedTrialSaysWhy() throws Exception {
         change("good").completeExceptionally(new IOException("there is no kanban in this span"));
 
@@ -134,6 +153,6 @@ class RolloutTrialTest {
                 differs ? List.of(new Group("", 10)) : List.of(),
                 wouldGiveUp == 0 ? List.of() : List.of(new Group("raw is null", wouldGiveUp)),
                 gaveUp);
-        return new TrialResult(kanban, differs, List.of(rule));
+        return new TrialResult(kanban, differs, List.of(rule), List.of(), List.of());
     }
 }

@@ -106,6 +106,8 @@ public final class ReplayCommand extends AionCommand {
         env().say("The kanban of " + String.join(", ", way.sources()) + " since " + from + " go"
                 + (way.runs().isEmpty() ? "" : " through " + String.join(", ", way.runs())) + " to " + names
                 + ", which handles them for real. They reach nothing else.");
+        targets.forEach(name -> env().say(ReplayWay.effectOn(
+                wiring.file().microservice(name).orElseThrow(), span.to(env()).equals(Instant.MAX))));
         Trials.sayPrograms(env(), wiring, new LinkedHashSet<>(way.runs()));
         if (!yes && !(env().inIsTerminal() && StandardInput.confirms(env(), "Send them to " + names + "?"))) {
             throw new Failure(

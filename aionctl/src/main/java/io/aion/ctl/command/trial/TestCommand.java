@@ -13,6 +13,7 @@ import io.aion.ctl.trial.cases.JunitReport.Result;
 import io.aion.ctl.trial.cases.TestCase;
 import io.aion.ctl.trial.cases.TestFile;
 import io.aion.ctl.trial.cases.TestRun;
+import io.aion.ctl.trial.cases.Verdict;
 import io.aion.ctl.trial.engine.Wiring;
 import io.aion.ctl.trial.programs.Programs;
 import io.aion.services.Faults;
@@ -91,15 +92,18 @@ public final class TestCommand implements Callable<Integer> {
     private static Result run(TestCase test, Wiring wiring, Programs programs) {
         long began = System.nanoTime();
         List<String> failures;
+        List<String> warnings = List.of();
         try {
-            failures = new TestRun(test, wiring, programs).run().failures();
+            Verdict verdict = new TestRun(test, wiring, programs).run();
+            failures = verdict.failures();
+            warnings = verdict.warnings();
         } catch (Failure e) {
             if (e.exit() != ExitCode.FAILED) {
                 throw e;
             }
             failures = String.valueOf(e.getMessage()).lines().toList();
         }
-        return new Result(test, failures, Duration.ofNanos(System.nanoTime() - began));
+        return new Result(test, failures, warnings, Duration.ofNanos(System.nanoTime() - began));
     }
 
     private void show(Result result, String file) {
@@ -110,6 +114,7 @@ public final class TestCommand implements Callable<Integer> {
                                 ? "✓ " + test.name()
                                 : "✗ " + test.name() + " (" + file + ":" + test.line() + ")"));
         result.failures().forEach(line -> env.out().println("    " + Table.printable(line)));
+        result.warnings().forEach(line -> env.out().println("    warning: " + Table.printable(line)));
         env.out().flush();
     }
 }

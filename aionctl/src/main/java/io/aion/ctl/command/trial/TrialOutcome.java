@@ -1,6 +1,7 @@
 package io.aion.ctl.command.trial;
 
 import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.json.JsonWriter;
 import io.aion.ctl.output.Ages;
@@ -15,7 +16,7 @@ import java.time.Instant;
 /**
  * What {@code try} prints at its end.
  *
- * @param kanban how many recorded ones went to a microservice that ran
+ * @param kanban how many recorded ones went to a microservice that ran; if none ran, to those that it watched
  * @param leftOut how many lack their files or payloads
  * @param from the own time of the first recorded kanban
  */
@@ -36,6 +37,13 @@ record TrialOutcome(long kanban, long leftOut, Instant from, Instant to, Duratio
             FindingsText.lines(findings).forEach(line -> env.out().println(Table.printable(line)));
         }
         env.out().flush();
+    }
+
+    ExitCode exitCode() {
+        if (findings.differs()) {
+            return ExitCode.DIFFERENT;
+        }
+        return findings.untried().isEmpty() ? ExitCode.OK : ExitCode.UNTRIED;
     }
 
     private Json json() {

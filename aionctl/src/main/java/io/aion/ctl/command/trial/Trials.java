@@ -58,13 +58,14 @@ final class Trials {
         }
     }
 
-    /** AION can't keep a program from what it does elsewhere, so it says which ones it starts. */
-    static void sayPrograms(Env env, Wiring wiring, Set<String> runs) {
+    /** AION can't keep a program from what it does elsewhere, so it says which ones it starts. False for none. */
+    static boolean sayPrograms(Env env, Wiring wiring, Set<String> runs) {
         List<String> programs = runs.stream().filter(wiring::isProgram).toList();
         if (!programs.isEmpty()) {
             env.say("These programs of yours will run, with AION_TRIAL=true and a RabbitMQ of their own: "
                     + String.join(", ", programs) + ". What they do elsewhere is real.");
             env.err().flush();
         }
+        return !programs.isEmpty();
     }
 }

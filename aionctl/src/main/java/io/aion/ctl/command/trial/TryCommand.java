@@ -6,6 +6,7 @@ import io.aion.ctl.api.AionApi;
 import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.command.StandardInput;
 import io.aion.ctl.command.file.LocalFile;
 import io.aion.ctl.command.kanban.PersonalDataNote;
 import io.aion.ctl.trial.cases.SavedTest;
@@ -14,6 +15,7 @@ import io.aion.ctl.trial.compare.Report;
 import io.aion.ctl.trial.compare.Scope;
 import io.aion.ctl.trial.compare.Tolerance;
 import io.aion.ctl.trial.engine.Pipeline;
+import io.aion.ctl.trial.engine.Placeholders;
 import io.aion.ctl.trial.engine.Wiring;
 import io.aion.ctl.trial.programs.Playback;
 import io.aion.ctl.trial.programs.ProgramChanges;
@@ -42,7 +44,7 @@ import picocli.CommandLine.Option;
         name = "try",
         description =
                 "Runs what a changed services.yml changes on kanban of the log, and shows what would have been different."
-                        + " Nothing is applied, written or sent.")
+                        + " Nothing is applied, and no ready-made reaches a machine or another system. What a program of yours does elsewhere is real.")
 public final class TryCommand extends AionCommand {
 
     @Option(
@@ -75,6 +77,11 @@ public final class TryCommand extends AionCommand {
 
     @Option(names = "--no-programs", description = "Runs no program of yours, except those that --run names.")
     private boolean noPrograms;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Does not ask before it starts a program of yours. Only a terminal is asked.")
+    private boolean yes;
 
     @Option(
             names = "--against",
@@ -122,11 +129,7 @@ public final class TryCommand extends AionCommand {
         Wiring after = Trials.part(changed.read().split(), device.name());
         Trials.requireKnown(named, after);
         Optional<Wiring> before = earlierText(api).map(text -> Trials.inEffect(text, device.name()));
-        Scope scope = Scope.of(
-                before.orElse(after),
-                after,
-                forced(after, changed.folder()),
-                name -> !noPrograms || named.contains(name));
+        Scope scope = scope(before, after, changed.folder());
         if (scope.runs().isEmpty() && scope.watched().isEmpty()) {
             String why = all
                     ? "The file has no rule or program that a trial can run. Other ready-mades never run in one."
@@ -141,7 +144,6 @@ public final class TryCommand extends AionCommand {
         Recording recording = recordingFile == null
                 ? new LogSpan(device.of(api), "", span.from(env()), span.toInLog(env(), device.of(api)))
                 : new RecordingFile(recordingFile).between(span.from(env()), span.to(env()));
-        Trials.sayPrograms(env(), after, scope.runs());
         Report report = new Report(before, after, scope, new Tolerance(ignored, tolerance.abs()));
         try (Programs programs = wait.programs(env(), after, changed.folder())) {
             TrialOutcome outcome = compare(
@@ -155,7 +157,7 @@ public final class TryCommand extends AionCommand {
             if (testFile != null) {
                 save(testFile, new SavedTest(after, programs, ignored), recording, scope, outcome.findings());
             }
-            return outcome.findings().differs() ? ExitCode.DIFFERENT : ExitCode.OK;
+            return outcome.exitCode();
         }
     }
 
@@ -167,21 +169,33 @@ public final class TryCommand extends AionCommand {
         return recordingFile == null ? Optional.of(Trials.textInEffect(api)) : Optional.empty();
     }
 
-    /** Those that run even if the file says the same of them as before. */
-    private Set<String> forced(Wiring wiring, Path folder) {
+    private Scope scope(Optional<Wiring> before, Wiring after, Path folder) {
         Instant then = recordingFile == null
                 ? span.from(env())
                 : Instant.ofEpochMilli(recordingFile.toFile().lastModified());
         Set<String> forced = new HashSet<>(named);
-        wiring.services().forEach((name, service) -> {
-            boolean gets = wiring.isProgram(name) && !wiring.senders(name).isEmpty();
+        Set<String> edited = new HashSet<>();
+        after.services().forEach((name, service) -> {
+            boolean gets = service.hasQueue() && !after.senders(name).isEmpty();
             if (service.isRule()
+                            || (gets && !Placeholders.of(after, name).fields().isEmpty())
                     ? all || recordingFile != null
-                    : gets && (all || ProgramChanges.since(then, service, folder))) {
+                    : all && gets && after.isProgram(name)) {
                 forced.add(name);
             }
+            if (gets
+                    && !service.isRule()
+                    && service.readyMadeProgram().isEmpty()
+                    && ProgramChanges.since(then, service, folder)) {
+                edited.add(name);
+            }
         });
-        return forced;
+        Scope scope =
+                Scope.of(before.orElse(after), after, forced, edited, name -> !noPrograms || named.contains(name));
+        boolean asks = Trials.sayPrograms(env(), after, scope.runs()) && env().inIsTerminal() && !yes;
+        return asks && !StandardInput.confirms(env(), "Start them? If not, only rules run.")
+                ? Scope.of(before.orElse(after), after, forced, edited, _ -> false)
+                : scope;
     }
 
     private TrialOutcome compare(Recording recording, Pipeline pipeline, Playback playback, Report report) {
@@ -197,10 +211,14 @@ public final class TryCommand extends AionCommand {
             }
             pipeline.end(end);
         }
-        Findings findings = report.end(end);
+        Findings findings = report.end(end, playback.unknownSenders());
         Duration took = Duration.ofNanos(System.nanoTime() - began);
-        return new TrialOutcome(
-                playback.given(), playback.leftOut(), report.begin().orElse(end), end, took, findings);
+        long tried = findings.ran().isEmpty()
+                ? findings.watched().stream()
+                        .mapToLong(Findings.Watched::wouldGet)
+                        .sum()
+                : playback.given();
+        return new TrialOutcome(tried, playback.leftOut(), report.begin().orElse(end), end, took, findings);
     }
 
     private void save(Path into, SavedTest test, Recording recording, Scope scope, Findings findings) {
@@ -216,7 +234,7 @@ public final class TryCommand extends AionCommand {
             env().say("added a test with " + Report.number(written.written()) + " recorded kanban to " + into);
             PersonalDataNote.say(env(), test.wiring().file(), written.services());
         } else {
-            env().say("no output differs, so no test was saved");
+            env().say("the trial found no output that differs, so no test was saved");
         }
     }
 }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 public final class JunitReport {
 
     /** How one test has ended; it has passed if there are no failures. */
-    public record Result(TestCase test, List<String> failures, Duration took) {}
+    public record Result(TestCase test, List<String> failures, List<String> warnings, Duration took) {}
 
     private JunitReport() {}
 

@@ -44,7 +44,8 @@ public final class TestRun {
     /** Runs it, and returns what has arrived. */
     public Verdict run() {
         Set<String> runs = runs();
-        Verdict verdict = new Verdict(test, wiring, runs);
+        BlindSpots blindSpots = new BlindSpots(test, wiring, runs);
+        Verdict verdict = new Verdict(test, wiring, blindSpots);
         Playback playback = new Playback(wiring, runs, programs);
         Pipeline pipeline = new Pipeline(wiring, runs, this::stage, verdict);
         try {
@@ -60,6 +61,7 @@ public final class TestRun {
                 };
             }
             pipeline.end(now);
+            blindSpots.end(playback.unknownSenders());
             return verdict;
         } finally {
             programs.stop();

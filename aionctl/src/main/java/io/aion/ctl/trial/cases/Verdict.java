@@ -5,15 +5,15 @@ import io.aion.ctl.Failure;
 import io.aion.ctl.trial.cases.TestCase.Content;
 import io.aion.ctl.trial.engine.Finished;
 import io.aion.ctl.trial.engine.Pipeline;
+import io.aion.ctl.trial.engine.Placeholders;
 import io.aion.ctl.trial.engine.Wiring;
 import io.aion.topology.Names.Instance;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** What has arrived in a test, beside what the test expects. */
@@ -45,16 +45,15 @@ public final class Verdict implements Pipeline.Observer {
 
     private final TestCase test;
     private final Wiring wiring;
-    private final Set<String> runs;
+    private final BlindSpots blindSpots;
     private final Map<String, Arrivals> received = new LinkedHashMap<>();
     private final Map<String, Arrivals> parked = new LinkedHashMap<>();
-    /** Those that got kanban and did not run. */
-    private final Set<String> idle = new TreeSet<>();
+    private final Map<String, Placeholders> placeholders = new HashMap<>();
 
-    Verdict(TestCase test, Wiring wiring, Set<String> runs) {
+    Verdict(TestCase test, Wiring wiring, BlindSpots blindSpots) {
         this.test = test;
         this.wiring = wiring;
-        this.runs = runs;
+        this.blindSpots = blindSpots;
         test.expect().forEach((name, kanban) -> received.put(name, new Arrivals(kanban)));
         test.dead().forEach((name, kanban) -> parked.put(name, new Arrivals(kanban)));
     }
@@ -64,9 +63,18 @@ public final class Verdict implements Pipeline.Observer {
         if (received.get(receiver.service()) instanceof Arrivals its) {
             its.add(kanban, "");
         }
-        if (!runs.contains(receiver.service())) {
-            idle.add(receiver.service());
-        }
+        String name = receiver.service();
+        blindSpots.received(name, kanban);
+        placeholders
+                .computeIfAbsent(name, _ -> Placeholders.of(wiring, name))
+                .refusal(kanban.kanban())
+                .ifPresent(reason -> {
+                    if (test.dead().containsKey(name)) {
+                        parked(name, kanban, reason);
+                    } else {
+                        blindSpots.wouldGiveUp(name, reason);
+                    }
+                });
     }
 
     @Override
@@ -78,16 +86,14 @@ public final class Verdict implements Pipeline.Observer {
     public List<String> failures() {
         List<String> lines = new ArrayList<>();
         parked.forEach((name, its) -> lines.addAll(failures(name, "gave up", its)));
-        received.forEach((name, its) -> {
-            lines.addAll(failures(name, "received", its));
-            if (its.count < its.expected.size()) {
-                wiring.before(Set.of(name), runs::contains).stream()
-                        .filter(idle::contains)
-                        .forEach(sender -> lines.add("  " + sender
-                                + " got kanban but does not run in a test; 'answers' can say what it finishes"));
-            }
-        });
+        received.forEach((name, its) -> lines.addAll(failures(name, "received", its)));
+        lines.addAll(blindSpots.failures());
         return lines;
+    }
+
+    /** What the test has not tried, or has seen beside its expectations. */
+    public List<String> warnings() {
+        return blindSpots.warnings();
     }
 
     /** What each microservice of {@code expect} has received. */

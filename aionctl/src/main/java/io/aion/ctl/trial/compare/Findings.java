@@ -12,11 +12,12 @@ import java.util.stream.Stream;
  *
  * @param ran the microservices that ran, each behind its senders
  * @param watched those that did not run, but have changed or may get other kanban
+ * @param untried those of which the span says too little
  */
-public record Findings(List<Ran> ran, List<Watched> watched) {
+public record Findings(List<Ran> ran, List<Watched> watched, List<Untried> untried) {
 
     /** Of a change that concerns no microservice. */
-    public static final Findings NONE = new Findings(List.of(), List.of());
+    public static final Findings NONE = new Findings(List.of(), List.of(), List.of());
 
     /**
      * A microservice that ran.
@@ -29,6 +30,11 @@ public record Findings(List<Ran> ran, List<Watched> watched) {
         /** How many kanban it would give up. */
         public long givenUp() {
             return outputs.givenUp().stream().mapToLong(Difference::count).sum();
+        }
+
+        /** Whether any output was compared, or any kanban given up. */
+        boolean hasResult() {
+            return outputs.finished() + outputs.wouldFinish() + givenUp() > 0;
         }
 
         Stream<Difference> differences() {
@@ -81,8 +87,21 @@ public record Findings(List<Ran> ran, List<Watched> watched) {
         OTHER
     }
 
-    /** @param changedProgram whether it is a changed program that the trial was told not to run */
-    public record Watched(String name, long got, long wouldGet, boolean changedProgram) {}
+    /**
+     * A microservice that did not run.
+     *
+     * @param changedProgram whether it is a changed program that the trial was told not to run
+     * @param givenUp the kanban that lack a field for its placeholders
+     * @param gaveUpBefore how many lack one without the change; 0 where that is not known
+     */
+    public record Watched(
+            String name, long got, long wouldGet, boolean changedProgram, List<Difference> givenUp, long gaveUpBefore) {
+
+        boolean differs() {
+            return got != wouldGet
+                    || givenUp.stream().mapToLong(Difference::count).sum() != gaveUpBefore;
+        }
+    }
 
     /** The own time of the first output that differs. */
     public Optional<Instant> firstDifference() {
@@ -93,6 +112,6 @@ public record Findings(List<Ran> ran, List<Watched> watched) {
     public boolean differs() {
         return firstDifference().isPresent()
                 || ran.stream().anyMatch(one -> one.givenUp() != one.gaveUpBefore())
-                || watched.stream().anyMatch(one -> one.got() != one.wouldGet());
+                || watched.stream().anyMatch(Watched::differs);
     }
 }

@@ -13,12 +13,13 @@ public final class FindingsJson {
 
     private FindingsJson() {}
 
-    /** An object with {@code differs}, {@code ran} and {@code watched}. */
+    /** An object with {@code differs}, {@code ran}, {@code watched} and {@code untried}. */
     public static Json of(Findings findings) {
         return Json.NULL
                 .with("differs", new Json.Bool(findings.differs()))
                 .with("ran", list(findings.ran(), FindingsJson::ran))
-                .with("watched", list(findings.watched(), FindingsJson::watched));
+                .with("watched", list(findings.watched(), FindingsJson::watched))
+                .with("untried", list(findings.untried(), FindingsJson::untried));
     }
 
     private static Json ran(Ran ran) {
@@ -62,7 +63,16 @@ public final class FindingsJson {
                 .with("name", Json.of(one.name()))
                 .with("got", Json.of(one.got()))
                 .with("wouldGet", Json.of(one.wouldGet()))
-                .with("changedProgram", new Json.Bool(one.changedProgram()));
+                .with("changedProgram", new Json.Bool(one.changedProgram()))
+                .with("givenUp", list(one.givenUp(), FindingsJson::difference))
+                .with("gaveUpBefore", Json.of(one.gaveUpBefore()));
+    }
+
+    private static Json untried(Untried one) {
+        return Json.NULL
+                .with("name", Json.of(one.name()))
+                .with("reason", Json.of(one.reason().name()))
+                .with("text", Json.of(one.reason().words()));
     }
 
     private static <T> Json list(List<T> items, Function<T, Json> json) {

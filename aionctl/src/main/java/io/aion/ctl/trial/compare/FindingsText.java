@@ -24,7 +24,10 @@ public final class FindingsText {
     public static List<String> lines(Findings findings) {
         Map<String, List<String>> said = new LinkedHashMap<>();
         findings.ran().forEach(one -> said.put(one.name(), lines(one)));
-        findings.watched().forEach(one -> said.put(one.name(), List.of(line(one))));
+        findings.watched().forEach(one -> said.put(one.name(), lines(one)));
+        findings.untried()
+                .forEach(one -> said.computeIfAbsent(one.name(), _ -> new ArrayList<>())
+                        .addFirst("not tried: " + one.reason().words()));
         int width = said.keySet().stream().mapToInt(String::length).max().orElse(0) + 3;
         List<String> lines = new ArrayList<>();
         said.forEach((name, its) -> {
@@ -37,6 +40,9 @@ public final class FindingsText {
 
     /** What it would finish, in one line. */
     static String summary(Outputs outputs) {
+        if (outputs.finished() + outputs.wouldFinish() == 0 && outputs.notCompared() > 0) {
+            return "no output was compared";
+        }
         String finished = "finished " + number(outputs.finished());
         if (outputs.differences().isEmpty()) {
             return finished + ", would finish the same";
@@ -51,17 +57,12 @@ public final class FindingsText {
 
     private static List<String> lines(Ran ran) {
         Outputs outputs = ran.outputs();
-        List<String> lines = new ArrayList<>(List.of(summary(outputs)));
+        List<String> lines =
+                new ArrayList<>(List.of(ran.received() == 0 && !ran.hasResult() ? "got no kanban" : summary(outputs)));
         for (Difference one : outputs.differences()) {
             lines.add("  " + number(one.count()) + " " + words(one.kind()) + ", " + example(one));
         }
-        for (Difference one : outputs.givenUp()) {
-            lines.add("would give up " + number(one.count()) + ": " + words(one.kind()));
-            lines.add("  " + example(one));
-        }
-        if (ran.gaveUpBefore() > 0) {
-            lines.add("gives up " + number(ran.gaveUpBefore()) + " without the change");
-        }
+        lines.addAll(givenUp(outputs.givenUp(), ran.gaveUpBefore()));
         if (!outputs.took().isZero() && !outputs.wouldTake().isZero()) {
             lines.add("took " + millis(outputs.took()) + " for each kanban, would take " + millis(outputs.wouldTake()));
         }
@@ -72,10 +73,24 @@ public final class FindingsText {
         return lines;
     }
 
-    private static String line(Watched one) {
-        return "would get " + number(one.wouldGet()) + " kanban"
-                + (one.got() == one.wouldGet() ? ", as before" : " instead of " + number(one.got()))
-                + (one.changedProgram() ? " (has changed, but did not run)" : " (did not run)");
+    private static List<String> lines(Watched one) {
+        List<String> lines = givenUp(one.givenUp(), one.gaveUpBefore());
+        lines.addFirst("would get " + number(one.wouldGet()) + " kanban"
+                + (one.got() == one.wouldGet() ? ", as many as before" : " instead of " + number(one.got()))
+                + " (did not run)");
+        return lines;
+    }
+
+    private static List<String> givenUp(List<Difference> groups, long before) {
+        List<String> lines = new ArrayList<>();
+        for (Difference one : groups) {
+            lines.add("would give up " + number(one.count()) + ": " + words(one.kind()));
+            lines.add("  " + example(one));
+        }
+        if (before > 0) {
+            lines.add("gives up " + number(before) + " without the change");
+        }
+        return lines;
     }
 
     private static String words(Kind kind) {

@@ -188,7 +188,7 @@ final class OutputComparison {
         count(groups, kind, kanban.time(), shown(kanban.kanban().metadata()));
     }
 
-    private static void count(Map<Kind, Difference> into, Kind its, Instant time, String example) {
+    static void count(Map<Kind, Difference> into, Kind its, Instant time, String example) {
         Kind kind = into.size() < MOST_GROUPS || into.containsKey(its) ? its : new Kind(Type.OTHER, "");
         into.merge(
                 kind,
@@ -196,7 +196,7 @@ final class OutputComparison {
                 (first, _) -> new Difference(kind, first.count() + 1, first.first(), first.example()));
     }
 
-    private static String shown(@Nullable Object value) {
+    static String shown(@Nullable Object value) {
         return Table.cut(PlainValues.line(value), EXAMPLE_WIDTH);
     }
 }

@@ -3,9 +3,12 @@ package io.aion.ctl.trial.compare;
 import io.aion.ctl.trial.compare.Findings.Outputs;
 import io.aion.ctl.trial.compare.Findings.Ran;
 import io.aion.ctl.trial.compare.Findings.Watched;
+import io.aion.ctl.trial.compare.Untried.Reason;
 import io.aion.ctl.trial.engine.Finished;
 import io.aion.ctl.trial.engine.Pipeline;
+import io.aion.ctl.trial.engine.Placeholders;
 import io.aion.ctl.trial.engine.Wiring;
+import io.aion.services.Microservice;
 import io.aion.topology.Names.Instance;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +33,11 @@ public final class Report implements Pipeline.Observer {
     private final Wiring before;
     private final Wiring after;
     private final Scope scope;
+    private final boolean knowsEarlier;
     private final Map<String, OutputComparison> outputs = new LinkedHashMap<>();
     private final Map<String, String> oldNames = new HashMap<>();
     private final Map<String, EarlierRefusals> refusals = new HashMap<>();
+    private final Map<String, PlaceholderComparison> placeholders = new HashMap<>();
     private final Map<String, Long> got = new HashMap<>();
     private final Map<String, Long> wouldGet = new HashMap<>();
     private @Nullable Instant begin;
@@ -42,9 +48,14 @@ public final class Report implements Pipeline.Observer {
         before = earlier.orElse(after);
         this.after = after;
         this.scope = scope;
+        knowsEarlier = earlier.isPresent();
         after.services()
                 .forEach((name, service) ->
                         Scope.earlier(before, service).ifPresent(old -> oldNames.put(name, old.name())));
+        for (String name : scope.watched()) {
+            Placeholders then = knowsEarlier ? Placeholders.of(before, oldName(name)) : new Placeholders(Map.of());
+            placeholders.put(oldName(name), new PlaceholderComparison(then, Placeholders.of(after, name)));
+        }
         for (String name : after.sendersFirst()) {
             if (scope.runs().contains(name)) {
                 Duration memory = memory(name);
@@ -71,6 +82,9 @@ public final class Report implements Pipeline.Observer {
         Set<String> receivers = new HashSet<>();
         for (Instance receiver : before.receivers(then)) {
             got.merge(receiver.service(), 1L, Long::sum);
+            if (placeholders.get(receiver.service()) instanceof PlaceholderComparison its) {
+                its.got(then);
+            }
             if (receivers.add(receiver.service()) && refusals.get(receiver.service()) instanceof EarlierRefusals rule) {
                 rule.give(then);
             }
@@ -83,6 +97,9 @@ public final class Report implements Pipeline.Observer {
     @Override
     public void received(Instance receiver, Finished kanban) {
         wouldGet.merge(receiver.service(), 1L, Long::sum);
+        if (placeholders.get(oldName(receiver.service())) instanceof PlaceholderComparison its) {
+            its.wouldGet(kanban);
+        }
     }
 
     @Override
@@ -99,8 +116,12 @@ public final class Report implements Pipeline.Observer {
         }
     }
 
-    /** Ends the trial at the time up to which the recording is complete. */
-    public Findings end(Instant time) {
+    /**
+     * Ends the trial at the time up to which the recording is complete.
+     *
+     * @param unknownSenders names in the recording that the file does not have
+     */
+    public Findings end(Instant time, Set<String> unknownSenders) {
         end = time;
         Map<String, Outputs> compared = new LinkedHashMap<>();
         outputs.forEach((name, its) -> compared.put(name, its.end()));
@@ -109,15 +130,59 @@ public final class Report implements Pipeline.Observer {
             long gaveUp = refusals.get(oldName(name)) instanceof EarlierRefusals rule ? rule.end(time) : 0;
             ran.add(new Ran(name, wouldGet.getOrDefault(name, 0L), its, gaveUp, memory(name)));
         });
-        return new Findings(
-                ran,
-                scope.watched().stream()
-                        .map(name -> new Watched(
-                                name,
-                                got.getOrDefault(oldName(name), 0L),
-                                wouldGet.getOrDefault(name, 0L),
-                                scope.heldBack().contains(name)))
-                        .toList());
+        List<Watched> watched = scope.watched().stream().map(this::watched).toList();
+        boolean nothingCame = ran.stream().noneMatch(one -> one.received() > 0 || one.hasResult());
+        List<Untried> untried = new ArrayList<>();
+        ran.forEach(one -> whyUntried(one, nothingCame).ifPresent(why -> untried.add(new Untried(one.name(), why))));
+        watched.forEach(one -> whyUntried(one).ifPresent(why -> untried.add(new Untried(one.name(), why))));
+        if (!knowsEarlier) {
+            unknownSenders.forEach(name -> untried.add(new Untried(name, Reason.UNKNOWN_SENDER)));
+        }
+        return new Findings(ran, watched, untried);
+    }
+
+    private Watched watched(String name) {
+        PlaceholderComparison its = Objects.requireNonNull(placeholders.get(oldName(name)));
+        return new Watched(
+                name,
+                got.getOrDefault(oldName(name), 0L),
+                wouldGet.getOrDefault(name, 0L),
+                scope.heldBack().contains(name),
+                its.givenUp(),
+                its.gaveUp());
+    }
+
+    private Optional<Reason> whyUntried(Ran ran, boolean nothingCame) {
+        String name = ran.name();
+        boolean changed = scope.changed().contains(name) || scope.rewired().contains(name);
+        if (ran.differences().findAny().isPresent()) {
+            return Optional.empty();
+        }
+        // With another memory, the outputs that were passed over may be the very effect of the change.
+        boolean otherMemory = !after.memory(name, Set.of()).equals(before.memory(oldName(name), Set.of()));
+        if (ran.outputs().notCompared() > 0 && (!ran.hasResult() || otherMemory)) {
+            return Optional.of(Reason.SHORT_SPAN);
+        }
+        if (ran.hasResult() || !(changed || nothingCame)) {
+            return Optional.empty();
+        }
+        if (ran.received() == 0) {
+            return Optional.of(Reason.NO_KANBAN);
+        }
+        return begin().filter(first -> first.plus(ran.memory()).isAfter(end)).map(_ -> Reason.SHORT_SPAN);
+    }
+
+    private Optional<Reason> whyUntried(Watched one) {
+        if (scope.changed().contains(one.name())) {
+            boolean readyMade = after.file()
+                    .microservice(one.name())
+                    .flatMap(Microservice::readyMade)
+                    .isPresent();
+            return Optional.of(one.changedProgram() ? Reason.PROGRAM : readyMade ? Reason.READY_MADE : Reason.SOURCE);
+        }
+        return scope.rewired().contains(one.name()) && one.got() + one.wouldGet() == 0
+                ? Optional.of(Reason.NO_KANBAN)
+                : Optional.empty();
     }
 
     /** The own time of the first recorded kanban; empty if there was none. */

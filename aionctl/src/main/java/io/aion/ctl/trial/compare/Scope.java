@@ -14,24 +14,35 @@ import java.util.function.Predicate;
  * @param runs the microservices that run in a trial: changed rules and programs, named ones, and the rules that follow them
  * @param watched those that do not run, but have changed or may get other kanban
  * @param heldBack the programs among those that would run if they were allowed to
+ * @param changed those with other settings or another program
+ * @param rewired those to which a new edge leads
  */
-public record Scope(Set<String> runs, Set<String> watched, Set<String> heldBack) {
+public record Scope(
+        Set<String> runs, Set<String> watched, Set<String> heldBack, Set<String> changed, Set<String> rewired) {
 
     /**
      * Compares the files.
      *
-     * @param named those that count as changed in any case
+     * @param named those to look at, changed or not
+     * @param edited those whose program has changed
      * @param allowed whether a program of that name may run
      */
-    public static Scope of(Wiring before, Wiring after, Set<String> named, Predicate<String> allowed) {
+    public static Scope of(
+            Wiring before, Wiring after, Set<String> named, Set<String> edited, Predicate<String> allowed) {
         Set<String> heldBack = new LinkedHashSet<>();
+        Set<String> changed = new LinkedHashSet<>();
+        Set<String> rewired = new LinkedHashSet<>();
         Set<String> runs = new LinkedHashSet<>();
         Set<String> watched = new LinkedHashSet<>();
         for (Microservice service : after.services().values()) {
             Optional<Microservice> old = earlier(before, service);
-            if (named.contains(service.name())
-                    || old.filter(was -> worksAlike(was, service)).isEmpty()) {
-                String name = service.name();
+            String name = service.name();
+            if (edited.contains(name)
+                    || old.filter(was -> behaviour(before, was).equals(behaviour(after, service)))
+                            .isEmpty()) {
+                changed.add(name);
+            }
+            if (named.contains(name) || changed.contains(name)) {
                 // The log does not have what a source reads.
                 boolean program = after.isProgram(name)
                         && (named.contains(name) || !after.senders(name).isEmpty());
@@ -44,8 +55,14 @@ public record Scope(Set<String> runs, Set<String> watched, Set<String> heldBack)
                     .isPresent()) {
                 watched.addAll(after.after(Set.of(service.name()), _ -> false));
                 watched.addAll(before.after(Set.of(old.get().name()), _ -> false));
+                after.after(Set.of(name), _ -> false).stream()
+                        .filter(next -> !before.senders(next).contains(old.get().name()))
+                        .forEach(rewired::add);
             }
         }
+        Set<String> removed = new LinkedHashSet<>(before.services().keySet());
+        after.services().values().forEach(service -> removed.removeAll(List.of(service.name(), service.renamedFrom())));
+        watched.addAll(before.after(removed, _ -> false));
         watched.stream().filter(after::isRule).forEach(runs::add);
         Set<String> following = after.after(Set.copyOf(runs), after::isRule);
         following.stream().filter(after::isRule).forEach(runs::add);
@@ -53,7 +70,7 @@ public record Scope(Set<String> runs, Set<String> watched, Set<String> heldBack)
         watched.removeAll(runs);
         // A microservice that has only a new name is no loss.
         after.services().values().forEach(service -> watched.remove(service.renamedFrom()));
-        return new Scope(runs, watched, heldBack);
+        return new Scope(runs, watched, heldBack, changed, rewired);
     }
 
     /** The same microservice in the earlier file, also under its former name. */
@@ -61,16 +78,14 @@ public record Scope(Set<String> runs, Set<String> watched, Set<String> heldBack)
         return before.file().microservice(service.name()).or(() -> before.file().microservice(service.renamedFrom()));
     }
 
-    private static boolean worksAlike(Microservice one, Microservice other) {
-        return program(one).equals(program(other));
-    }
-
-    private static List<Object> program(Microservice service) {
+    private static List<Object> behaviour(Wiring wiring, Microservice service) {
         return List.of(
+                service.isRule() ? wiring.file().ruleContext(service) : "",
                 service.readyMade(),
                 service.command(),
                 service.env(),
                 service.scale(),
+                service.interval(),
                 service.position(),
                 service.directoryPath());
     }

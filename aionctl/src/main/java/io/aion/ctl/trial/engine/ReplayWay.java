@@ -4,8 +4,10 @@ import io.aion.catalog.Trait;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.services.Microservice;
+import io.aion.services.ReadyMade;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -33,6 +35,26 @@ public record ReplayWay(List<String> sources, List<String> runs) {
                 all.stream().filter(between).toList());
     }
 
+    /**
+     * What the kanban do to a target that has handled them before.
+     *
+     * @param untilNow whether the span ends with the newest kanban
+     */
+    public static String effectOn(Microservice target, boolean untilNow) {
+        Map<String, Object> settings =
+                target.readyMade().map(ReadyMade::settings).orElse(Map.of());
+        if (!target.has(Trait.WRITES_ROWS) || !settings.containsKey("table")) {
+            return target.name() + " does again what it did for them the first time.";
+        }
+        if (!settings.containsKey("key")) {
+            return target.name() + " has no 'key', so each row that " + settings.get("table")
+                    + " already has will be there twice. Delete the rows of this span first.";
+        }
+        return target.name() + " replaces the rows with the same " + settings.get("key") + ". If a kanban "
+                + (untilNow ? "writes such a row during the replay" : "after --until has written such a row")
+                + ", an old value replaces that newer one.";
+    }
+
     private static void check(Microservice target, Set<String> targets, Wiring wiring) {
         String name = target.name();
         // A target runs for real, so nothing keeps its outputs from the next microservices.
@@ -47,7 +69,7 @@ public record ReplayWay(List<String> sources, List<String> runs) {
             throw new Failure(
                     ExitCode.REFUSED,
                     name + " would hand the kanban on to " + String.join(", ", next)
-                            + "; name only the microservices at the end of the way, and the replay runs its own copy of those before them."
+                            + "; name only the microservices at the end of the way, and the replay runs its own copy of the rules and programs before them."
                             + " If " + name + " must handle them for real too, name it and all that follow it");
         }
         if (target.isRule() || wiring.senders(name).isEmpty()) {

@@ -1,5 +1,6 @@
 package io.aion.ctl.trial.engine;
 
+import io.aion.catalog.Trait;
 import io.aion.routes.Destination;
 import io.aion.routes.InstanceRoutes;
 import io.aion.routes.InstanceRoutes.Edge;
@@ -68,11 +69,13 @@ public final class Wiring {
         return file.microservice(name).filter(Microservice::isRule).isPresent();
     }
 
-    /** Whether it is a program of the user that takes kanban. */
+    /** Whether it is a program of the user that takes kanban. A copy of a ready-made that reaches the world is none. */
     public boolean isProgram(String name) {
         return file.microservice(name)
-                .filter(service ->
-                        !service.isRule() && service.readyMadeProgram().isEmpty() && service.hasQueue())
+                .filter(service -> !service.isRule()
+                        && service.readyMadeProgram().isEmpty()
+                        && !service.has(Trait.REACHES_WORLD)
+                        && service.hasQueue())
                 .isPresent();
     }
 

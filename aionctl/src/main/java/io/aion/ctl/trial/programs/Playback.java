@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** Gives a pipeline the recorded kanban of those microservices that do not run in it, with their files where a program needs them. */
@@ -24,12 +25,15 @@ public final class Playback {
     /** What a left-out kanban has caused follows it closely in the log. */
     private static final int REMEMBERED = 100_000;
 
+    private static final int MOST_UNKNOWN = 20;
+
     private final Wiring wiring;
     private final Set<String> runs;
     private final Programs programs;
     private final Set<String> needFiles = new HashSet<>();
     private final Map<String, String> newNames = new HashMap<>();
     private final SequencedSet<String> flowsLeftOut = new LinkedHashSet<>();
+    private final Set<String> unknownSenders = new TreeSet<>();
     private long given;
     private long leftOut;
 
@@ -69,6 +73,11 @@ public final class Playback {
             }
             List<String> receivers =
                     wiring.receivers(kanban).stream().map(Instance::service).toList();
+            if (receivers.isEmpty()
+                    && !wiring.services().containsKey(kanban.sender().service())
+                    && unknownSenders.size() < MOST_UNKNOWN) {
+                unknownSenders.add(kanban.sender().service());
+            }
             Optional<Finished> whole = receivers.stream().anyMatch(needFiles::contains)
                     ? programs.withFiles(kanban, entry, recording)
                     : Optional.of(kanban);
@@ -89,6 +98,11 @@ public final class Playback {
     /** How many recorded kanban went to a microservice that runs. */
     public long given() {
         return given;
+    }
+
+    /** The first senders whose kanban went nowhere, because the file has no microservice of that name. */
+    public Set<String> unknownSenders() {
+        return unknownSenders;
     }
 
     /** How many were left out because a program would miss their files or payloads. */

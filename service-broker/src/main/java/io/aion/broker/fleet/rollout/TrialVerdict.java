@@ -1,10 +1,11 @@
 package io.aion.broker.fleet.rollout;
 
-import io.aion.broker.fleet.rollout.TrialResult.TriedRule;
+import io.aion.broker.fleet.rollout.TrialResult.Receiver;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a trial on a worker's log says about a step that gets no kanban.
@@ -22,7 +23,7 @@ public record TrialVerdict(Outcome outcome, String text) {
     /** A trial runs only rules. It can't tell whether the microservices behind them accept other outputs, so those leave it open. */
     public enum Outcome {
         RUNNING,
-        /** A rule would give up kanban. */
+        /** A rule or a ready-made would give up kanban. */
         HARM,
         /** Enough kanban have tried all that has changed, and no output differs. */
         SAME,
@@ -47,9 +48,9 @@ public record TrialVerdict(Outcome outcome, String text) {
      */
     public static TrialVerdict of(String worker, TrialResult result, Set<String> changed, boolean rewires) {
         String trial = "in a trial on " + number(result.kanban()) + " logged kanban of " + worker + ", ";
-        for (TriedRule rule : result.ran()) {
-            if (rule.wouldGiveUp() >= LEAST_GIVEN_UP && rule.wouldGiveUp() > 2 * rule.gaveUpBefore()) {
-                return new TrialVerdict(Outcome.HARM, trial + givenUp(rule));
+        for (Receiver one : result.harmed()) {
+            if (one.wouldGiveUp() >= LEAST_GIVEN_UP && one.wouldGiveUp() > 2 * one.gaveUpBefore()) {
+                return new TrialVerdict(Outcome.HARM, trial + givenUp(one));
             }
         }
         List<String> unproven = changed.stream()
@@ -60,6 +61,10 @@ public record TrialVerdict(Outcome outcome, String text) {
         if (result.differs()) {
             return new TrialVerdict(Outcome.OPEN, trial + differences(result));
         }
+        if (!result.untried().isEmpty()) {
+            TrialResult.Untried first = result.untried().getFirst();
+            return new TrialVerdict(Outcome.OPEN, trial + first.name() + " was not tried: " + first.text());
+        }
         if (!unproven.isEmpty() || rewires) {
             String lacks = rewires ? "the new wiring" : RolloutWords.names(unproven);
             return new TrialVerdict(Outcome.OPEN, trial + "no output differs, but that does not prove " + lacks);
@@ -68,19 +73,19 @@ public record TrialVerdict(Outcome outcome, String text) {
     }
 
     private static String differences(TrialResult result) {
-        String rules = result.ran().stream()
-                .filter(rule -> rule.wouldGiveUp() > rule.gaveUpBefore()
-                        || !rule.differences().isEmpty())
+        String rules = Stream.concat(
+                        result.harmed().stream().map(TrialVerdict::givenUp),
+                        result.ran().stream()
+                                .filter(rule -> !rule.differences().isEmpty())
+                                .map(rule -> rule.name() + " " + rule.summary()))
                 .limit(3)
-                .map(rule ->
-                        rule.wouldGiveUp() > rule.gaveUpBefore() ? givenUp(rule) : rule.name() + " " + rule.summary())
                 .collect(Collectors.joining("; "));
         return "the outputs differ" + (rules.isEmpty() ? "" : " (" + rules + ")");
     }
 
-    private static String givenUp(TriedRule rule) {
-        return rule.name() + " gives up " + number(rule.wouldGiveUp()) + " instead of " + number(rule.gaveUpBefore())
-                + ": " + rule.givenUp().getFirst().subject();
+    private static String givenUp(Receiver one) {
+        return one.name() + " gives up " + number(one.wouldGiveUp()) + " instead of " + number(one.gaveUpBefore())
+                + ": " + one.givenUp().getFirst().subject();
     }
 
     private static String number(long count) {

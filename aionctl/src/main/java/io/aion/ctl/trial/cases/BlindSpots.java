@@ -1,0 +1,88 @@
+package io.aion.ctl.trial.cases;
+
+import io.aion.catalog.Trait;
+import io.aion.ctl.trial.engine.Finished;
+import io.aion.ctl.trial.engine.Placeholders;
+import io.aion.ctl.trial.engine.Wiring;
+import io.aion.services.Spelling;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** What a test could not see. If an expectation can't fail for that reason, the test fails. Anything else is a warning. */
+final class BlindSpots {
+
+    private final TestCase test;
+    private final Wiring wiring;
+    private final Set<String> runs;
+    /** Those that got kanban and did not run. */
+    private final Set<String> idle = new TreeSet<>();
+    /** Those that ran, or for which the test stands in. */
+    private final Set<String> senders = new HashSet<>();
+
+    private final Set<String> failures = new LinkedHashSet<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
+
+    BlindSpots(TestCase test, Wiring wiring, Set<String> runs) {
+        this.test = test;
+        this.wiring = wiring;
+        this.runs = runs;
+    }
+
+    void received(String receiver, Finished kanban) {
+        senders.add(kanban.sender().service());
+        if (!runs.contains(receiver)) {
+            idle.add(receiver);
+        }
+    }
+
+    /** A test may leave out the fields of a ready-made that it is not about. */
+    void wouldGiveUp(String readyMade, String reason) {
+        warnings.add(readyMade + " would give a kanban up: " + reason);
+    }
+
+    /** @param unknownSenders names in the recordings that the file does not have */
+    void end(Set<String> unknownSenders) {
+        for (String name : unknownSenders) {
+            Optional<String> meant = Spelling.nearest(name, wiring.services().keySet());
+            (meant.isPresent() ? failures : warnings)
+                    .add("the recording has kanban of '" + name + "', but services.yml has no such microservice"
+                            + meant.map(near -> " (did you mean " + near + "?)").orElse(""));
+        }
+        if (senders.isEmpty() && test.given().stream().anyMatch(TestCase.Play.class::isInstance)) {
+            failures.add("no kanban of the recording reached a microservice");
+        }
+        test.expect()
+                .forEach((name, expected) -> wiring.before(Set.of(name), runs::contains).stream()
+                        .filter(sender -> idle.contains(sender) && !senders.contains(sender))
+                        .forEach(sender -> (expected.isEmpty() && !isSource(sender) ? failures : warnings)
+                                .add(sender + " got kanban but does not run in a test, so " + name
+                                        + " gets nothing from it; 'answers' can say what it finishes")));
+        for (String name : test.dead().keySet()) {
+            if (!Placeholders.of(wiring, name).fields().isEmpty()) {
+                warnings.add(name + " does not run in a test; only its placeholders were checked");
+            } else if (!runs.contains(name) || test.answers().containsKey(name)) {
+                failures.add(name + " does not run in this test, so 'dead' can say nothing about it");
+            }
+        }
+    }
+
+    List<String> failures() {
+        return List.copyOf(failures);
+    }
+
+    List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    /** What a machine sends need not follow from what it gets. */
+    private boolean isSource(String name) {
+        return wiring.file()
+                .microservice(name)
+                .filter(service -> service.has(Trait.SOURCE))
+                .isPresent();
+    }
+}

@@ -1,0 +1,25 @@
+package io.aion.ctl.trial.compare;
+
+/** A microservice of which a trial can say neither "the same" nor "different". */
+public record Untried(String name, Reason reason) {
+
+    /** Why. The web page has its own words for each. */
+    public enum Reason {
+        READY_MADE("it has changed, and no trial runs this ready-made"),
+        SOURCE("it has changed, and the log does not have what a source reads"),
+        PROGRAM("it has changed, and was not allowed to run"),
+        NO_KANBAN("no kanban of this span reached it"),
+        SHORT_SPAN("its outputs depend on kanban outside the span; try a longer one"),
+        UNKNOWN_SENDER("the recording has kanban of it, but the file has no such microservice");
+
+        private final String words;
+
+        Reason(String words) {
+            this.words = words;
+        }
+
+        String words() {
+            return words;
+        }
+    }
+}

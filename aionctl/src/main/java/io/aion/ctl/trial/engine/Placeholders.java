@@ -1,0 +1,73 @@
+package io.aion.ctl.trial.engine;
+
+import io.aion.catalog.ReadyMadeCatalog;
+import io.aion.kanban.Kanban;
+import io.aion.services.Microservice;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The fields that a ready-made's placeholders need of each kanban. They show what it would give up, although it does not run.
+ *
+ * @param fields the path of a setting that names each, by the field's path
+ */
+public record Placeholders(Map<String, String> fields) {
+
+    /** Narrower than {@code template.py}: not a fact, an optional field, a secret, a GUID, JSON or an array of SQL. */
+    private static final Pattern REQUIRED =
+            Pattern.compile("(?U)(?<!\\$)\\{(?!\\p{XDigit}{8}-)([^\\W\\d][^{}\"\\n?,:]*)}");
+
+    /** None for a rule, a program, and a copy of a ready-made, whose code may fill them in another way. */
+    public static Placeholders of(Wiring wiring, String name) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        wiring.file()
+                .microservice(name)
+                .filter(service -> service.readyMadeProgram().isPresent())
+                .flatMap(Microservice::readyMade)
+                .ifPresent(chosen -> {
+                    List<?> filled =
+                            ReadyMadeCatalog.schema(chosen.name()).get("withPlaceholders") instanceof List<?> list
+                                    ? list
+                                    : List.of();
+                    chosen.values().forEach((path, text) -> {
+                        if (filled.contains(path.replaceFirst("\\..*", ""))) {
+                            REQUIRED.matcher(text).results().forEach(found -> fields.putIfAbsent(found.group(1), path));
+                        }
+                    });
+                });
+        return new Placeholders(fields);
+    }
+
+    /** Why the ready-made would give this kanban up; empty if it has all the fields. */
+    public Optional<String> refusal(Kanban kanban) {
+        return fields.entrySet().stream()
+                .filter(field -> !has(kanban.metadata(), field.getKey()))
+                .findFirst()
+                .map(field -> "the metadata has no field '" + field.getKey() + "' (in '" + field.getValue() + "')");
+    }
+
+    private static boolean has(Map<String, ?> metadata, String path) {
+        return metadata.containsKey(path)
+                || leadsToValue(metadata, path)
+                || leadsToValue(metadata, path.replaceAll("\\[(\\d+)]", ".$1"));
+    }
+
+    private static boolean leadsToValue(Map<String, ?> metadata, String path) {
+        Object value = metadata;
+        for (String step : path.split("\\.", -1)) {
+            if (value instanceof Map<?, ?> map && map.containsKey(step)) {
+                value = map.get(step);
+            } else if (value instanceof List<?> list
+                    && step.matches("[0-9]{1,9}")
+                    && Integer.parseInt(step) < list.size()) {
+                value = list.get(Integer.parseInt(step));
+            } else {
+                return false;
+            }
+        }
+        return true;
+    }
+}

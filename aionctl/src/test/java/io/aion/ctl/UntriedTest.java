@@ -1,0 +1,109 @@
+package io.aion.ctl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What {@code try}, {@code test} and {@code replay} must not run, and what they must not call the same. */
+class UntriedTest extends CommandTest {
+
+    private static final String FILE = """
+            microservices:
+              press:
+                readyMade: {modbus: {host: 127.0.0.1, read: {bar: 40001 INT * 0.1}}}
+                nextService: {default: [{name: too-high}, {name: history}, {name: limits}, {name: notice}, {name: checker}]}
+              too-high:
+                readyMade: {alarm: {when: bar > 180}}
+                nextService: {default: [{name: foreman}]}
+              unused: {readyMade: {compute: {where: bar > 1}}}
+              history:
+                readyMade: {sql: {url: "sqlite:a.db", table: readings, columns: {bar: "{bar}", note: "{note?}", at: "{$time}"}}}
+              limits:
+                readyMade: {sql: {url: "sqlite:a.db", query: "select '{1,2}'"}}
+                nextService: {default: [{name: report}]}
+              notice:
+                command: [./notice/run]
+                readyMade: {mail: {host: 127.0.0.1, from: a@example.com, to: [b@example.com], subject: Hello}}
+              checker: {always: yes, command: [sleep, "600"]}
+              foreman: {always: yes}
+              report: {always: yes}
+            """;
+    private static final String DAY = """
+            at,service,key,bar,alarm.state
+            2026-03-01T09:00:00Z,press,,100
+            2026-03-01T09:00:10Z,press,,200
+            2026-03-01T09:00:10Z,too-high,raised,200,raised
+            2026-03-01T09:00:30Z,press,,200
+            """;
+
+    @BeforeEach
+    void record() throws IOException {
+        Files.writeString(home.resolve("day.csv"), DAY);
+        aion.text("GET /api/file/revisions/7", FILE);
+    }
+
+    @Test
+    void aChangeIsTheSameOrDifferentOrNotTried() throws IOException {
+        answers("bar > 180", "bar > 190", 0, "too-high +finished 1, would finish the same");
+        answers("bar > 180", "bar > 180, for: 1d", 8, "too-high +not tried: its outputs depend on kanban outside");
+        answers("bar > 1}", "bar > 2}", 8, "unused +not tried: no kanban");
+        answers("INT * 0.1", "INT * 10", 8, "press +not tried: it has changed");
+        answers("Hello", "Goodbye", 8, "notice +not tried: .* no trial runs this ready-made");
+        answers("{bar}", "{baar}", 1, "would give up 3: the metadata has no field 'baar' .in 'columns.bar'");
+        answers("600", "601", 8, "checker +not tried: .* not allowed to run");
+    }
+
+    private void answers(String was, String is, int code, String said) throws IOException {
+        Files.writeString(Path.of(file()), FILE.replace(was, is));
+        String day = home.resolve("day.csv").toString();
+
+        CommandResult result = CommandResult.of(
+                aion, variables, "n\n", true, "try", "-f", file(), "--recording", day, "--against=7", "--ignore=alarm");
+
+        assertThat(result.out()).as(result.err()).containsPattern(said);
+        assertThat(result.code()).isEqualTo(code);
+        assertThat(result.err().contains("Start them?")).isEqualTo(was.equals("600"));
+    }
+
+    @Test
+    void aTestThatCouldNotFailDoesNotPass() throws IOException {
+        Files.writeString(Path.of(file()), FILE);
+        Files.writeString(home.resolve("day.csv"), DAY.replace(",press,,200", ",Press,,200"));
+        Files.writeString(home.resolve("services.test.yml"), """
+                a: {given: [{recording: day.csv}], expect: {foreman: []}}
+                b: {given: [{from: press, metadata: {bar: 1}}], expect: {report: []}}
+                c: {given: [{to: history, metadata: {baar: 1}}], dead: {history: []}}
+                d: {given: [{to: notice}], dead: {notice: []}}
+                e: {given: [{to: history}], expect: {history: [{}]}}
+                """);
+
+        assertThat(run("test", file()).out())
+                .containsSubsequence(
+                        "✗ a",
+                        "'Press'",
+                        "did you mean press?",
+                        "✗ b",
+                        "limits got kanban but does not run",
+                        "✗ c",
+                        "no field 'bar'",
+                        "✗ d",
+                        "notice does not run",
+                        "✓ e",
+                        "warning: history would give a kanban up");
+    }
+
+    @Test
+    void aReplaySaysWhatItDoesToRowsBeforeItAsks() {
+        aion.text("GET /api/file", FILE).text("GET /api/file", FILE.replace("table:", "key: [note], table:"));
+        aion.on("GET /api/kanban/lag", 200, "{\"behind\": false, \"storedUntil\": \"2026-11-22T12:00:00Z\"}");
+
+        assertThat(run("replay", "--since=2h", "--to=history").err())
+                .containsSubsequence("will be there twice", "nothing was sent");
+        assertThat(run("replay", "--since=2h", "--until=1h", "--to=history").err())
+                .containsSubsequence("after --until", "an old value replaces", "nothing was sent");
+    }
+}
