@@ -66,7 +66,20 @@
       <groupId>com.rabbitmq</groupId>
       <artifactId>amqp-client</artifactId>
     </dependency>
-    <!-- Static kanban: one script, one cursor; Spring Data's templates and serializers would only stand between. -->
+    <!-- Static kanban, the state of rules and the history, with Spring Data's ranges and Spring's exceptions. -->
+    <dependency>
+      <groupId>org.springframework.data</groupId>
+      <artifactId>spring-data-redis</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.data</groupId>
+      <artifactId>spring-data-commons</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-tx</artifactId>
+    </dependency>
+    <!-- Its driver and pool. The client library has Jedis already, and Lettuce would bring a second Netty. -->
     <dependency>
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>

@@ -20,6 +20,7 @@ import io.aion.status.api.LiveVideoController;
 import io.aion.status.api.StaticController;
 import io.aion.status.api.StaticErasureController;
 import io.aion.status.board.Board;
+import io.aion.status.cache.RedisConnections;
 import io.aion.status.gateway.DirectSend;
 import io.aion.status.gateway.GatewayConnections;
 import io.aion.status.gateway.GatewaySending;
@@ -52,6 +53,8 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
+import org.springframework.data.redis.core.StringRedisTemplate;
 
 /** Everything of status-kanban; what composes it imports this class. */
 @Configuration(proxyBeanMethods = false)
@@ -186,22 +189,32 @@ public class StatusKanbanConfiguration {
                 board, properties.board().every(), properties.board().maxSubscribers());
     }
 
-    @Bean(destroyMethod = "")
-    StaticStore staticStore(AionProperties aion, BrokerAddress address, StatusKanbanProperties properties) {
+    @Bean
+    JedisConnectionFactory redisConnectionFactory(AionProperties aion, StatusKanbanProperties properties) {
+        return RedisConnections.factory(
+                aion.redis().url(), properties.staticKanban().timeout());
+    }
+
+    @Bean
+    StringRedisTemplate redisTemplate(JedisConnectionFactory connections) {
+        return new StringRedisTemplate(connections);
+    }
+
+    @Bean
+    StaticStore staticStore(StringRedisTemplate redis, BrokerAddress address, StatusKanbanProperties properties) {
         StatusKanbanProperties.StaticKanban limits = properties.staticKanban();
-        return StaticStore.open(
-                aion.redis().url(),
+        return new StaticStore(
+                redis,
                 address.virtualHost(),
                 new StaticStore.Limits(
                         limits.maxTopics(),
                         limits.maxEntries(),
-                        limits.maxBytes().toBytes()),
-                limits.timeout());
+                        limits.maxBytes().toBytes()));
     }
 
     @Bean(initMethod = "start")
-    BoardHistory boardHistory(LiveBoard board, StaticStore store, BrokerAddress address, Clock clock) {
-        return new BoardHistory(board::glance, store.redis(), address.virtualHost(), clock);
+    BoardHistory boardHistory(LiveBoard board, StringRedisTemplate redis, BrokerAddress address, Clock clock) {
+        return new BoardHistory(board::glance, redis, address.virtualHost(), clock);
     }
 
     @Bean(destroyMethod = "")
@@ -292,7 +305,7 @@ public class StatusKanbanConfiguration {
             AionHome home,
             BrokerAddress address,
             ServicesView file,
-            StaticStore store,
+            StringRedisTemplate template,
             Clock clock) {
         URI redis = URI.create(aion.redis().url());
         CacheSettings cache = new CacheSettings(
@@ -300,7 +313,7 @@ public class StatusKanbanConfiguration {
                 redis.getPort() < 0 ? CacheSettings.PORT : redis.getPort(),
                 CacheSettings.PAYLOAD_IN_CACHE,
                 CacheSettings.PAYLOAD_KEEP);
-        return new RuleHost(new RuleHost.Settings(address, home, aion.deviceName(), cache), file, store.redis(), clock);
+        return new RuleHost(new RuleHost.Settings(address, home, aion.deviceName(), cache), file, template, clock);
     }
 
     @Bean
@@ -310,7 +323,6 @@ public class StatusKanbanConfiguration {
             LogWatch log,
             DepthWatch depths,
             BoardFeed feed,
-            StaticStore store,
             StaticTopics topics,
             GatewayConnections links,
             Instances instances,
@@ -322,7 +334,7 @@ public class StatusKanbanConfiguration {
                 properties.fileEvery(),
                 file,
                 new StatusKanbanLifecycle.Watching(log, depths, feed),
-                new StatusKanbanLifecycle.Keeping(store, topics),
+                topics,
                 new StatusKanbanLifecycle.Gateway(links, instances, strangers, direct, server),
                 rules);
     }

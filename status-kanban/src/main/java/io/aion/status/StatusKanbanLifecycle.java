@@ -8,7 +8,6 @@ import io.aion.status.gateway.GrpcServer;
 import io.aion.status.gateway.Instances;
 import io.aion.status.gateway.UnlistedSenders;
 import io.aion.status.rules.RuleHost;
-import io.aion.status.statics.StaticStore;
 import io.aion.status.statics.StaticTopics;
 import io.aion.status.watch.DepthWatch;
 import io.aion.status.watch.LogWatch;
@@ -28,9 +27,6 @@ final class StatusKanbanLifecycle implements SmartLifecycle {
     /** What feeds and shows the board. */
     record Watching(LogWatch log, DepthWatch depths, BoardFeed feed) {}
 
-    /** What keeps static kanban. */
-    record Keeping(StaticStore store, StaticTopics topics) {}
-
     /** What microservices talk to, outermost last. */
     record Gateway(
             GatewayConnections links,
@@ -42,7 +38,7 @@ final class StatusKanbanLifecycle implements SmartLifecycle {
     private final Duration fileEvery;
     private final ServicesView file;
     private final Watching watching;
-    private final Keeping keeping;
+    private final StaticTopics topics;
     private final Gateway gateway;
     private final RuleHost rules;
     private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor(
@@ -53,14 +49,14 @@ final class StatusKanbanLifecycle implements SmartLifecycle {
             Duration fileEvery,
             ServicesView file,
             Watching watching,
-            Keeping keeping,
+            StaticTopics topics,
             Gateway gateway,
             RuleHost rules) {
         this.rules = rules;
         this.fileEvery = fileEvery;
         this.file = file;
         this.watching = watching;
-        this.keeping = keeping;
+        this.topics = topics;
         this.gateway = gateway;
     }
 
@@ -70,7 +66,7 @@ final class StatusKanbanLifecycle implements SmartLifecycle {
         looks.scheduleWithFixedDelay(file::look, fileEvery.toMillis(), fileEvery.toMillis(), TimeUnit.MILLISECONDS);
         watching.log().start();
         watching.depths().start();
-        keeping.topics().start();
+        topics.start();
         gateway.instances().start();
         gateway.server().start();
         rules.start();
@@ -83,13 +79,13 @@ final class StatusKanbanLifecycle implements SmartLifecycle {
         gateway.server().stopAccepting();
         rules.close();
         watching.feed().close();
-        keeping.topics().close();
+        topics.close();
         gateway.instances().close();
         gateway.server().close();
         gateway.strangers().close();
         gateway.direct().close();
         gateway.links().close();
-        keeping.store().close();
+
         watching.depths().close();
         watching.log().close();
         looks.shutdownNow();

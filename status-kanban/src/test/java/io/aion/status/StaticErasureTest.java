@@ -8,9 +8,9 @@ import io.aion.spring.erase.Person;
 import io.aion.spring.erase.Span;
 import io.aion.spring.erase.Wanted;
 import io.aion.status.api.StaticErasureController;
+import io.aion.status.cache.TestTemplates;
 import io.aion.status.statics.StaticStore;
 import io.aion.testing.TestRedis;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -22,27 +22,25 @@ class StaticErasureTest {
     @Test
     void aPersonGoesFromEachTopicAndAMicroserviceByItsFiles() {
         Instant later = Instant.now().plusSeconds(60);
-        try (StaticStore store = StaticStore.open(
-                TestRedis.get().url(),
+        StaticStore store = new StaticStore(
+                TestTemplates.of(TestRedis.get().url()),
                 UUID.randomUUID().toString(),
-                new StaticStore.Limits(3, 200, 100_000),
-                Duration.ofSeconds(5))) {
-            StaticErasureController erasure = new StaticErasureController(store);
-            for (int i = 0; i < 150; i++) {
-                store.add("a", Kanban.of(Map.of("person", i % 10 == 0 ? "$\"x\" *" : "other")));
-            }
-            store.add("b", Kanban.of(Map.of("person", "$\"x\" *")).withFiles("", List.of("Data/x.jpg")));
-            store.add("b", Kanban.empty().withFiles("/aion/Data/camera_2", List.of("a.jpg")));
-            Person person = Person.of("key", "$\"x\" *", List.of("person"));
-            Wanted wanted = new Wanted(person, null, later, List.of(), false);
-            assertThat(erasure.erase(wanted.counted())).isEqualTo(new Erased(16, "", List.of("Data/x.jpg")));
-            assertThat(erasure.erase(wanted).gone()).isEqualTo(16);
-            assertThat(erasure.erase(wanted).gone()).isZero();
-            Span span = new Span("camera", Instant.EPOCH, later);
-            assertThat(erasure.erase(new Wanted(null, span, later, List.of(), false)))
-                    .isEqualTo(new Erased(1, "", List.of("/aion/Data/camera_2/a.jpg")));
-            assertThat(store.topics()).containsExactly("a");
-            assertThat(store.read("a", StaticStore.BEGINNING, 1_000)).hasSize(135);
+                new StaticStore.Limits(3, 200, 100_000));
+        StaticErasureController erasure = new StaticErasureController(store);
+        for (int i = 0; i < 150; i++) {
+            store.add("a", Kanban.of(Map.of("person", i % 10 == 0 ? "$\"x\" *" : "other")));
         }
+        store.add("b", Kanban.of(Map.of("person", "$\"x\" *")).withFiles("", List.of("Data/x.jpg")));
+        store.add("b", Kanban.empty().withFiles("/aion/Data/camera_2", List.of("a.jpg")));
+        Person person = Person.of("key", "$\"x\" *", List.of("person"));
+        Wanted wanted = new Wanted(person, null, later, List.of(), false);
+        assertThat(erasure.erase(wanted.counted())).isEqualTo(new Erased(16, "", List.of("Data/x.jpg")));
+        assertThat(erasure.erase(wanted).gone()).isEqualTo(16);
+        assertThat(erasure.erase(wanted).gone()).isZero();
+        Span span = new Span("camera", Instant.EPOCH, later);
+        assertThat(erasure.erase(new Wanted(null, span, later, List.of(), false)))
+                .isEqualTo(new Erased(1, "", List.of("/aion/Data/camera_2/a.jpg")));
+        assertThat(store.topics()).containsExactly("a");
+        assertThat(store.read("a", StaticStore.BEGINNING, 1_000)).hasSize(135);
     }
 }

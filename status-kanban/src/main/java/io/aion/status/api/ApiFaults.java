@@ -6,6 +6,7 @@ import io.aion.spring.Problem;
 import io.aion.status.gateway.NotTaken;
 import io.aion.status.statics.StaticsFull;
 import io.aion.status.statics.StaticsUnavailable;
+import org.springframework.dao.DataAccessException;
 import org.springframework.web.ErrorResponse;
 import org.springframework.web.ErrorResponseException;
 import org.springframework.web.bind.annotation.ExceptionHandler;
@@ -33,6 +34,12 @@ public final class ApiFaults {
     @ExceptionHandler
     public ErrorResponse full(StaticsFull full) {
         return Problem.conflict(String.valueOf(full.getMessage()));
+    }
+
+    @ExceptionHandler
+    public ErrorResponse redis(DataAccessException failure) {
+        return Problem.unavailable("this call needs Redis, which does not answer: "
+                + failure.getMostSpecificCause().getMessage());
     }
 
     @ExceptionHandler({StaticsUnavailable.class, NotTaken.class})

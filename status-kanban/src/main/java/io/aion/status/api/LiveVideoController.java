@@ -1,15 +1,13 @@
 package io.aion.status.api;
 
-import io.aion.spring.Problem;
 import io.aion.status.cache.LiveFrames;
-import io.aion.status.statics.StaticStore;
+import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.http.CacheControl;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import redis.clients.jedis.exceptions.JedisException;
 
 /** Live video for AION's web page. The page asks for each frame, so a slow browser skips frames. */
 @RestController
@@ -17,8 +15,8 @@ public final class LiveVideoController {
 
     private final LiveFrames frames;
 
-    public LiveVideoController(StaticStore store) {
-        frames = new LiveFrames(store.redis());
+    public LiveVideoController(StringRedisTemplate redis) {
+        frames = new LiveFrames(redis);
     }
 
     /** The newest frame as {@link LiveFrames#next} describes it, or 204 if none but {@code seen} comes within a second. */
@@ -28,16 +26,13 @@ public final class LiveVideoController {
             @RequestParam(defaultValue = "1") int number,
             @RequestParam(defaultValue = "") String seen)
             throws InterruptedException {
-        try {
-            return frames.next(service, number, seen)
-                    .map(frame -> ResponseEntity.ok()
-                            .contentType(MediaType.APPLICATION_OCTET_STREAM)
-                            .cacheControl(CacheControl.noStore())
-                            .header("X-Content-Type-Options", "nosniff")
-                            .body(frame))
-                    .orElseGet(() -> ResponseEntity.noContent().build());
-        } catch (JedisException e) {
-            throw Problem.unavailable("Redis carries live video and does not answer: " + e.getMessage());
-        }
+
+        return frames.next(service, number, seen)
+                .map(frame -> ResponseEntity.ok()
+                        .contentType(MediaType.APPLICATION_OCTET_STREAM)
+                        .cacheControl(CacheControl.noStore())
+                        .header("X-Content-Type-Options", "nosniff")
+                        .body(frame))
+                .orElseGet(() -> ResponseEntity.noContent().build());
     }
 }

@@ -1,7 +1,6 @@
 package io.aion.status.cache;
 
-import java.util.HashMap;
-import java.util.Map;
+import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,23 +17,16 @@ public record CacheUse(long bytes, long limit, long evicted, long endless) {
     private static final Pattern KEYS = Pattern.compile("keys=(\\d{1,18}),expires=(\\d{1,18})");
 
     /** From what Redis answers to {@code INFO}. A line that is missing counts as 0, as Redis leaves out an empty database. */
-    public static CacheUse of(String info) {
-        Map<String, String> lines = new HashMap<>();
-        info.lines().forEach(line -> {
-            int colon = line.indexOf(':');
-            if (colon > 0) {
-                lines.put(line.substring(0, colon), line.substring(colon + 1).strip());
-            }
-        });
-        Matcher keys = KEYS.matcher(lines.getOrDefault("db0", ""));
+    public static CacheUse of(Properties lines) {
+        Matcher keys = KEYS.matcher(lines.getProperty("db0", ""));
         long endless = keys.find() ? Long.parseLong(keys.group(1)) - Long.parseLong(keys.group(2)) : 0;
         return new CacheUse(
                 number(lines, "used_memory"), number(lines, "maxmemory"), number(lines, "evicted_keys"), endless);
     }
 
-    private static long number(Map<String, String> lines, String name) {
+    private static long number(Properties lines, String name) {
         try {
-            return Long.parseLong(lines.getOrDefault(name, "0"));
+            return Long.parseLong(lines.getProperty(name, "0"));
         } catch (NumberFormatException e) {
             return 0;
         }

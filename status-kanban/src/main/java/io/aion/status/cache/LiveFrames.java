@@ -1,10 +1,11 @@
 package io.aion.status.cache;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import redis.clients.jedis.RedisClient;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.data.redis.core.script.RedisScript;
+import org.springframework.data.redis.serializer.RedisSerializer;
 
 /**
  * Reads the newest frame that an instance of the ready-made {@code browser} has left in the cache. Its {@code live.py} writes them. The
@@ -18,15 +19,15 @@ public final class LiveFrames {
     private static final int LOOKS = 40;
 
     /** SELECT counts only within the script. The second key asks the instance for every frame. */
-    private static final byte[] NEWER = bytes("""
+    private static final RedisScript<byte[]> NEWER = RedisScript.of("""
             redis.call('SELECT', 0)
             if redis.call('TTL', KEYS[2]) < 3 then redis.call('SET', KEYS[2], '', 'EX', 5) end
             if redis.call('GETRANGE', KEYS[1], 0, 35) ~= ARGV[1] then return redis.call('GET', KEYS[1]) end
-            """);
+            """, byte[].class);
 
-    private final RedisClient redis;
+    private final StringRedisTemplate redis;
 
-    public LiveFrames(RedisClient redis) {
+    public LiveFrames(StringRedisTemplate redis) {
         this.redis = redis;
     }
 
@@ -35,21 +36,18 @@ public final class LiveFrames {
      *
      * @param seen the id of the frame that the caller has; empty for none
      * @return a line with the frame's id of 36 characters, a line with its metadata as JSON, and the picture; empty if no other has come
-     * @throws redis.clients.jedis.exceptions.JedisException if Redis does not answer
+     * @throws org.springframework.dao.DataAccessException if Redis does not answer
      */
     public Optional<byte[]> next(String service, int number, String seen) throws InterruptedException {
         String instance = service + "_" + number;
-        List<byte[]> keys = List.of(bytes("aion:live:" + instance), bytes("aion:watched:" + instance));
+        List<String> keys = List.of("aion:live:" + instance, "aion:watched:" + instance);
         for (int look = 0; look < LOOKS; look++) {
-            if (redis.eval(NEWER, keys, List.of(bytes(seen))) instanceof byte[] frame) {
+            if (redis.execute(NEWER, RedisSerializer.string(), RedisSerializer.byteArray(), keys, seen)
+                    instanceof byte[] frame) {
                 return Optional.of(frame);
             }
             Thread.sleep(LOOK_EVERY);
         }
         return Optional.empty();
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

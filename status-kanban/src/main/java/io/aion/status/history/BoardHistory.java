@@ -12,7 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import redis.clients.jedis.RedisClient;
+import org.springframework.data.redis.core.HashOperations;
+import org.springframework.data.redis.core.StringRedisTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -26,7 +27,7 @@ public final class BoardHistory implements AutoCloseable {
     private static final Duration EVERY = Duration.ofSeconds(15);
 
     private final Supplier<BoardState> board;
-    private final RedisClient redis;
+    private final HashOperations<String, String, String> redis;
     private final String key;
     private final KeptCycles kept;
     private final Clock clock;
@@ -36,9 +37,9 @@ public final class BoardHistory implements AutoCloseable {
     private long lastNanos;
 
     /** @param namespace whose history it is; others on the same Redis don't see it */
-    public BoardHistory(Supplier<BoardState> board, RedisClient redis, String namespace, Clock clock) {
+    public BoardHistory(Supplier<BoardState> board, StringRedisTemplate redis, String namespace, Clock clock) {
         this.board = board;
-        this.redis = redis;
+        this.redis = redis.opsForHash();
         this.key = "aion:history:" + namespace;
         this.kept = new KeptCycles(redis, namespace);
         this.clock = clock;
@@ -53,10 +54,11 @@ public final class BoardHistory implements AutoCloseable {
     /**
      * The last 24 hours of the wanted microservices.
      *
-     * @throws redis.clients.jedis.exceptions.JedisException if Redis does not answer
+     * @throws org.springframework.dao.DataAccessException if Redis does not answer
      */
     public LastDay lastDay(Predicate<String> wanted) {
-        List<Period> periods = redis.hvals(key).stream().map(BoardHistory::read).toList();
+        List<Period> periods =
+                redis.values(key).stream().map(BoardHistory::read).toList();
         return LastDay.of(periods, clock.instant(), wanted);
     }
 
@@ -85,9 +87,9 @@ public final class BoardHistory implements AutoCloseable {
 
     private void add(Period part) {
         String field = Integer.toString(Math.floorMod(part.index(), Period.DAY));
-        String stored = redis.hget(key, field);
+        String stored = redis.get(key, field);
         Period whole = stored == null ? part : read(stored).followedBy(part);
-        redis.hset(key, field, JsonMapper.shared().writeValueAsString(whole));
+        redis.put(key, field, JsonMapper.shared().writeValueAsString(whole));
     }
 
     private static Period read(String json) {

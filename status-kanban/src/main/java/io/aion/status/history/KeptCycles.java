@@ -3,7 +3,8 @@ package io.aion.status.history;
 import io.aion.status.cycle.CycleState;
 import java.util.Comparator;
 import java.util.List;
-import redis.clients.jedis.RedisClient;
+import org.springframework.data.redis.core.HashOperations;
+import org.springframework.data.redis.core.StringRedisTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The best that this device has reached for each length of a cycle. It is in Redis, so that it outlives a restart. */
@@ -24,22 +25,22 @@ public final class KeptCycles {
      */
     public record Kept(boolean source, double cycleMs, double onTime) {}
 
-    private final RedisClient redis;
+    private final HashOperations<String, String, String> redis;
     private final String key;
 
     /** @param namespace whose results they are; others on the same Redis don't see them */
-    public KeptCycles(RedisClient redis, String namespace) {
-        this.redis = redis;
+    public KeptCycles(StringRedisTemplate redis, String namespace) {
+        this.redis = redis.opsForHash();
         this.key = "aion:cycles:" + namespace;
     }
 
     /**
      * The shortest cycle first.
      *
-     * @throws redis.clients.jedis.exceptions.JedisException if Redis does not answer
+     * @throws org.springframework.dao.DataAccessException if Redis does not answer
      */
     public List<Kept> all() {
-        return redis.hvals(key).stream()
+        return redis.values(key).stream()
                 .map(KeptCycles::read)
                 .sorted(Comparator.comparingDouble(Kept::cycleMs))
                 .toList();
@@ -52,10 +53,10 @@ public final class KeptCycles {
                 continue;
             }
             String field = state.source() + " " + state.cycleMs();
-            String stored = redis.hget(key, field);
-            if (stored == null ? redis.hlen(key) < MOST : read(stored).onTime() < state.onTime()) {
+            String stored = redis.get(key, field);
+            if (stored == null ? redis.size(key) < MOST : read(stored).onTime() < state.onTime()) {
                 Kept kept = new Kept(state.source(), state.cycleMs(), state.onTime());
-                redis.hset(key, field, JsonMapper.shared().writeValueAsString(kept));
+                redis.put(key, field, JsonMapper.shared().writeValueAsString(kept));
             }
         }
     }

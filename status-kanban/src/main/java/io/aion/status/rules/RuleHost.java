@@ -22,8 +22,8 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import redis.clients.jedis.RedisClient;
-import redis.clients.jedis.exceptions.JedisException;
+import org.springframework.dao.DataAccessException;
+import org.springframework.data.redis.core.StringRedisTemplate;
 
 /** Runs each instance of each rule of services.yml, and follows the file. Without a rule it has no connection to RabbitMQ. */
 public final class RuleHost implements AutoCloseable {
@@ -62,7 +62,7 @@ public final class RuleHost implements AutoCloseable {
     private volatile boolean followed;
 
     /** Nothing happens before {@link #start}. */
-    public RuleHost(Settings settings, ServicesView file, RedisClient redis, Clock clock) {
+    public RuleHost(Settings settings, ServicesView file, StringRedisTemplate redis, Clock clock) {
         this.settings = settings;
         this.file = file;
         this.clock = clock;
@@ -142,7 +142,7 @@ public final class RuleHost implements AutoCloseable {
         }
         try {
             store.retain(kept);
-        } catch (JedisException e) {
+        } catch (DataAccessException e) {
             LOG.debug("the states of removed rules stay until the next change or start: {}", e.toString());
         }
     }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
-import redis.clients.jedis.exceptions.JedisException;
+import org.springframework.dao.DataAccessException;
 
 /**
  * Carries out what a {@link RuleJournal} decides: stores each commit, then sends its outputs. A thread of its own lets the rule's
@@ -142,7 +142,7 @@ final class StatefulRule implements AutoCloseable {
             if (stored && journal != null) {
                 save(journal);
             }
-        } catch (JedisException | InterruptedException e) {
+        } catch (DataAccessException | InterruptedException e) {
             LOG.info("{} will send its last outputs again: {}", name(), e.toString());
         } finally {
             lock.unlock();
@@ -228,7 +228,7 @@ final class StatefulRule implements AutoCloseable {
             }
             report("");
             return true;
-        } catch (JedisException e) {
+        } catch (DataAccessException e) {
             stored = false;
             report("Redis keeps the state of this rule, and fails: " + e.getMessage());
             return false;

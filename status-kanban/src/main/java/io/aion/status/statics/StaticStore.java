@@ -5,33 +5,33 @@ import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanLimits;
 import io.aion.status.cache.CacheUse;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import redis.clients.jedis.ConnectionPoolConfig;
-import redis.clients.jedis.DefaultJedisClientConfig;
-import redis.clients.jedis.RedisClient;
-import redis.clients.jedis.StreamEntryID;
-import redis.clients.jedis.exceptions.JedisException;
-import redis.clients.jedis.params.XReadParams;
-import redis.clients.jedis.resps.StreamEntry;
-import redis.clients.jedis.util.JedisURIHelper;
+import org.springframework.dao.DataAccessException;
+import org.springframework.data.domain.Range;
+import org.springframework.data.redis.connection.Limit;
+import org.springframework.data.redis.connection.RedisConnection;
+import org.springframework.data.redis.connection.stream.MapRecord;
+import org.springframework.data.redis.connection.stream.ReadOffset;
+import org.springframework.data.redis.connection.stream.StreamOffset;
+import org.springframework.data.redis.connection.stream.StreamReadOptions;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.data.redis.core.script.RedisScript;
 
 /**
  * Static kanban in Redis: a stream for each topic, whose ids are the ids of the entries. Adding and deleting are
  * scripts, so that the limits hold whoever else writes.
  */
-public final class StaticStore implements AutoCloseable {
+public final class StaticStore {
 
     /** Before every entry. */
     public static final String BEGINNING = "0-0";
@@ -43,15 +43,12 @@ public final class StaticStore implements AutoCloseable {
     /** How Redis's error begins when {@code maxmemory} is reached and nothing can be thrown away. */
     private static final String OUT_OF_MEMORY = "OOM";
 
-    private static final int CONNECTIONS = 8;
-    /** Longer than the longest wait for news, which is the recheck. */
-    private static final int BLOCKING_MILLIS = 15_000;
     /** Of a body read back: JSON may be larger than the protobuf form that gRPC took. */
     private static final KanbanLimits READ =
             new KanbanLimits(64 * 1024 * 1024, 100, 10_000, KanbanLimits.GRPC.maxValues(), 64 * 1024 * 1024, 4_096);
 
     /** An emptied stream stays a while, so that the ids of what comes next are greater than those that were. */
-    private static final String ADD = """
+    private static final RedisScript<String> ADD = RedisScript.of("""
             local held = redis.call('XLEN', KEYS[1])
             if held == 0 and redis.call('SCARD', KEYS[2]) >= tonumber(ARGV[3]) then return 'topics' end
             if held >= tonumber(ARGV[4]) then return 'entries' end
@@ -62,9 +59,9 @@ public final class StaticStore implements AutoCloseable {
             redis.call('SADD', KEYS[2], ARGV[1])
             redis.call('INCRBY', KEYS[3], #ARGV[2])
             return id
-            """;
+            """, String.class);
 
-    private static final String DELETE = """
+    private static final RedisScript<String> DELETE = RedisScript.of("""
             local entry = redis.call('XRANGE', KEYS[1], ARGV[2], ARGV[2])
             if #entry == 0 then return '0' end
             redis.call('XDEL', KEYS[1], ARGV[2])
@@ -74,7 +71,7 @@ public final class StaticStore implements AutoCloseable {
               redis.call('EXPIRE', KEYS[1], 3600)
             end
             return '1'
-            """;
+            """, String.class);
 
     /**
      * What is kept at most.
@@ -85,72 +82,29 @@ public final class StaticStore implements AutoCloseable {
      */
     public record Limits(int topics, int entries, long bytes) {}
 
-    private final RedisClient redis;
+    private final StringRedisTemplate redis;
     private final String prefix;
     private final Limits limits;
 
-    private StaticStore(RedisClient redis, String prefix, Limits limits) {
+    /** @param namespace whose values these are; others on the same Redis don't see them */
+    public StaticStore(StringRedisTemplate redis, String namespace, Limits limits) {
         this.redis = redis;
-        this.prefix = prefix;
         this.limits = limits;
-    }
-
-    /**
-     * Opens the store; a Redis that is not there is not missed until it is needed.
-     *
-     * @param url {@code redis://user:password@host:port/database}
-     * @param namespace whose values these are; others on the same Redis don't see them
-     * @param timeout of connecting and of each answer
-     */
-    public static StaticStore open(String url, String namespace, Limits limits, Duration timeout) {
-        URI uri = URI.create(url);
-        if (!JedisURIHelper.isValid(uri)) {
-            throw new IllegalArgumentException(
-                    "aion.redis.url names no Redis; expected redis://user:password@host:port/database");
-        }
-        int millis = Math.toIntExact(timeout.toMillis());
-        DefaultJedisClientConfig config = DefaultJedisClientConfig.builder()
-                .user(JedisURIHelper.getUser(uri))
-                .password(JedisURIHelper.getPassword(uri))
-                .database(JedisURIHelper.getDBIndex(uri))
-                .ssl(JedisURIHelper.isRedisSSLScheme(uri))
-                .connectionTimeoutMillis(millis)
-                .socketTimeoutMillis(millis)
-                .blockingSocketTimeoutMillis(BLOCKING_MILLIS)
-                .clientName("status-kanban")
-                .build();
-        ConnectionPoolConfig pool = new ConnectionPoolConfig();
-        pool.setMaxTotal(CONNECTIONS);
-        pool.setMaxIdle(2);
-        pool.setMinIdle(0);
-        pool.setMaxWait(timeout);
-        pool.setJmxEnabled(false);
-        RedisClient client = RedisClient.builder()
-                .hostAndPort(JedisURIHelper.getHostAndPort(uri))
-                .clientConfig(config)
-                .poolConfig(pool)
-                .build();
-        return new StaticStore(client, "aion:{static:" + namespace + "}:", limits);
-    }
-
-    /** Its connections, for AION's other keys in the same database. They close with this store. */
-    public RedisClient redis() {
-        return redis;
+        prefix = "aion:{static:" + namespace + "}:";
     }
 
     /** Keeps a value. Throws {@link StaticsFull}, {@link StaticsUnavailable}, and {@link BadKanban} for what is none. */
     public String add(String topic, Kanban kanban) {
         KanbanCodec.checkForGrpc(kanban);
         String body = new String(json(kanban), StandardCharsets.UTF_8);
-        String answer = ask(() -> (String) redis.eval(
+        String answer = ask(() -> redis.execute(
                 ADD,
                 keys(topic),
-                List.of(
-                        topic,
-                        body,
-                        Integer.toString(limits.topics()),
-                        Integer.toString(limits.entries()),
-                        Long.toString(limits.bytes()))));
+                topic,
+                body,
+                Integer.toString(limits.topics()),
+                Integer.toString(limits.entries()),
+                Long.toString(limits.bytes())));
         return switch (answer) {
             case "topics" ->
                 throw new StaticsFull("there are " + limits.topics()
@@ -168,12 +122,12 @@ public final class StaticStore implements AutoCloseable {
 
     /** All topics that hold something. Throws {@link StaticsUnavailable}. */
     public Set<String> topics() {
-        return ask(() -> redis.smembers(prefix + "topics"));
+        return ask(() -> redis.opsForSet().members(prefix + "topics"));
     }
 
     /** Deletes a value; answers whether it was there. Throws {@link StaticsUnavailable}. */
     public boolean delete(String topic, String id) {
-        return isId(id) && DONE.equals(ask(() -> redis.eval(DELETE, keys(topic), List.of(topic, id))));
+        return isId(id) && DONE.equals(ask(() -> redis.execute(DELETE, keys(topic), topic, id)));
     }
 
     /**
@@ -182,39 +136,36 @@ public final class StaticStore implements AutoCloseable {
      * @param after id of the last one known, or {@link #BEGINNING}
      */
     public List<StaticEntry> read(String topic, String after, int count) {
-        List<StreamEntry> found = ask(() -> redis.xrange(key(topic), "(" + after, "+", count));
-        List<StaticEntry> entries = new ArrayList<>(found.size());
-        for (StreamEntry one : found) {
-            entries.add(new StaticEntry(one.getID().toString(), kanban(topic, one)));
-        }
-        return entries;
+        Range<String> later = Range.rightUnbounded(Range.Bound.exclusive(after));
+        return ask(() -> redis.opsForStream()
+                        .range(key(topic), later, Limit.limit().count(count)))
+                .stream()
+                .map(one -> new StaticEntry(one.getId().getValue(), kanban(topic, one)))
+                .toList();
     }
 
     /** Id of the last entry of a topic, or {@link #BEGINNING}. Throws {@link StaticsUnavailable}. */
     String last(String topic) {
-        return Optional.ofNullable(ask(() -> redis.xrevrange(key(topic), "+", "-", 1))).stream()
-                .flatMap(List::stream)
-                .map(entry -> entry.getID().toString())
+        return ask(() -> redis.opsForStream()
+                        .reverseRange(
+                                key(topic), Range.unbounded(), Limit.limit().count(1)))
+                .stream()
+                .map(entry -> entry.getId().getValue())
                 .findFirst()
                 .orElse(BEGINNING);
     }
 
     /** Waits for entries after these; answers the topics that have some. Throws {@link StaticsUnavailable}. */
     Set<String> await(Map<String, String> after, Duration longest) {
-        Map<String, StreamEntryID> streams = new LinkedHashMap<>();
-        Map<String, String> topics = new LinkedHashMap<>();
-        after.forEach((topic, id) -> {
-            streams.put(key(topic), new StreamEntryID(id));
-            topics.put(key(topic), topic);
-        });
-        XReadParams params = XReadParams.xReadParams().count(1).block(Math.toIntExact(Math.max(1, longest.toMillis())));
-        List<Map.Entry<String, List<StreamEntry>>> found = ask(() -> redis.xread(params, streams));
-        topics.keySet()
-                .retainAll(
-                        found == null
-                                ? Set.of()
-                                : found.stream().map(Map.Entry::getKey).toList());
-        return Set.copyOf(topics.values());
+        @SuppressWarnings("unchecked") // Java has no arrays of generic types.
+        StreamOffset<String>[] streams = after.entrySet().stream()
+                .map(last -> StreamOffset.create(key(last.getKey()), ReadOffset.from(last.getValue())))
+                .toArray(StreamOffset[]::new);
+        StreamReadOptions options =
+                StreamReadOptions.empty().count(1).block(Duration.ofMillis(Math.max(1, longest.toMillis())));
+        return ask(() -> redis.opsForStream().read(options, streams)).stream()
+                .map(entry -> entry.getRequiredStream().substring(key("").length()))
+                .collect(Collectors.toSet());
     }
 
     /** The JSON form of a kept value, however large it may be. Throws {@link BadKanban}. */
@@ -230,8 +181,10 @@ public final class StaticStore implements AutoCloseable {
     /** How full Redis is; empty where it does not say. */
     public Optional<CacheUse> use() {
         try {
-            return Optional.of(CacheUse.of(redis.info()));
-        } catch (JedisException e) {
+            return Optional.ofNullable(redis.execute(
+                            (RedisConnection one) -> one.serverCommands().info()))
+                    .map(CacheUse::of);
+        } catch (DataAccessException e) {
             return Optional.empty();
         }
     }
@@ -239,27 +192,22 @@ public final class StaticStore implements AutoCloseable {
     /** Whether Redis answers. */
     public boolean answers() {
         try {
-            return "PONG".equals(redis.ping());
-        } catch (JedisException e) {
+            return "PONG".equals(redis.execute(RedisConnection::ping));
+        } catch (DataAccessException e) {
             return false;
         }
     }
 
-    @Override
-    public void close() {
-        redis.close();
-    }
-
     /** What some other program has put under our name is shown empty rather than hiding what comes after it. */
-    private static Kanban kanban(String topic, StreamEntry entry) {
+    private static Kanban kanban(String topic, MapRecord<String, Object, Object> entry) {
         try {
-            String body = entry.getFields().getOrDefault(FIELD, "");
+            String body = entry.getValue().getOrDefault(FIELD, "").toString();
             Kanban kanban = KanbanCodec.decode(KanbanCodec.JSON, body.getBytes(StandardCharsets.UTF_8), READ)
                     .kanban();
             KanbanCodec.checkForGrpc(kanban);
             return kanban;
         } catch (BadKanban e) {
-            LOG.warn("static kanban {} of topic {} can't be read: {}", entry.getID(), topic, e.reason());
+            LOG.warn("static kanban {} of topic {} can't be read: {}", entry.getId(), topic, e.reason());
             return Kanban.empty();
         }
     }
@@ -267,8 +215,8 @@ public final class StaticStore implements AutoCloseable {
     private static <R> R ask(Supplier<R> question) {
         try {
             return question.get();
-        } catch (JedisException e) {
-            if (String.valueOf(e.getMessage()).startsWith(OUT_OF_MEMORY)) {
+        } catch (DataAccessException e) {
+            if (String.valueOf(e.getMostSpecificCause().getMessage()).startsWith(OUT_OF_MEMORY)) {
                 throw new StaticsFull(
                         "Redis is full of keys that have no end (its maxmemory is reached, aion_cache_endless"
                                 + " counts those of microservices); delete what nobody needs, or give them an end");

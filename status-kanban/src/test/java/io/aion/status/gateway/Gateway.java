@@ -3,6 +3,7 @@ package io.aion.status.gateway;
 import io.aion.kanbanpb.KanbanGrpc;
 import io.aion.messaging.BrokerAddress;
 import io.aion.spring.ServicesView;
+import io.aion.status.cache.TestTemplates;
 import io.aion.status.statics.StaticStore;
 import io.aion.status.statics.StaticTopics;
 import io.aion.status.window.Rules;
@@ -102,7 +103,7 @@ final class Gateway implements AutoCloseable {
         links = GatewayConnections.open(new BrokerAddress(wires.host().amqp()), settings, clock);
         instances = new Instances(links, settings, () -> "here", (instance, id, flow, entered) -> silently.add(id));
         strangers = new UnlistedSenders(links);
-        store = StaticStore.open(redis, UUID.randomUUID().toString(), limits, PATIENT);
+        store = new StaticStore(TestTemplates.of(redis), UUID.randomUUID().toString(), limits);
         topics = new StaticTopics(store, 20, Duration.ofMillis(500));
         server = new GrpcServer(
                 new GrpcServer.Settings(
@@ -171,7 +172,6 @@ final class Gateway implements AutoCloseable {
         server.close();
         strangers.close();
         links.close();
-        store.close();
         Files.delete(file);
     }
 }

@@ -6,8 +6,8 @@ import io.aion.services.parser.ServicesParser;
 import io.aion.status.board.Board;
 import io.aion.status.board.Depths;
 import io.aion.status.board.Finished;
+import io.aion.status.cache.TestTemplates;
 import io.aion.status.history.LastDay.ServiceDay;
-import io.aion.status.statics.StaticStore;
 import io.aion.testing.TestRedis;
 import io.aion.topology.Names.Instance;
 import java.nio.charset.StandardCharsets;
@@ -18,8 +18,8 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.data.redis.core.StringRedisTemplate;
 
 /** On a real Redis. */
 class BoardHistoryTest {
@@ -28,13 +28,7 @@ class BoardHistoryTest {
     private static final int NOW = Period.DAY - 1;
 
     private final String namespace = UUID.randomUUID().toString();
-    private final StaticStore store =
-            StaticStore.open(TestRedis.get().url(), namespace, new StaticStore.Limits(1, 1, 1), Duration.ofSeconds(60));
-
-    @AfterEach
-    void close() {
-        store.close();
-    }
+    private final StringRedisTemplate redis = TestTemplates.of(TestRedis.get().url());
 
     @Test
     void keepsRatesAndTheLongestQueueOverARestart() {
@@ -55,7 +49,7 @@ class BoardHistoryTest {
         run(NOON, 30, 7);
         assertThat(read(tomorrow).services()).isEmpty();
         run(tomorrow, 10, 0);
-        assertThat(store.redis().hlen("aion:history:" + namespace)).isEqualTo(1);
+        assertThat(redis.opsForHash().size("aion:history:" + namespace)).isEqualTo(1);
         assertThat(read(tomorrow).services().getFirst().handled().get(NOW)).isEqualTo(1.0);
         assertThat(read(NOON).services()).as("the clock was set back").isEmpty();
     }
@@ -63,15 +57,13 @@ class BoardHistoryTest {
     @Test
     void keepsTheBestResultOfACycleThatWasMeasuredForAMinute() {
         sendEachSecond(30, 1_000_000);
-        assertThat(new KeptCycles(store.redis(), namespace).all()).isEmpty();
+        assertThat(new KeptCycles(redis, namespace).all()).isEmpty();
         sendEachSecond(101, 1_250_000);
         sendEachSecond(101, 2_000_000);
-        assertThat(new KeptCycles(store.redis(), namespace).all())
-                .singleElement()
-                .satisfies(kept -> {
-                    assertThat(kept.cycleMs()).isEqualTo(1_000);
-                    assertThat(kept.onTime()).isBetween(79.0, 82.0);
-                });
+        assertThat(new KeptCycles(redis, namespace).all()).singleElement().satisfies(kept -> {
+            assertThat(kept.cycleMs()).isEqualTo(1_000);
+            assertThat(kept.onTime()).isBetween(79.0, 82.0);
+        });
     }
 
     /** An AION that starts, with a source that should send each second and does so at this pace. */
@@ -125,6 +117,6 @@ class BoardHistoryTest {
     }
 
     private BoardHistory history(Board board, Instant at) {
-        return new BoardHistory(() -> board.state(1), store.redis(), namespace, Clock.fixed(at, ZoneOffset.UTC));
+        return new BoardHistory(() -> board.state(1), redis, namespace, Clock.fixed(at, ZoneOffset.UTC));
     }
 }

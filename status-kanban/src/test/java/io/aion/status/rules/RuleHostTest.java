@@ -10,13 +10,13 @@ import io.aion.kanban.Trail;
 import io.aion.messaging.BrokerAddress;
 import io.aion.spring.AionHome;
 import io.aion.spring.ServicesView;
+import io.aion.status.cache.TestTemplates;
 import io.aion.status.gateway.Wires;
 import io.aion.status.gateway.Wires.Taken;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestRedis;
 import io.aion.topology.Names;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -30,7 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redis.clients.jedis.RedisClient;
+import org.springframework.data.redis.core.StringRedisTemplate;
 
 /** Rules on a real RabbitMQ and Redis. All kanban here are a backlog from {@link #THEN}. */
 @OnRabbitMq
@@ -168,7 +168,7 @@ class RuleHostTest {
             try (Running host = new Running(wires, TestRedis.get(), at(0))) {
                 host.follow(six);
                 String key = "aion:{rules:" + host.address.virtualHost() + "}:six-001";
-                await().atMost(SOON).until(() -> host.redis.exists(key));
+                await().atMost(SOON).until(() -> host.redis.hasKey(key));
             }
             try (Running host =
                     new Running(wires, TestRedis.get(), at(Duration.ofDays(3).toMillis()))) {
@@ -207,7 +207,7 @@ class RuleHostTest {
 
     /** A host that has no rules until it follows a file. */
     private final class Running implements AutoCloseable {
-        final RedisClient redis;
+        final StringRedisTemplate redis;
         final BrokerAddress address;
         private final Path path = home.resolve("services-" + ++revision + ".yml");
         private final ServicesView file = new ServicesView(path);
@@ -218,7 +218,7 @@ class RuleHostTest {
         }
 
         Running(Wires wires, TestRedis server, Clock clock) {
-            redis = RedisClient.create(URI.create(server.url()));
+            redis = TestTemplates.of(server.url());
             address = new BrokerAddress(wires.host().amqp().toString());
             host = new RuleHost(
                     new RuleHost.Settings(address, new AionHome(home), "", CacheSettings.NONE), file, redis, clock);
@@ -239,7 +239,6 @@ class RuleHostTest {
         @Override
         public void close() {
             host.close();
-            redis.close();
         }
     }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
+import io.aion.status.cache.TestTemplates;
 import io.aion.status.statics.StaticTopics.Subscription;
 import io.aion.testing.TestRedis;
 import java.net.URI;
@@ -36,7 +37,6 @@ class StaticTopicsTest {
     @AfterEach
     void stop() {
         topics.close();
-        store.close();
     }
 
     @Test
@@ -89,9 +89,8 @@ class StaticTopicsTest {
     @Test
     void whatAnotherProcessKeepsIsHeardToo() throws Exception {
         Subscription subscription = topics.subscribe("t", StaticStore.BEGINNING);
-        try (StaticStore other = open(TestRedis.get().url())) {
-            other.add("t", kanban(7));
-        }
+        StaticStore other = open(TestRedis.get().url());
+        other.add("t", kanban(7));
         assertThat(read(subscription, 1)).containsExactly(7);
     }
 
@@ -179,8 +178,8 @@ class StaticTopicsTest {
     @Test
     void whatMicroservicesKeepWithoutAnEndMayLeaveNoRoom() {
         try (TestRedis redis = TestRedis.own();
-                StaticStore mine = open(redis.url());
                 Jedis microservice = new Jedis(URI.create(redis.url()))) {
+            StaticStore mine = open(redis.url());
             microservice.set("camera:last", "x".repeat(2_000));
             microservice.setex("camera:preview", 60, "x");
             assertThat(mine.use()).hasValueSatisfying(use -> {
@@ -200,8 +199,8 @@ class StaticTopicsTest {
 
     @Test
     void redisMayGoAndComeBack() throws Exception {
-        try (TestRedis redis = TestRedis.own();
-                StaticStore mine = open(redis.url())) {
+        try (TestRedis redis = TestRedis.own()) {
+            StaticStore mine = open(redis.url());
             StaticTopics listening = started(mine);
             mine.add("t", kanban(1));
             Subscription subscription = listening.subscribe("t", StaticStore.BEGINNING);
@@ -237,7 +236,7 @@ class StaticTopicsTest {
     }
 
     private StaticStore open(String url) {
-        return StaticStore.open(url, namespace, LIMITS, Duration.ofSeconds(10));
+        return new StaticStore(TestTemplates.of(url), namespace, LIMITS);
     }
 
     private static StaticTopics started(StaticStore store) {

@@ -1,0 +1,16 @@
+package io.aion.status.cache;
+
+import java.time.Duration;
+import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
+import org.springframework.data.redis.core.StringRedisTemplate;
+
+/** Templates as status-kanban configures them. Their pools close idle connections by themselves. */
+public final class TestTemplates {
+    private TestTemplates() {}
+
+    public static StringRedisTemplate of(String url) {
+        JedisConnectionFactory factory = RedisConnections.factory(url, Duration.ofSeconds(30));
+        factory.afterPropertiesSet();
+        return new StringRedisTemplate(factory);
+    }
+}
