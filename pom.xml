@@ -28,6 +28,7 @@
     <module>avis-backend</module>
     <module>aionctl</module>
     <module>all-in-one</module>
+    <module>api-contract</module>
     <module>clients/java</module>
     <module>clients/java/conformance</module>
     <module>examples/host-watch</module>

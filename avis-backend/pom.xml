@@ -195,6 +195,11 @@
         <targetPath>io/aion/avis/userpages/server</targetPath>
         <includes><include>page.js</include></includes>
       </resource>
+      <resource>
+        <directory>${project.basedir}/../docs/reference</directory>
+        <targetPath>io/aion/avis/gateway</targetPath>
+        <includes><include>openapi.json</include></includes>
+      </resource>
     </resources>
     <plugins>
       <!-- npm builds the web page, which becomes part of the jar. A Maven plugin, so that every jar and image has it. -->

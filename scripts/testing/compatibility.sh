@@ -61,19 +61,13 @@ test_compatibility_sees_an_option_that_only_the_manual_still_has() {
   lacks "$output" "--dry-run"
 }
 
-test_compatibility_knows_a_parameter_by_the_name_that_callers_use() {
+test_compatibility_misses_a_renamed_field_of_an_answer() {
   has_python || return 0
-  local own_project=$own/project query=kanban-replicator/src/main/java/io/aion/replicator/query
-  mkdir -p "$own_project"/{scripts/testing,config/compatibility,$query}
-  cp "$project/scripts/compatibility" "$own_project/scripts/"
-  cp -R "$project/scripts/testing/compatibility" "$own_project/scripts/testing/"
-  cd "$own_project" || bad "no project"
-  touch $query/KanbanQuery.java
-  printf 'class FileController {\n    @GetMapping("/api/files")\n    String get(@RequestParam("path") String file, @RequestParam(defaultValue = "1") int lines) {}\n}' \
-    >$query/FileController.java
-  scripts/compatibility --write http 2>"$own/said" || bad "$(cat "$own/said")"
-  has "$(cat config/compatibility/http.txt)" "GET /api/files?path="
-  has "$(cat config/compatibility/http.txt)" "GET /api/files?lines="
+  mkdir -p "$own/project/docs/reference"
+  (cd "$project" && cp -R --parents scripts/compatibility scripts/testing/compatibility config/compatibility/http.txt "$own/project")
+  sed 's/"workMicros"/"work"/' "$project/docs/reference/openapi.json" >"$own/project/docs/reference/openapi.json"
+  ! "$own/project/scripts/compatibility" http 2>"$own/said" || bad "it passed"
+  has "$(cat "$own/said")" "GET /api/board -> services.workMicros"
 }
 
 # What needs nothing built; scripts/verify looks at all of it.

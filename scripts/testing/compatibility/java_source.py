@@ -1,4 +1,4 @@
-"""Records in Java sources: their components are the fields of AION's answers, and names of properties."""
+"""Records in Java sources: their components are the names of properties."""
 
 import os
 import re

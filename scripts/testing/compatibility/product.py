@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 from pathlib import Path
 
-from java_source import Records, in_parentheses, parts, without_comments
+from java_source import Records, without_comments
 
 
 def commands(project: Path) -> Iterator[str]:
@@ -47,29 +47,27 @@ def _options_in_code(project: Path) -> dict[str, list[set[str]]]:
 
 
 def http_calls(project: Path) -> Iterator[str]:
-    """Calls over HTTP, their parameters, and the fields of their answers, from the controllers."""
-    records = Records(project)
-    for file in project.glob("*/src/main/java/**/*Controller.java"):
-        source = without_comments(file.read_text("utf-8"))
-        base = re.search(r'@RequestMapping\("([^"]*)"\)', source)
-        for mapping in re.finditer(r"@(Get|Post|Put|Delete)Mapping(?:\(([^)]*)\))?", source):
-            if re.fullmatch(r"\w+\.\w+", mapping[2] or ""):
-                continue  # a path that AION's services share: they call one another there, and nobody else does
-            path = re.search(r'"(/[^"]*)"', mapping[2] or "") or re.search(rf'String {mapping[2]} = "(/[^"]*)"', source)
-            call = f"{mapping[1].upper()} {base[1] if base else ''}{path[1] if path else ''}"
+    """Calls over HTTP, their parameters, and the fields of their bodies (``<-``) and answers (``->``), from the OpenAPI document."""
+    document = json.loads((project / "docs/reference/openapi.json").read_text("utf-8"))
+
+    def fields(node: object, seen: tuple[str, ...] = ()) -> Iterator[str]:
+        match node:
+            case {"$ref": str(reference)} if reference not in seen:
+                for name, schema in document["components"]["schemas"][reference.rpartition("/")[2]].get("properties", {}).items():
+                    yield name
+                    yield from (f"{name}.{below}" for below in fields(schema, (*seen, reference)))
+            case dict():
+                yield from fields(list(node.values()), seen)
+            case list():
+                yield from (field for inner in node for field in fields(inner, seen))
+
+    for path, methods in document["paths"].items():
+        for method, operation in methods.items():
+            call = f"{method.upper()} {path}"
             yield call
-            method = re.compile(r"^    (?:public )?([\w.<>\[\], ]+) \w+\(", re.MULTILINE).search(source, mapping.end())
-            if not method:
-                raise ValueError(f"{file}: no method after {mapping[0]}")
-            for parameter in parts(in_parentheses(source, method.end())):
-                if "@RequestParam" in parameter and "MultiValueMap" not in parameter:
-                    # Callers know the name in the annotation, where there is one.
-                    named = re.search(r'@RequestParam\((?:[^)"]*\b(?:name|value) = )?"([^"]+)"', parameter)
-                    yield f"{call}?{named[1] if named else parameter.split()[-1]}="
-            answer = "BoardState" if call in ("GET /api/board", "GET /api/board/events") else method[1]
-            yield from (f"{call} -> {field}" for field in records.fields(answer, file))
-    query = (project / "kanban-replicator/src/main/java/io/aion/replicator/query/KanbanQuery.java").read_text("utf-8")
-    yield from (f"GET /api/kanban?{name}=" for name in [*re.findall(r'case "(\w+)" -> (?:conditions|from|to|limit)\b', query), "meta.PATH"])
+            yield from (f"{call}?{parameter['name']}=" for parameter in operation.get("parameters", []) if parameter["in"] == "query")
+            yield from (f"{call} <- {field}" for field in fields(operation.get("requestBody")))
+            yield from (f"{call} -> {field}" for field in fields(operation["responses"]))
 
 
 def grpc_calls(project: Path) -> Iterator[str]:

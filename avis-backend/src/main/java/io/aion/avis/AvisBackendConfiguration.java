@@ -1,5 +1,6 @@
 package io.aion.avis;
 
+import io.aion.avis.gateway.OpenApiController;
 import io.aion.avis.logs.LogSettings;
 import io.aion.avis.logs.LogsConfiguration;
 import io.aion.avis.logs.forward.ForwardServer;
@@ -39,6 +40,7 @@ import org.springframework.core.env.Environment;
 @EnableConfigurationProperties(AvisBackendProperties.class)
 @Import({
     CommonConfiguration.class,
+    OpenApiController.class,
     SignInConfiguration.class,
     LogsConfiguration.class,
     PicksConfiguration.class,

@@ -5,6 +5,7 @@ import io.aion.avis.picks.state.PickChanges;
 import io.aion.avis.picks.state.PickChanges.Impossible;
 import io.aion.avis.picks.state.PickView;
 import io.aion.services.TimeSpans;
+import io.aion.spring.Answers;
 import io.aion.spring.Problem;
 import io.aion.spring.TimeParameter;
 import io.aion.spring.Watchers;
@@ -139,6 +140,7 @@ public final class PickController {
     /** The word by which a group is split; {@code null} for one that was merged. */
     record Split(@Nullable Integer position) {}
 
+    /** Counts two groups of log lines as one. */
     @PostMapping("/groups/merge")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void merge(@RequestBody Merge body) {
@@ -149,6 +151,7 @@ public final class PickController {
         regroup(changes -> changes.merge(groups));
     }
 
+    /** Splits a group of log lines. */
     @PostMapping("/groups/{group}/split")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void split(@PathVariable String group, @RequestBody(required = false) @Nullable Split body) {
@@ -181,6 +184,7 @@ public final class PickController {
 
     /** Server-sent events: one without content when the list has changed, at most each second. */
     @GetMapping("/events")
+    @Answers(as = "text/event-stream")
     void events(HttpServletResponse response) throws InterruptedException {
         watchers.serveChanges(
                 response, picker.version(), picker::version, (events, version) -> events.sendNamed("picks", CHANGED));

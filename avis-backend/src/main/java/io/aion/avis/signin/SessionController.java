@@ -81,6 +81,7 @@ public final class SessionController {
         }
     }
 
+    /** Who is signed in, or how to sign in. */
     @GetMapping
     public ResponseEntity<SessionView> session(HttpServletRequest request) {
         Caller caller = callers.of(request);

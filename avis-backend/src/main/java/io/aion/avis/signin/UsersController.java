@@ -53,6 +53,7 @@ public final class UsersController {
         }
     }
 
+    /** The users of the web page, with their roles. */
     @GetMapping
     public List<UserView> all() {
         return users.all().stream().map(UserView::of).toList();

@@ -1,5 +1,6 @@
 package io.aion.sweeper.api;
 
+import io.aion.spring.Answers;
 import io.aion.spring.Problem;
 import io.aion.spring.TimeParameter;
 import io.aion.spring.erase.Person;
@@ -91,6 +92,7 @@ public final class ErasureController {
 
     /** Erases, or counts, and answers after the first attempt. */
     @PostMapping("/api/erasures")
+    @Answers(View.class)
     void erase(@RequestBody Request request, HttpServletResponse response) throws IOException {
         Eraser.Request checked = checked(request);
         if (!request.dryRun() && eraser.full()) {
@@ -105,6 +107,7 @@ public final class ErasureController {
 
     /** Does all erasures once more, because a backup has brought back what was erased. */
     @PostMapping("/api/erasures/again")
+    @Answers(Begun.class)
     void again(HttpServletResponse response) throws IOException {
         SlowAnswer.write(eraser.again(), Begun::new, response);
     }

@@ -1,10 +1,12 @@
 package io.aion.sweeper.api;
 
+import io.aion.spring.Answers;
 import io.aion.spring.Problem;
 import io.aion.sweeper.files.HomePath;
 import io.aion.sweeper.rules.NamePattern;
 import io.aion.sweeper.rules.RuleScope;
 import io.aion.sweeper.sweep.Sweeper;
+import io.aion.sweeper.sweep.Swept;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
@@ -36,6 +38,7 @@ public final class OriginalController {
 
     /** Deletes the files in a folder now, and answers when it is done. */
     @PostMapping(PATH)
+    @Answers(Swept.class)
     void sweep(@RequestBody JsonNode asked, HttpServletResponse response) throws IOException {
         JsonNode recursive = asked.path("is_recursive");
         if (!recursive.isMissingNode() && !recursive.isNull() && !recursive.isBoolean()) {

@@ -1,9 +1,11 @@
 package io.aion.sweeper.api;
 
+import io.aion.spring.Answers;
 import io.aion.spring.Problem;
 import io.aion.sweeper.files.KeptFiles;
 import io.aion.sweeper.files.KeptFiles.NotKept;
 import io.aion.sweeper.sweep.DiskWatch;
+import io.aion.sweeper.sweep.SweepPlan;
 import io.aion.sweeper.sweep.Sweeper;
 import io.aion.sweeper.sweep.Swept;
 import jakarta.servlet.http.HttpServletResponse;
@@ -49,12 +51,14 @@ public final class SweepController {
 
     /** What a sweep would do now. */
     @GetMapping("/api/sweeps/plan")
+    @Answers(SweepPlan.class)
     void plan(HttpServletResponse response) throws IOException {
         SlowAnswer.write(sweeper.plan(), response);
     }
 
     /** Sweeps now, and answers when it is done. */
     @PostMapping("/api/sweeps")
+    @Answers(Swept.class)
     void sweep(HttpServletResponse response) throws IOException {
         SlowAnswer.write(sweeper.sweep(), response);
     }

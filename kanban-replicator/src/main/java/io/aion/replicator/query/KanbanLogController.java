@@ -3,6 +3,7 @@ package io.aion.replicator.query;
 import com.mongodb.MongoException;
 import com.mongodb.MongoExecutionTimeoutException;
 import io.aion.spring.Problem;
+import io.aion.spring.QueryNames;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +32,10 @@ public final class KanbanLogController {
 
     /** Kanban by flow, service, connection key, time and metadata, newest first; see {@link KanbanQuery}. */
     @GetMapping("/api/kanban")
-    KanbanView.Page find(@RequestParam MultiValueMap<String, String> parameters) {
+    KanbanView.Page find(
+            @QueryNames({"flow", "service", "key", "text", "receipts", "next", "from", "to", "limit", "meta.PATH"})
+                    @RequestParam
+                    MultiValueMap<String, String> parameters) {
         return answer(() -> kanban.find(parameters));
     }
 
@@ -44,7 +48,9 @@ public final class KanbanLogController {
     /** The kanban that wait for a microservice, the oldest first; see {@link WaitingQuery}. */
     @GetMapping("/api/kanban/waiting/{service}")
     WaitingSearch.WaitingKanban waiting(
-            @PathVariable("service") String service, @RequestParam MultiValueMap<String, String> parameters) {
+            @PathVariable("service") String service,
+            @QueryNames({"count", "at", "number", "from", "elsewhere", "givenUp"}) @RequestParam
+                    MultiValueMap<String, String> parameters) {
         return answer(() -> kanban.waiting(service, parameters));
     }
 

@@ -2,6 +2,7 @@ package io.aion.send.api;
 
 import io.aion.send.outgoing.CancelResult;
 import io.aion.send.outgoing.DeviceSenders;
+import io.aion.spring.Answers;
 import io.aion.spring.Problem;
 import io.aion.spring.Watchers;
 import jakarta.servlet.http.HttpServletResponse;
@@ -48,6 +49,7 @@ public final class TransferController {
 
     /** Server-sent events: the whole list at once and when it has changed, at most each second. */
     @GetMapping("/events")
+    @Answers(value = TransferList.OneDevice[].class, as = "text/event-stream")
     void events(HttpServletResponse response) throws InterruptedException {
         watchers.serveChanges(
                 response,

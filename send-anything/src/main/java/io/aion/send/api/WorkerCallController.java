@@ -55,18 +55,21 @@ public final class WorkerCallController {
         }
     }
 
+    /** On a master: hands a POST on to a worker, and returns its answer. */
     @PostMapping(ON_DEVICE)
     void post(@PathVariable("name") String name, HttpServletRequest request, HttpServletResponse response)
             throws IOException, InterruptedException {
         handOn(name, request, response);
     }
 
+    /** On a master: hands a PUT on to a worker, and returns its answer. */
     @PutMapping(ON_DEVICE)
     void put(@PathVariable("name") String name, HttpServletRequest request, HttpServletResponse response)
             throws IOException, InterruptedException {
         handOn(name, request, response);
     }
 
+    /** On a master: hands a DELETE on to a worker, and returns its answer. */
     @DeleteMapping(ON_DEVICE)
     void delete(@PathVariable("name") String name, HttpServletRequest request, HttpServletResponse response)
             throws IOException, InterruptedException {

@@ -67,6 +67,7 @@ public final class DeadController {
         return new Dropped(letters.dropAll(known(queue)));
     }
 
+    /** One parked kanban, with the reason. */
     @GetMapping("/{id}")
     public Parked get(@PathVariable String id) throws IOException {
         return letters.get(id).orElseThrow(() -> missing(id));
@@ -78,6 +79,7 @@ public final class DeadController {
         return new Resent(id, letters.resend(id).orElseThrow(() -> missing(id)));
     }
 
+    /** Deletes one parked kanban. */
     @DeleteMapping("/{id}")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     public void drop(@PathVariable String id) throws IOException {

@@ -19,6 +19,7 @@ public final class DeviceController {
         this.topology = topology;
     }
 
+    /** The devices that {@code services.yml} names. */
     @AlsoStandingBy
     @GetMapping("/api/devices")
     public List<DeviceView> devices() {
@@ -28,6 +29,7 @@ public final class DeviceController {
                 .toList();
     }
 
+    /** Whether RabbitMQ has what {@code services.yml} asks for. */
     @GetMapping("/api/topology")
     public TopologyStatus topology() {
         return topology.status();

@@ -119,12 +119,14 @@ public final class FileController {
         return answer(programs.compare(text, rollback), text);
     }
 
+    /** The revisions of the file that AION keeps. */
     @AlsoStandingBy
     @GetMapping("/revisions")
     public List<Revision> revisions() throws IOException {
         return file.revisions();
     }
 
+    /** The text of one revision. Secrets are masked unless the caller may change the file. */
     @AlsoStandingBy
     @GetMapping(path = "/revisions/{id}", produces = YAML)
     public byte[] revision(

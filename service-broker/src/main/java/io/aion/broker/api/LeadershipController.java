@@ -15,6 +15,7 @@ public final class LeadershipController {
         this.leadership = leadership;
     }
 
+    /** Whether this service broker acts or stands by. */
     @GetMapping("/api/leadership")
     public LeadershipView leadership() {
         return new LeadershipView(leadership.name(), leadership.acts(), leadership.leader());

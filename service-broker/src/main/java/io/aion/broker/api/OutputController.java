@@ -3,6 +3,7 @@ package io.aion.broker.api;
 import io.aion.broker.instances.InstanceId;
 import io.aion.broker.reconciler.InstanceReconciler;
 import io.aion.broker.runtime.OutputReader.Printed;
+import io.aion.spring.Answers;
 import io.aion.spring.Problem;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -68,6 +69,7 @@ public final class OutputController {
      * body only: it changes nothing.
      */
     @PostMapping("/api/output/lines")
+    @Answers(as = "application/x-ndjson")
     public void lines(@RequestBody Begin begin, HttpServletResponse response) throws IOException, InterruptedException {
         if (!readers.tryAcquire()) {
             throw Problem.unavailable(READERS + " readers take the output already; end one");

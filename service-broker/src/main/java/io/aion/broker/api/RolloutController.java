@@ -20,6 +20,7 @@ public final class RolloutController {
         this.workers = workers;
     }
 
+    /** The current roll-out, or else the last one. */
     @GetMapping
     public RolloutView rollout() {
         return workers.rollout();

@@ -12,6 +12,7 @@ import io.aion.broker.reconciler.InstanceView;
 import io.aion.broker.runtime.InstanceLog;
 import io.aion.broker.runtime.InstanceRuntime;
 import io.aion.services.Microservice;
+import io.aion.spring.Answers;
 import io.aion.spring.Problem;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -82,6 +83,7 @@ public final class ServiceController {
         this.topology = topology;
     }
 
+    /** All microservices, with their instances. */
     @GetMapping
     public List<ServiceView> services() {
         String alarm = topology.status().alarm();
@@ -101,6 +103,7 @@ public final class ServiceController {
                         .isPresent();
     }
 
+    /** One microservice, with its instances. */
     @GetMapping("/{name}")
     public ServiceView service(@PathVariable String name) {
         return services().stream()
@@ -166,6 +169,7 @@ public final class ServiceController {
      * yet can be followed too: it may be waiting for its first kanban.
      */
     @GetMapping("/{name}/{number}/log")
+    @Answers(as = "text/plain")
     public void log(
             @PathVariable String name,
             @PathVariable int number,
@@ -197,6 +201,7 @@ public final class ServiceController {
 
     /** The last lines of an instance's newest run that has ended. */
     @GetMapping("/{name}/{number}/log/previous")
+    @Answers(as = "text/plain")
     public void previous(
             @PathVariable String name,
             @PathVariable int number,

@@ -1,6 +1,7 @@
 package io.aion.broker.api;
 
 import io.aion.broker.runtime.TrialRunner;
+import io.aion.spring.Answers;
 import io.aion.spring.Problem;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -45,6 +46,7 @@ public final class TrialController {
      * @param run the user's programs that may run. Without it only rules do
      */
     @PostMapping("/api/file/trial")
+    @Answers(as = "application/x-ndjson")
     public void trial(
             @RequestBody(required = false) byte @Nullable [] content,
             @RequestParam(defaultValue = "24h") String since,

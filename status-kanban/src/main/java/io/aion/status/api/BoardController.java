@@ -1,5 +1,6 @@
 package io.aion.status.api;
 
+import io.aion.spring.Answers;
 import io.aion.spring.EventStream;
 import io.aion.spring.Problem;
 import io.aion.status.board.BoardState;
@@ -31,7 +32,9 @@ public final class BoardController {
         this.feed = feed;
     }
 
+    /** The current state of all instances. */
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
+    @Answers(BoardState.class)
     public byte[] board() {
         return feed.latest();
     }
@@ -56,6 +59,7 @@ public final class BoardController {
 
     /** Server-sent events: the whole board each time, so that nothing is lost by who misses one. */
     @GetMapping("/events")
+    @Answers(value = BoardState.class, as = "text/event-stream")
     public void events(HttpServletResponse response) throws InterruptedException {
         if (!feed.take()) {
             throw Problem.unavailable("the board has " + feed.maxSubscribers()

@@ -18,7 +18,11 @@ public final class HistoryController {
         this.history = history;
     }
 
-    /** @param service only this microservice; empty for all */
+    /**
+     * The counts of the last day.
+     *
+     * @param service only this microservice; empty for all
+     */
     @GetMapping("/api/board/history")
     public LastDay lastDay(@RequestParam(defaultValue = "") String service) {
         return history.lastDay(name -> service.isEmpty() || service.equals(name));

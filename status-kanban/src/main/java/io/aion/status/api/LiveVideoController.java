@@ -1,5 +1,6 @@
 package io.aion.status.api;
 
+import io.aion.spring.Answers;
 import io.aion.status.cache.LiveFrames;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.http.CacheControl;
@@ -21,6 +22,7 @@ public final class LiveVideoController {
 
     /** The newest frame as {@link LiveFrames#next} describes it, or 204 if none but {@code seen} comes within a second. */
     @GetMapping("/api/board/frame")
+    @Answers(as = "application/octet-stream")
     public ResponseEntity<byte[]> frame(
             @RequestParam String service,
             @RequestParam(defaultValue = "1") int number,

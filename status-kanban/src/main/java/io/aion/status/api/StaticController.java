@@ -1,6 +1,7 @@
 package io.aion.status.api;
 
 import io.aion.kanban.KanbanCodec;
+import io.aion.spring.Answers;
 import io.aion.spring.EventStream;
 import io.aion.spring.Problem;
 import io.aion.status.statics.StaticEntry;
@@ -48,6 +49,7 @@ public final class StaticController {
 
     /** A page of kept values, {@code [{"id": ..., "kanban": {...}}]}; the id of the last one leads to the next page. */
     @GetMapping(produces = MediaType.APPLICATION_JSON_VALUE)
+    @Answers(Map[].class)
     public byte[] list(
             @PathVariable String topic,
             @RequestParam(defaultValue = StaticStore.BEGINNING) String after,
@@ -82,6 +84,7 @@ public final class StaticController {
 
     /** Server-sent events: every kept value and then the new ones, each with its id, from which a browser goes on. */
     @GetMapping("/events")
+    @Answers(as = "text/event-stream")
     public void events(
             @PathVariable String topic,
             @RequestHeader(name = "Last-Event-ID", defaultValue = StaticStore.BEGINNING) String after,

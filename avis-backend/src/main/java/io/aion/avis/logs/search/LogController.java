@@ -3,7 +3,9 @@ package io.aion.avis.logs.search;
 import com.mongodb.MongoException;
 import io.aion.avis.logs.lines.BlockIndex;
 import io.aion.avis.logs.store.LogWriter;
+import io.aion.spring.Answers;
 import io.aion.spring.Problem;
+import io.aion.spring.QueryNames;
 import io.aion.spring.Watchers;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Clock;
@@ -69,7 +71,10 @@ public final class LogController {
 
     /** Stored lines by text, service, level and time, newest first; see {@link LogQuery}. */
     @GetMapping
-    LineView.Page find(@RequestParam MultiValueMap<String, String> parameters) throws InterruptedException {
+    LineView.Page find(
+            @QueryNames({"text", "service", "number", "level", "from", "to", "limit", "page"}) @RequestParam
+                    MultiValueMap<String, String> parameters)
+            throws InterruptedException {
         LogQuery query = LogQuery.stored(parameters, clock.instant());
         return answer(() -> search.find(query));
     }
@@ -124,7 +129,10 @@ public final class LogController {
 
     /** Server-sent events with new lines. */
     @GetMapping("/events")
-    void events(@RequestParam MultiValueMap<String, String> parameters, HttpServletResponse response)
+    @Answers(value = LineView.News.class, as = "text/event-stream")
+    void events(
+            @QueryNames({"text", "service", "number", "level"}) @RequestParam MultiValueMap<String, String> parameters,
+            HttpServletResponse response)
             throws InterruptedException {
         LogQuery query = LogQuery.live(parameters);
         try (LiveLines.Watcher watcher = live.watch(query)) {

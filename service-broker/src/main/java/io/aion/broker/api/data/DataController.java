@@ -1,6 +1,7 @@
 package io.aion.broker.api.data;
 
 import io.aion.spring.AionHome;
+import io.aion.spring.Answers;
 import io.aion.spring.ApiToken;
 import io.aion.spring.DataLinks;
 import io.aion.spring.Problem;
@@ -40,6 +41,7 @@ public final class DataController {
 
     /** A file by a link of {@code GET /api/kanban/{id}}. */
     @GetMapping("/api/data")
+    @Answers(as = "*/*")
     public void file(
             @RequestParam String path,
             @RequestParam long until,

@@ -1,0 +1,62 @@
+package io.aion.contract;
+
+import io.aion.contract.SourceComments.Comment;
+import io.aion.spring.AionService;
+import io.aion.spring.Answers;
+import io.aion.spring.QueryNames;
+import io.swagger.v3.oas.models.Components;
+import io.swagger.v3.oas.models.Operation;
+import io.swagger.v3.oas.models.SpecVersion;
+import io.swagger.v3.oas.models.media.Content;
+import io.swagger.v3.oas.models.media.MediaType;
+import io.swagger.v3.oas.models.media.StringSchema;
+import io.swagger.v3.oas.models.parameters.QueryParameter;
+import java.util.List;
+import org.springdoc.core.customizers.GlobalOperationComponentsCustomizer;
+import org.springdoc.core.utils.SpringDocAnnotationsUtils;
+import org.springframework.core.MethodParameter;
+import org.springframework.web.method.HandlerMethod;
+
+/** Adds what springdoc can't see of a call: its service, its Javadoc, and what the method reads or writes by itself. */
+record Operations(SourceComments comments) implements GlobalOperationComponentsCustomizer {
+
+    @Override
+    public Operation customize(Operation operation, Components components, HandlerMethod method) {
+        if (method.getMethodAnnotation(Answers.class) instanceof Answers answers) {
+            MediaType body = new MediaType()
+                    .schema(SpringDocAnnotationsUtils.extractSchema(
+                            components, answers.value(), null, null, SpecVersion.V31));
+            operation.getResponses().get("200").content(new Content().addMediaType(answers.as(), body));
+        }
+        return customize(operation, method);
+    }
+
+    @Override
+    public Operation customize(Operation operation, HandlerMethod method) {
+        for (MethodParameter parameter : method.getMethodParameters()) {
+            if (parameter.getParameterAnnotation(QueryNames.class) instanceof QueryNames names) {
+                operation.getParameters().removeIf(whole -> whole.getIn().equals("query"));
+                for (String name : names.value()) {
+                    operation.addParametersItem(new QueryParameter().name(name).schema(new StringSchema()));
+                }
+            }
+        }
+        Comment comment = comments.of(method.getMethod());
+        if (operation.getParameters() != null) {
+            operation.getParameters().forEach(parameter -> parameter.description(comment.of(parameter.getName())));
+        }
+        String subject = method.getBeanType().getSimpleName().replace("Controller", "");
+        return operation
+                .operationId(subject + "_" + method.getMethod().getName())
+                .tags(serviceOf(method.getBeanType()))
+                .description(comment.description());
+    }
+
+    private static List<String> serviceOf(Class<?> controller) {
+        String prefix = "io.aion." + controller.getPackageName().split("\\.")[2] + ".";
+        return AionService.all().stream()
+                .filter(service -> service.configuration().startsWith(prefix))
+                .map(AionService::name)
+                .toList();
+    }
+}

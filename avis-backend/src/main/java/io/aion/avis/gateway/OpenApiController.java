@@ -1,0 +1,21 @@
+package io.aion.avis.gateway;
+
+import io.aion.spring.Answers;
+import java.util.Map;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.Resource;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Serves docs/reference/openapi.json, which the build puts beside this class. */
+@RestController
+public final class OpenApiController {
+
+    /** The OpenAPI document of all services. */
+    @GetMapping(path = "/api/openapi.json", produces = MediaType.APPLICATION_JSON_VALUE)
+    @Answers(Map.class)
+    public Resource document() {
+        return new ClassPathResource("openapi.json", OpenApiController.class);
+    }
+}
