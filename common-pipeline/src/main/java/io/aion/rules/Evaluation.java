@@ -1,16 +1,20 @@
 package io.aion.rules;
 
-import com.dashjoin.jsonata.Functions;
 import com.dashjoin.jsonata.JException;
 import com.dashjoin.jsonata.Jsonata;
 import com.dashjoin.jsonata.Jsonata.Frame;
-import com.dashjoin.jsonata.Jsonata.JFunction;
 import com.dashjoin.jsonata.Parser.Symbol;
+import com.dashjoin.jsonata.Utils;
+import io.aion.rules.jsonata.Corrections;
+import io.aion.rules.jsonata.Mistakes;
+import io.aion.rules.jsonata.SyntaxTree;
+import io.aion.rules.jsonata.Uncomputable;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +37,7 @@ final class Evaluation {
     private static final Set<String> EXACT = Set.of("=", "!=", "+", "-", "%");
 
     private final Set<Symbol> optional;
-    private final Scope scope;
+    private final Set<String> fields;
     private final Deque<Symbol> open = new ArrayDeque<>();
     private int steps;
     private String failure = "";
@@ -44,27 +48,19 @@ final class Evaluation {
 
     /**
      * @param optional nodes that may name a missing field
+     * @param fields the names at the top of the metadata
      */
-    Evaluation(Set<Symbol> optional, Scope scope) {
+    Evaluation(Set<Symbol> optional, Set<String> fields) {
         this.optional = optional;
-        this.scope = scope;
+        this.fields = fields;
     }
 
     /** The bindings to evaluate with. */
-    Frame frame() {
-        long time = scope.time();
+    Frame frame(String sender) {
         Frame frame = new Frame(null);
-        frame.bind("sender", scope.sender());
+        frame.bind("sender", sender);
         frame.setEvaluateEntryCallback((node, _, _) -> enter(node));
         frame.setEvaluateExitCallback((node, _, _, result) -> leave(node, result));
-        frame.bind("millis", new JFunction((_, _) -> time, null));
-        frame.bind(
-                "now",
-                new JFunction(
-                        (_, arguments) -> arguments.isEmpty()
-                                ? Times.text(time)
-                                : Functions.dateTimeFromMillis(time, text(arguments, 0), text(arguments, 1)),
-                        null));
         return frame;
     }
 
@@ -73,21 +69,34 @@ final class Evaluation {
         if (!failure.isEmpty()) {
             return failure;
         }
+        for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+            if (cause instanceof Uncomputable own) {
+                return own.getError();
+            }
+        }
         if (!nullField.isEmpty()) {
             return nullField + " is null";
         }
-        if (!(thrown instanceof JException known)) {
-            return "JSONata can't compute it: " + thrown.getClass().getSimpleName();
+        if (!(thrown instanceof JException known) || !known.getError().matches("[A-Z][0-9]+")) {
+            // Java's messages show values, which may be about a person.
+            return open.stream()
+                    .map(SyntaxTree::called)
+                    .filter(name -> !name.isEmpty())
+                    .findFirst()
+                    .map(name -> "$" + name
+                            + " can't work with these arguments; check their types and its picture or pattern")
+                    .orElse("JSONata can't compute it for these values");
         }
         // The library's texts for these have their arguments in the wrong places.
         return switch (known.getError()) {
-            case "T2009", "T2010" -> "only two numbers or two texts can be compared; $number(...) reads a text";
+            case "T1006" -> "it calls something that is no function; " + Mistakes.BACKTICKS;
             case "D1001" -> "a number is out of range, as after a division by zero";
             default -> String.valueOf(known.getMessage()).replace("Object", "function");
         };
     }
 
     private void enter(Symbol node) {
+        Corrections.apply(node, false);
         open.push(node);
         if (++steps > MAX_STEPS) {
             fail("the expression takes more than " + MAX_STEPS + " steps");
@@ -107,23 +116,45 @@ final class Evaluation {
         if ((result == null || isNull) && SyntaxTree.type(node).equals("name") && !optional.contains(node)) {
             String field = SyntaxTree.pathTo(parent, node);
             if (!isNull) {
-                fail(Metadata.missing(field));
+                fail(Metadata.missing(field) + withBackticks(field));
             }
             nullField = field;
             nullDepth = open.size() - 1;
         }
+        if ((result == null || (Utils.isSequence(result) && ((List<?>) result).isEmpty()))
+                && !optional.contains(node)) {
+            noValue(node, parent);
+        }
         switch (result) {
-            case null -> {
-                // The library makes "no value" of 0 / 0, and a condition would take that for false.
-                if (isOperator(node, Set.of("/", "%")) && !optional.contains(node)) {
-                    fail("a division has no result");
-                }
-            }
             case String text when text.length() > MAX_TEXT -> fail("a text gets longer than " + MAX_TEXT);
             case List<?> list -> list(list, parent);
             case Number number -> number(number, node, parent);
-            default -> {}
+            case null, default -> {}
         }
+    }
+
+    /** A condition would take each of these for false. */
+    private void noValue(Symbol node, Symbol parent) {
+        if (isOperator(node, Set.of("/", "%"))) {
+            fail("a division has no result");
+        }
+        if (SyntaxTree.called(node).equals("not")) {
+            fail("$not(...) of no value is never true; write $not($exists(...))");
+        }
+        boolean asked = isOperator(parent, Set.of("!=", "in"))
+                || SyntaxTree.children(parent, "condition").contains(node);
+        if (!asked && SyntaxTree.field(node).contains("].")) {
+            fail(Metadata.missing(SyntaxTree.field(node)));
+        }
+    }
+
+    /** JSONata has read only the beginning of a name such as {@code motor-load}. */
+    private String withBackticks(String missing) {
+        return fields.stream()
+                .filter(name -> name.matches(Pattern.quote(missing) + "[-+*/%&.(\\[ ].*"))
+                .findFirst()
+                .map(name -> "; for the field " + name + ", use backticks: `" + name + "`")
+                .orElse("");
     }
 
     private void list(List<?> list, Symbol parent) {
@@ -142,6 +173,10 @@ final class Evaluation {
         if (large && (isOperator(parent, EXACT) || makesNumber(node))) {
             fail("JSONata would round a whole number above 2^53; pass it on as it is, or compare $string(...) of it");
         }
+        if (Math.abs(number.doubleValue()) >= 0x1p63
+                && Set.of("formatInteger", "formatBase").contains(SyntaxTree.called(parent))) {
+            fail("$" + SyntaxTree.called(parent) + " takes only numbers below 2^63");
+        }
         if (SyntaxTree.called(parent).equals("pad") && Math.abs(number.doubleValue()) > MAX_TEXT) {
             fail("a text gets longer than " + MAX_TEXT);
         }
@@ -150,20 +185,17 @@ final class Evaluation {
     private static boolean makesNumber(Symbol node) {
         return isOperator(node, Set.of("*", "+", "-"))
                 || SyntaxTree.type(node).equals("number")
-                || Set.of("number", "sum", "min", "max", "round").contains(SyntaxTree.called(node));
+                || Set.of("number", "sum", "min", "max", "round", "parseInteger")
+                        .contains(SyntaxTree.called(node));
     }
 
     private static boolean isOperator(Symbol node, Set<String> signs) {
-        return SyntaxTree.type(node).equals("binary") && signs.contains(SyntaxTree.value(node));
+        return signs.contains(SyntaxTree.operator(node));
     }
 
     /** The library replaces some exceptions on their way up, so the reason stays here. */
     private void fail(String reason) {
         failure = reason;
         throw new JException(reason);
-    }
-
-    private static @Nullable String text(List<?> arguments, int index) {
-        return index < arguments.size() && arguments.get(index) instanceof String text ? text : null;
     }
 }

@@ -3,6 +3,10 @@ package io.aion.rules;
 import com.dashjoin.jsonata.JException;
 import com.dashjoin.jsonata.Jsonata;
 import com.dashjoin.jsonata.Parser.Symbol;
+import io.aion.rules.jsonata.CallContext;
+import io.aion.rules.jsonata.Corrections;
+import io.aion.rules.jsonata.Mistakes;
+import io.aion.rules.jsonata.SyntaxTree;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -18,10 +22,13 @@ final class Expression {
     /** With them, a trial would not give what the live run gave. */
     private static final Set<String> NOT_REPEATABLE = Set.of("random", "shuffle");
 
+    private static final Set<String> CONDITIONS = Set.of("when", "until", "where");
+
     private final String setting;
     private final Jsonata jsonata;
-    /** The nodes inside {@code $exists(...)}, which may name a missing field. */
-    private final Set<Symbol> optional = SyntaxTree.below(null);
+    private final String text;
+    /** The nodes that may name a missing field. */
+    private final Set<Symbol> optional;
 
     /**
      * @param setting what a refusal calls it, such as {@code set.bar}
@@ -29,18 +36,22 @@ final class Expression {
      */
     Expression(String setting, String text) {
         this.setting = setting;
+        this.text = text;
         jsonata = parse(text);
         jsonata.setValidateInput(false);
         // The library would write into the kanban's own maps.
         jsonata.setOutputConvertNulls(false);
         List<Symbol> nodes = new ArrayList<>(SyntaxTree.nodes(jsonata));
         nodes.sort(Comparator.comparingInt(SyntaxTree::position));
-        for (Symbol node : nodes) {
-            if (SyntaxTree.called(node).equals("exists")) {
-                optional.addAll(SyntaxTree.below(node));
-            }
-        }
         checkCalls(nodes);
+        optional = Corrections.apply(jsonata);
+    }
+
+    /** What is valid, but can't be meant. These are no errors, because a file that has them may be in effect. */
+    List<BadText> warnings() {
+        return Mistakes.in(text, CONDITIONS.contains(setting)).stream()
+                .map(one -> new BadText(one.offset(), one.message(), one.hint()))
+                .toList();
     }
 
     /** Whether it is true of a kanban, by JSONata's {@code $boolean}. No match counts as false. */
@@ -61,9 +72,10 @@ final class Expression {
     }
 
     private @Nullable Object evaluate(Map<String, @Nullable Object> metadata, Scope scope) {
-        Evaluation evaluation = new Evaluation(optional, scope);
+        Evaluation evaluation = new Evaluation(optional, metadata.keySet());
         try {
-            return jsonata.evaluate(metadata, evaluation.frame());
+            return new CallContext(scope.time(), scope.zone())
+                    .run(() -> jsonata.evaluate(Corrections.input(metadata), evaluation.frame(scope.sender())));
         } catch (RuntimeException | StackOverflowError e) {
             throw new Refusal(evaluation.reason(e) + " (in '" + setting + "')");
         }
@@ -134,8 +146,15 @@ final class Expression {
     }
 
     private static String hint(String text) {
-        return text.contains("==") || text.contains("&&") || text.contains("||") || text.matches("(?s).*![^=].*")
-                ? "JSONata writes =, and, or and $not(...)"
+        if (text.contains("==") || text.contains("&&") || text.contains("||") || text.matches("(?s).*![^=].*")) {
+            return "JSONata writes =, and, or and $not(...)";
+        }
+        if (text.matches("(?s).*\\p{L}\\.[0-9].*")) {
+            return "an expression writes rows[0].most, where a placeholder has rows.0.most";
+        }
+        String names = text.replaceAll("\\b(and|or|in)\\b|'[^']*'|\"[^\"]*\"|`[^`]*`", "=");
+        return names.matches("(?s).*(\\p{L} +[\\p{L}0-9]|\\b[0-9]+\\p{L}|\\p{L} ?[(\\[]?[%#]).*")
+                ? Mistakes.BACKTICKS
                 : "";
     }
 }

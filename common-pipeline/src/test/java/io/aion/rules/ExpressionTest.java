@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aion.kanban.Kanban;
 import java.math.BigInteger;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
@@ -17,7 +18,8 @@ class ExpressionTest {
 
     private static final Kanban KANBAN = RuleBench.kanban("""
             {raw: 21000, none: null, name: p7, sensor: {load: 0.5}, parts: [{mm: 1}, {mm: 3, note: null}],
-             id: 340123450000000017, huge: 123456789012345678901234567890, empty: []}""");
+             id: 340123450000000017, huge: 123456789012345678901234567890, empty: [],
+             door: true, zones: [20, null], mm: [10, 9.5, 10.0], Motor State: fault, oil-level: 3}""");
 
     @Test
     void itComputesAsJsonataDoes() {
@@ -88,6 +90,102 @@ class ExpressionTest {
         assertThat(value("$now()")).isEqualTo("2026-03-02T08:00:00.000Z");
         assertThat(value("$now('[H01]', '+0900')")).isEqualTo("17");
         assertThat(value("$millis()")).isEqualTo(RuleBench.ZERO);
+    }
+
+    @Test
+    void aComparisonWithNothingOrWithAnotherTypeIsRefused() {
+        refuses("raw > empty[0].most", "no field empty[0].most");
+        refuses("door and empty[0].active", "no field empty[0].active");
+        refuses("raw > parts[mm > 5].mm", "the right side of '>' has no value");
+        refuses("raw != $limit", "$limit has no value");
+        refuses("door = 1", "door is true or false and is compared with a number");
+        refuses("name in [5, 6]", "name is a text");
+        refuses("parts.mm = 3", "value in list");
+        refuses("$not(parts[mm > 5])", "$not($exists(");
+        refuses("'Motor State' = 'fault'", "`Motor State`");
+        refuses("oil-level < 5", "`oil-level`");
+    }
+
+    @Test
+    void anyValueMayBeAskedWhetherItIsThere() {
+        gives(
+                "[none = 1, none != 1, none = null, raw != '', empty[0].most != null, 1 in empty.mm]",
+                "[false,true,true,true,false,false]");
+        gives("none = null or $abs(raw - none) >= 0.5", "true");
+        gives("$exists(parts[colour = 'red'])", "false");
+        gives(
+                "[note ?: 'no', mm[1] ?? 0, parts[-2].mm ?? 0, (raw - 1) ?? 0, empty[0].most ?? 7]",
+                "[\"no\",9.5,1,20999,7]");
+        gives("$max(**.load)", "0.5");
+    }
+
+    @Test
+    void listsTextsAndTimesFollowTheReference() {
+        gives("[parts.mm = [1, 3], parts[0] = {'mm': 1}, zones[1] = null, null in zones]", "[true,true,true,true]");
+        gives("$sort($distinct(mm))", "[9.5,10]");
+        gives("$sort([1..500], function($a, $b) {$a % 7 > $b % 7})[[0..2]]", "[7,14,21]");
+        gives("$match('a1b2', /[0-9]/, 1).match", "1");
+        gives("$replace('1.2.3', '.', '..', 2)", "1..2..3");
+        gives("$replace('7 kg', /([0-9]+) kg/, function($m) {'$' & $m.groups[0]})", "$7");
+        gives("$split('a, b,c', /, */)", "[\"a\",\"b\",\"c\"]");
+        gives("$substring('𠮷田さん', 1, 1) & $pad('7', -3, '0')", "田007");
+        gives("$formatNumber(-1234.5, '#.##0,00', {'decimal-separator': ',', 'grouping-separator': '.'})", "-1.234,50");
+        gives("$encodeUrl('http://a/b c') & $decodeUrl('+%20%2F')", "http://a/b%20c+ %2F");
+        gives("$fromMillis($toMillis('2027-01-01'), '[X0001]-W[W01], [w] of [xNn]')", "2026-W53, 5 of December");
+        gives("$fromMillis($toMillis('10:20:30.5', '[H]:[m]:[s].[f]'))", "2026-03-02T10:20:30.500Z");
+        refuses("$number('72F')", "no number");
+        refuses("$formatNumber(1, '#,##,##0')", "does not take this picture");
+        refuses("$now('[Q]')", "$now can't work with these arguments");
+    }
+
+    @Test
+    void aTimeWithoutAZoneIsOneOfTheFilesZone() {
+        gives("$fromMillis($toMillis('2026-07-01T08:00:00Z'), '[H] [Z]', 'Europe/Berlin')", "10 +02:00");
+        Expression times =
+                new Expression("x", "[$now('[H]'), $toMillis('2026-03-02T17:00:00'), $toMillis('17:00', '[H]:[m]')]");
+
+        assertThat(times.value(Map.of(), new Scope(RuleBench.ZERO, "", ZoneId.of("Asia/Tokyo"))))
+                .isEqualTo(List.of("17", RuleBench.ZERO, RuleBench.ZERO));
+    }
+
+    @Test
+    void aPatternEndsHoweverItIsCalled() {
+        for (String call : List.of("$contains(T, P)", "$match(T, P)", "$split(T, P)", "$replace(T, P, '')", "T ~> P")) {
+            refuses(
+                    call.replace("T", "$string([100..160])").replace("P", "/^" + "(.*),".repeat(10) + "OK$/"),
+                    "a regular expression takes more than");
+        }
+    }
+
+    @Test
+    void whatCannotBeMeantIsAWarning() {
+        warns("degrees > $limit", "uses $limit");
+        warns("on and 'Motor State' = 'fault'", "a text in quotes");
+        warns("'Door Open'", "names no field");
+        warns("温度　> 80", "as the name of a field");
+        warns("温度(℃) > 80", "calls the field 温度");
+        warns("state = 'jam' or 'fault'", "only a text");
+        warns("2 < x < 8", "result of a comparison");
+        warns("$now('[H]', 'Europe/Berln') = '6'", "time zone");
+        for (String right :
+                List.of("true", "$sender = 'm1'", "`a b` > 1", "($n := 2; a#$i[$i < $n])", "$map(a, $string)")) {
+            assertThat(new Expression("when", right).warnings()).as(right).isEmpty();
+        }
+        Map.of("Motor State = 1", "backticks", "rows.0.most > 1", "rows[0].most")
+                .forEach((text, hint) -> assertThatThrownBy(() -> value(text))
+                        .isInstanceOfSatisfying(
+                                BadText.class, bad -> assertThat(bad.hint).contains(hint)));
+    }
+
+    private static void warns(String text, String message) {
+        assertThat(new Expression("when", text).warnings())
+                .as(text)
+                .singleElement()
+                .satisfies(warning -> assertThat(warning).hasMessageContaining(message));
+    }
+
+    private static void gives(String text, String json) {
+        assertThat(value("$string(" + text + ")")).as(text).isEqualTo(json);
     }
 
     private static @Nullable Object value(String text) {

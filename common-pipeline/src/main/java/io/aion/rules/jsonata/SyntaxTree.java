@@ -1,8 +1,9 @@
-package io.aion.rules;
+package io.aion.rules.jsonata;
 
 import com.dashjoin.jsonata.Jsonata;
 import com.dashjoin.jsonata.Parser.Symbol;
 import java.lang.reflect.Field;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -14,10 +15,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the syntax tree of a JSONata expression. The library hands its nodes to callbacks, but keeps their fields
+ * Reads and changes the syntax tree of a JSONata expression. The library hands its nodes to callbacks, but keeps their fields
  * package-private. ExpressionTest fails if a new version renames one.
  */
-final class SyntaxTree {
+public final class SyntaxTree {
 
     private static final Map<String, Field> FIELDS = Arrays.stream(Symbol.class.getDeclaredFields())
             .filter(field -> !field.isSynthetic() && field.trySetAccessible())
@@ -26,7 +27,7 @@ final class SyntaxTree {
     private SyntaxTree() {}
 
     /** All nodes of an expression. */
-    static Set<Symbol> nodes(Jsonata expression) {
+    public static Set<Symbol> nodes(Jsonata expression) {
         try {
             Field root = Jsonata.class.getDeclaredField("ast");
             root.setAccessible(true);
@@ -37,34 +38,34 @@ final class SyntaxTree {
     }
 
     /** A node and all nodes below it, compared by identity. */
-    static Set<Symbol> below(@Nullable Object node) {
+    public static Set<Symbol> below(@Nullable Object node) {
         Set<Symbol> found = Collections.newSetFromMap(new IdentityHashMap<>());
         collect(node, found);
         return found;
     }
 
     /** Such as {@code path}, {@code name}, {@code binary} or {@code variable}. */
-    static String type(Symbol node) {
+    public static String type(Symbol node) {
         return String.valueOf(read(node, "type"));
     }
 
     /** The name of a field or variable, or the sign of an operator. */
-    static String value(Symbol node) {
+    public static String value(Symbol node) {
         return String.valueOf(read(node, "value"));
     }
 
     /** Where its token ends, in characters from 1. */
-    static int position(Symbol node) {
+    public static int position(Symbol node) {
         return read(node, "position") instanceof Integer position ? position : 0;
     }
 
     /** The name of the function that a node calls, without the dollar sign; empty if it calls none by name. */
-    static String called(Symbol node) {
+    public static String called(Symbol node) {
         return read(node, "procedure") instanceof Symbol name && type(name).equals("variable") ? value(name) : "";
     }
 
     /** The names of a path up to one of its steps, such as {@code sensor.load}. */
-    static String pathTo(Symbol path, Symbol step) {
+    public static String pathTo(Symbol path, Symbol step) {
         if (!(read(path, "steps") instanceof List<?> steps) || !steps.contains(step)) {
             return value(step);
         }
@@ -73,6 +74,49 @@ final class SyntaxTree {
                 .filter(one -> type(one).equals("name"))
                 .map(SyntaxTree::value)
                 .collect(Collectors.joining("."));
+    }
+
+    /** A path of names and positions as it is written, such as {@code rows[0].most}; empty for any other node. */
+    public static String field(Symbol node) {
+        List<String> names = new ArrayList<>();
+        for (Symbol step : children(node, "steps")) {
+            List<Symbol> filters = children(step, "stages").stream()
+                    .flatMap(stage -> children(stage, "expr").stream())
+                    .toList();
+            if (!type(step).equals("name")
+                    || !filters.stream().allMatch(filter -> type(filter).equals("number"))) {
+                return "";
+            }
+            names.add(value(step)
+                    + filters.stream().map(filter -> "[" + value(filter) + "]").collect(Collectors.joining()));
+        }
+        return String.join(".", names);
+    }
+
+    /** The sign of a node with two operands; else empty. */
+    public static String operator(Symbol node) {
+        return read(node, "rhs") == null ? "" : value(node);
+    }
+
+    /** The nodes in these parts of a node, such as {@code lhs} or {@code steps}. */
+    public static List<Symbol> children(Symbol node, String... parts) {
+        List<Symbol> children = new ArrayList<>();
+        for (String part : parts) {
+            switch (read(node, part)) {
+                case Symbol child -> children.add(child);
+                case List<?> list -> list.forEach(child -> children.add((Symbol) child));
+                case null, default -> {}
+            }
+        }
+        return children;
+    }
+
+    static void write(Symbol node, String name, Object value) {
+        try {
+            Objects.requireNonNull(FIELDS.get(name), name).set(node, value);
+        } catch (IllegalAccessException e) {
+            throw new LinkageError("the syntax tree of JSONata can't be changed", e);
+        }
     }
 
     private static void collect(@Nullable Object value, Set<Symbol> found) {
@@ -84,7 +128,7 @@ final class SyntaxTree {
         }
     }
 
-    private static @Nullable Object read(Symbol node, String name) {
+    static @Nullable Object read(Symbol node, String name) {
         try {
             return Objects.requireNonNull(FIELDS.get(name), name).get(node);
         } catch (IllegalAccessException e) {

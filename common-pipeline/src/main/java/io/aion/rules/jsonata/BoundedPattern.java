@@ -1,0 +1,88 @@
+package io.aion.rules.jsonata;
+
+import com.dashjoin.jsonata.Jsonata.JFunction;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** A regular expression whose steps count against the limit of its {@link CallContext}. As in JSONata, it is also a function of a text. */
+final class BoundedPattern extends JFunction {
+
+    private final Pattern pattern;
+
+    BoundedPattern(Pattern pattern) {
+        super(
+                (_, arguments) -> arguments.getFirst() instanceof String text ? next(matcher(pattern, text)) : null,
+                "<x:o>");
+        this.pattern = pattern;
+    }
+
+    /** @param sought a regular expression, or a text that stands for itself */
+    static Matcher find(@Nullable Object sought, String text) {
+        return switch (sought) {
+            case BoundedPattern bounded -> matcher(bounded.pattern, text);
+            case String literal -> Pattern.compile(literal, Pattern.LITERAL).matcher(text);
+            case null, default ->
+                throw new Uncomputable("only a text or a regular expression such as /a+/ can be searched for");
+        };
+    }
+
+    /** As {@code $match} gives it. */
+    static Map<String, Object> describe(MatchResult match) {
+        List<@Nullable String> groups = new ArrayList<>();
+        for (int i = 1; i <= match.groupCount(); i++) {
+            groups.add(match.group(i));
+        }
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("match", match.group());
+        fields.put("index", match.start());
+        fields.put("groups", groups);
+        return fields;
+    }
+
+    private static @Nullable Map<String, Object> next(Matcher matcher) {
+        if (!matcher.find()) {
+            return null;
+        }
+        Map<String, Object> fields = describe(matcher);
+        fields.remove("index");
+        fields.put("start", matcher.start());
+        fields.put("end", matcher.end());
+        fields.put("next", new JFunction((_, _) -> next(matcher), null));
+        return fields;
+    }
+
+    private static Matcher matcher(Pattern pattern, String text) {
+        return pattern.matcher(new CountedText(text, CallContext.current()));
+    }
+
+    /** Java's matcher can't be interrupted, but it reads a character for each way that it tries. */
+    private record CountedText(String text, CallContext context) implements CharSequence {
+
+        @Override
+        public char charAt(int index) {
+            context.countRead();
+            return text.charAt(index);
+        }
+
+        @Override
+        public int length() {
+            return text.length();
+        }
+
+        @Override
+        public CharSequence subSequence(int start, int end) {
+            return text.substring(start, end);
+        }
+
+        @Override
+        public String toString() {
+            return text;
+        }
+    }
+}

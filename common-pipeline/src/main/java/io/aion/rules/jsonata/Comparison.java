@@ -1,0 +1,103 @@
+package io.aion.rules.jsonata;
+
+import com.dashjoin.jsonata.Jsonata;
+import com.dashjoin.jsonata.Parser.Symbol;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One comparison in an expression. JSONata calls it false if a side has no value, or if the types differ. An alarm would then never
+ * ring, so this refuses both.
+ *
+ * @param optional whether a side may have no value, as inside {@code $exists(...)}
+ */
+record Comparison(String sign, Symbol leftNode, Symbol rightNode, boolean optional) {
+
+    static final Set<String> SIGNS = Set.of("=", "!=", "<", "<=", ">", ">=", "in");
+
+    /** Null, here and for each side, is JSONata's "no value". */
+    @Nullable
+    Boolean holds(@Nullable Object input, @Nullable Object left, @Nullable Object right) {
+        if (left == null || right == null) {
+            return withoutValue(left, right);
+        }
+        if (input instanceof Map<?, ?> fields
+                && left instanceof String
+                && fields.containsKey(left)
+                && Mistakes.isLiteral(leftNode)
+                && Mistakes.isLiteral(rightNode)) {
+            throw new Uncomputable("'" + left + "' in quotes is a text; for the field, use backticks: `" + left + "`");
+        }
+        return switch (sign) {
+            case "=" -> isAmong(left, List.of(right));
+            case "!=" -> !isAmong(left, List.of(right));
+            case "in" -> isAmong(left, right instanceof List<?> list ? list : List.of(right));
+            case "<" -> order(left, right) < 0;
+            case "<=" -> order(left, right) <= 0;
+            case ">" -> order(left, right) > 0;
+            default -> order(left, right) >= 0;
+        };
+    }
+
+    private @Nullable Boolean withoutValue(@Nullable Object left, @Nullable Object right) {
+        // These ask whether something is there: x != null, and x in a list that is empty.
+        boolean asks = sign.equals("in") ? left != null : sign.equals("!=") && Jsonata.NULL_VALUE.equals(right);
+        if (!optional && !asks) {
+            throw new Uncomputable(
+                    name(left == null) + " has no value to compare; ask with $exists(...), or give it one with ??");
+        }
+        return sign.startsWith("<") || sign.startsWith(">") ? null : Boolean.FALSE;
+    }
+
+    private boolean isAmong(Object value, List<?> others) {
+        List<?> typed = others.stream().filter(other -> !isBlank(other)).toList();
+        if (!isBlank(value)
+                && !typed.isEmpty()
+                && typed.stream().noneMatch(other -> kind(other).equals(kind(value)))) {
+            String cure = value instanceof List
+                    ? "to search a list, write: value in list"
+                    : "$number(...) and $string(...) convert a value";
+            throw new Uncomputable(unlike(value, typed.getFirst()) + ", which it never equals; " + cure);
+        }
+        Object wanted = ListFunctions.comparable(value);
+        return others.stream().map(ListFunctions::comparable).anyMatch(wanted::equals);
+    }
+
+    private int order(Object left, Object right) {
+        if (Jsonata.NULL_VALUE.equals(left) || Jsonata.NULL_VALUE.equals(right)) {
+            throw new Uncomputable(name(Jsonata.NULL_VALUE.equals(left)) + " is null");
+        }
+        return ListFunctions.order(left, right)
+                .orElseThrow(() -> new Uncomputable(unlike(left, right)
+                        + ", but only two numbers or two texts can be compared; $number(...) reads a text"));
+    }
+
+    /** Shows no value, which may be about a person. */
+    private String unlike(Object left, Object right) {
+        return name(true) + " is " + kind(left) + " and is compared with " + kind(right);
+    }
+
+    private String name(boolean left) {
+        Symbol node = left ? leftNode : rightNode;
+        String name = SyntaxTree.type(node).equals("variable") ? "$" + SyntaxTree.value(node) : SyntaxTree.field(node);
+        return name.isEmpty() ? "the " + (left ? "left" : "right") + " side of '" + sign + "'" : name;
+    }
+
+    /** Null and the empty text stand for a value of any type that could not be read. */
+    private static boolean isBlank(@Nullable Object value) {
+        return value == null || Jsonata.NULL_VALUE.equals(value) || value.equals("");
+    }
+
+    private static String kind(Object value) {
+        return switch (value) {
+            case String _ -> "a text";
+            case Number _ -> "a number";
+            case Boolean _ -> "true or false";
+            case List<?> _ -> "a list";
+            case Map<?, ?> _ -> "an object";
+            default -> "a function";
+        };
+    }
+}

@@ -1,0 +1,114 @@
+package io.aion.rules.jsonata;
+
+import com.dashjoin.jsonata.Jsonata;
+import com.dashjoin.jsonata.Jsonata.JFunction;
+import com.dashjoin.jsonata.Parser;
+import com.dashjoin.jsonata.Parser.Symbol;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Puts the functions and comparisons of this package into a parsed expression. */
+public final class Corrections {
+
+    private static final Map<String, JFunction> FUNCTIONS = Map.ofEntries(
+            function(PatternFunctions.class, "contains", "<s-(sf):b>"),
+            function(PatternFunctions.class, "match", "<s-fn?:a<o>>"),
+            function(PatternFunctions.class, "replace", "<s-(sf)(sf)n?:s>"),
+            function(PatternFunctions.class, "split", "<s-(sf)n?:a<s>>"),
+            function(ListFunctions.class, "sort", "<af?:a>"),
+            function(ListFunctions.class, "distinct", "<x:x>"),
+            function(TimeFunctions.class, "millis", "<:n>"),
+            function(TimeFunctions.class, "now", "<s?s?:s>"),
+            function(TimeFunctions.class, "fromMillis", "<n-s?s?:s>"),
+            function(TimeFunctions.class, "toMillis", "<s-s?:n>"),
+            function(TextFunctions.class, "string", "<x-b?:s>"),
+            function(TextFunctions.class, "number", "<(nsb)-:n>"),
+            function(TextFunctions.class, "formatNumber", "<n-so?:s>"),
+            function(TextFunctions.class, "substring", "<s-nn?:s>"),
+            function(TextFunctions.class, "pad", "<s-ns?:s>"),
+            function(TextFunctions.class, "encodeUrl", "<s-:s>"),
+            function(TextFunctions.class, "decodeUrl", "<s-:s>"),
+            function(TextFunctions.class, "decodeUrlComponent", "<s-:s>"));
+
+    private Corrections() {}
+
+    /**
+     * Changes an expression. Evaluate it in a {@link CallContext}, with an {@link #input}.
+     *
+     * @return the nodes that may have no value: inside {@code $exists(...)}, before {@code ??} and {@code ?:}, and behind a wildcard
+     */
+    public static Set<Symbol> apply(Jsonata expression) {
+        FUNCTIONS.forEach(expression::registerFunction);
+        Set<Symbol> nodes = SyntaxTree.nodes(expression);
+        Set<Symbol> optional = SyntaxTree.below(null);
+        for (Symbol node : nodes) {
+            if (SyntaxTree.called(node).equals("exists")) {
+                optional.addAll(SyntaxTree.below(node));
+            }
+            // The parser makes a ? a : b of a ?: b, with both a at the same place of the text.
+            if (!Collections.disjoint(positions(node, "condition"), positions(node, "then"))) {
+                optional.addAll(SyntaxTree.below(SyntaxTree.children(node, "condition", "then")));
+            }
+            SyntaxTree.children(node, "steps").stream()
+                    .dropWhile(step -> !Set.of("wildcard", "descendant").contains(SyntaxTree.type(step)))
+                    .forEach(step -> optional.addAll(SyntaxTree.below(step)));
+            if (SyntaxTree.type(node).equals("descendant")) {
+                optional.addAll(SyntaxTree.below(node));
+            }
+        }
+        nodes.forEach(node -> apply(node, optional.contains(node)));
+        return optional;
+    }
+
+    /** Changes one node, unless that has been done. {@code $eval} makes nodes during an evaluation. */
+    public static void apply(Symbol node, boolean optional) {
+        if (SyntaxTree.read(node, "value") instanceof Pattern pattern) {
+            SyntaxTree.write(node, "value", new BoundedPattern(pattern));
+        } else if (SyntaxTree.type(node).equals("binary") && Comparison.SIGNS.contains(SyntaxTree.value(node))) {
+            // The library has no hook for operators, so the node becomes the call of a literal function.
+            List<Symbol> sides = SyntaxTree.children(node, "lhs", "rhs");
+            Comparison comparison = new Comparison(SyntaxTree.value(node), sides.getFirst(), sides.getLast(), optional);
+            Symbol literal = new Parser().parse("true");
+            SyntaxTree.write(
+                    literal,
+                    "value",
+                    new JFunction(
+                            (input, values) -> comparison.holds(input, values.getFirst(), values.getLast()), null));
+            SyntaxTree.write(node, "procedure", literal);
+            SyntaxTree.write(node, "arguments", sides);
+            SyntaxTree.write(node, "type", "function");
+        }
+    }
+
+    /** A copy of a JSON value. The library takes Java's null in a list for "no value", and writes into empty lists. */
+    public static Object input(@Nullable Object value) {
+        return switch (value) {
+            case null -> Jsonata.NULL_VALUE;
+            case List<?> list -> list.stream().map(Corrections::input).collect(Collectors.toCollection(ArrayList::new));
+            case Map<?, ?> map -> {
+                Map<Object, Object> copy = LinkedHashMap.newLinkedHashMap(map.size());
+                map.forEach((key, inner) -> copy.put(key, input(inner)));
+                yield copy;
+            }
+            default -> value;
+        };
+    }
+
+    private static List<Integer> positions(Symbol node, String part) {
+        return SyntaxTree.below(SyntaxTree.read(node, part)).stream()
+                .map(SyntaxTree::position)
+                .filter(position -> position > 0)
+                .toList();
+    }
+
+    private static Map.Entry<String, JFunction> function(Class<?> owner, String name, String signature) {
+        return Map.entry(name, new JFunction(name, signature, owner, null, name));
+    }
+}

@@ -1,0 +1,103 @@
+package io.aion.rules.jsonata;
+
+import com.dashjoin.jsonata.Functions;
+import com.dashjoin.jsonata.Jsonata;
+import com.dashjoin.jsonata.Utils;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** JSONata's functions of these names. The library's own tell 5 from 5.0, and its sort is not stable. Null is "no value". */
+public final class ListFunctions {
+
+    /** A few shared lists can stand for billions of values. */
+    private static final int MAX_COMPARED = 1_000_000;
+
+    private ListFunctions() {}
+
+    /** {@code $sort}. The function says whether its first argument belongs behind its second. */
+    public static @Nullable List<Object> sort(@Nullable List<Object> list, @Nullable Object function) throws Throwable {
+        return list == null ? null : mergeSort(list, function);
+    }
+
+    /** {@code $distinct}. */
+    public static @Nullable Object distinct(@Nullable Object value) {
+        if (!(value instanceof List<?> list)) {
+            return value;
+        }
+        Set<Object> seen = new HashSet<>();
+        List<Object> firsts = Utils.isSequence(list) ? Utils.createSequence() : new ArrayList<>();
+        list.stream().filter(element -> seen.add(comparable(element))).forEach(firsts::add);
+        return firsts;
+    }
+
+    /** A form of the value whose {@code equals} is JSONata's. */
+    static Object comparable(@Nullable Object value) {
+        return comparable(value, new int[1]);
+    }
+
+    private static Object comparable(@Nullable Object value, int[] count) {
+        if (++count[0] > MAX_COMPARED) {
+            throw new Uncomputable("more than " + MAX_COMPARED + " values are compared at once");
+        }
+        return switch (value) {
+            case null -> Jsonata.NULL_VALUE;
+            case Number number -> exact(number).stripTrailingZeros();
+            case List<?> list ->
+                list.stream().map(element -> comparable(element, count)).toList();
+            case Map<?, ?> map ->
+                map.entrySet().stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, field -> comparable(field.getValue(), count)));
+            default -> value;
+        };
+    }
+
+    /** As {@code compareTo}; empty unless both are numbers or both are texts. */
+    static OptionalInt order(Object one, Object other) {
+        if (one instanceof Number a && other instanceof Number b) {
+            return OptionalInt.of(exact(a).compareTo(exact(b)));
+        }
+        return one instanceof String a && other instanceof String b
+                ? OptionalInt.of(a.compareTo(b))
+                : OptionalInt.empty();
+    }
+
+    private static BigDecimal exact(Number number) {
+        return new BigDecimal(number.toString());
+    }
+
+    /** Java's sort needs an answer for equal elements, which such a function does not give. */
+    private static List<Object> mergeSort(List<Object> list, @Nullable Object function) throws Throwable {
+        if (list.size() <= 1) {
+            return list;
+        }
+        List<Object> front = mergeSort(list.subList(0, list.size() / 2), function);
+        List<Object> back = mergeSort(list.subList(list.size() / 2, list.size()), function);
+        List<Object> merged = new ArrayList<>(list.size());
+        int taken = 0;
+        for (Object element : front) {
+            while (taken < back.size() && belongsBehind(element, back.get(taken), function)) {
+                merged.add(back.get(taken++));
+            }
+            merged.add(element);
+        }
+        merged.addAll(back.subList(taken, back.size()));
+        return merged;
+    }
+
+    private static boolean belongsBehind(Object one, Object other, @Nullable Object function) throws Throwable {
+        return function == null
+                ? order(one, other)
+                                .orElseThrow(() -> new Uncomputable(
+                                        "$sort needs only numbers, only texts, or a function that compares"))
+                        > 0
+                : Jsonata.boolize(Functions.funcApply(function, Arrays.asList(one, other)));
+    }
+}

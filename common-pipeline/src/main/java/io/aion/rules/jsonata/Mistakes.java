@@ -1,0 +1,138 @@
+package io.aion.rules.jsonata;
+
+import com.dashjoin.jsonata.Jsonata;
+import com.dashjoin.jsonata.Parser.Symbol;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds what is valid JSONata, but can't be what its writer meant. */
+public final class Mistakes {
+
+    /** How to name such a field. */
+    public static final String BACKTICKS =
+            "a field with a space or a sign in its name needs backticks, as in: `Motor State`";
+
+    /** The spaces and signs of Japanese keyboards and of word processors. To JSONata they are letters. */
+    private static final Pattern LOOKS_LIKE_SYNTAX = Pattern.compile("[\\p{Zs}＜＞＝≤≥≦≧≠“”‘’]");
+
+    /**
+     * One finding.
+     *
+     * @param offset in characters from 0
+     * @param message completes the sentence "'when' ..."
+     */
+    public record Mistake(int offset, String message, String hint) {}
+
+    private final String text;
+    private final Set<String> bound = new HashSet<>(Set.of("", "$", "sender"));
+    private final Set<Mistake> found = new LinkedHashSet<>();
+
+    private Mistakes(String text) {
+        this.text = text;
+    }
+
+    /** Those of a valid expression, in the order of its text. */
+    public static List<Mistake> in(String text, boolean isCondition) {
+        Mistakes mistakes = new Mistakes(text);
+        Set<Symbol> nodes = SyntaxTree.nodes(Jsonata.jsonata(text));
+        nodes.forEach(mistakes::noteVariables);
+        nodes.forEach(mistakes::check);
+        boolean reads = nodes.stream()
+                .map(SyntaxTree::type)
+                .anyMatch(Set.of("name", "variable", "wildcard", "descendant")::contains);
+        if (isCondition && !reads && mistakes.found.isEmpty() && !text.strip().matches("true|false")) {
+            return List.of(new Mistake(0, "names no field, so it is the same for each kanban", BACKTICKS));
+        }
+        return mistakes.found.stream()
+                .sorted(Comparator.comparingInt(Mistake::offset))
+                .toList();
+    }
+
+    static boolean isLiteral(Symbol node) {
+        return Set.of("string", "number", "value").contains(SyntaxTree.type(node));
+    }
+
+    private void noteVariables(Symbol node) {
+        switch (SyntaxTree.type(node)) {
+            case "bind", "lambda" ->
+                SyntaxTree.children(node, "lhs", "arguments").forEach(name -> bound.add(SyntaxTree.value(name)));
+            case "index" -> bound.add(SyntaxTree.value(node));
+            default ->
+                Stream.of(node.focus, node.index).filter(Objects::nonNull).forEach(name -> bound.add(name.toString()));
+        }
+    }
+
+    private void check(Symbol node) {
+        String value = SyntaxTree.value(node);
+        switch (SyntaxTree.type(node)) {
+            case "variable" -> {
+                if (!bound.contains(value) && Jsonata.jsonata("$" + value).evaluate(null) == null) {
+                    found.add(new Mistake(
+                            Math.max(0, SyntaxTree.position(node) - value.length() - 1),
+                            "uses $" + value + ", which has no value",
+                            "a field has no dollar sign: " + value));
+                }
+            }
+            case "name" -> {
+                if (LOOKS_LIKE_SYNTAX.matcher(value).find()
+                        && Stream.of("`", "\"", "'").noneMatch(quote -> text.contains(quote + value + quote))) {
+                    add(
+                            node,
+                            "reads '" + value + "' as the name of a field",
+                            "use the spaces, signs and quotes of ASCII; " + BACKTICKS);
+                }
+            }
+            case "function" -> checkCall(node);
+            case "binary" -> checkOperands(node, value, SyntaxTree.children(node, "lhs", "rhs"));
+            default -> {}
+        }
+    }
+
+    private void checkCall(Symbol node) {
+        String field = SyntaxTree.field(SyntaxTree.children(node, "procedure").getFirst());
+        // The match of a regular expression has the function 'next'.
+        if (!field.isEmpty() && !field.equals("next")) {
+            add(node, "calls the field " + field + " like a function", "a function begins with $; " + BACKTICKS);
+        }
+        List<Symbol> arguments = SyntaxTree.children(node, "arguments");
+        int withZone = Map.of("now", 2, "fromMillis", 3).getOrDefault(SyntaxTree.called(node), -1);
+        if (arguments.size() == withZone && isText(arguments.getLast())) {
+            try {
+                TimeFunctions.zone(SyntaxTree.value(arguments.getLast()));
+            } catch (Uncomputable e) {
+                add(arguments.getLast(), "names an unknown time zone", e.getError());
+            }
+        }
+    }
+
+    private void checkOperands(Symbol node, String sign, List<Symbol> sides) {
+        boolean hasText = sides.stream().anyMatch(Mistakes::isText);
+        boolean compares = Comparison.SIGNS.contains(sign);
+        if (hasText && (sign.equals("and") || sign.equals("or"))) {
+            add(
+                    node,
+                    "has only a text on one side of '" + sign + "'",
+                    "as in: state in ['jam', 'fault']; " + BACKTICKS);
+        } else if (hasText && (compares ? sides.stream().allMatch(Mistakes::isLiteral) : !sign.equals("&"))) {
+            add(node, "uses '" + sign + "' on a text in quotes, not on a field", BACKTICKS);
+        } else if (sign.matches("[<>]=?") && Comparison.SIGNS.contains(SyntaxTree.operator(sides.getFirst()))) {
+            add(node, "compares the result of a comparison", "as in: 2 < x and x < 8");
+        }
+    }
+
+    private static boolean isText(Symbol node) {
+        return SyntaxTree.type(node).equals("string");
+    }
+
+    private void add(Symbol node, String message, String hint) {
+        found.add(new Mistake(
+                Math.max(0, SyntaxTree.position(node) - SyntaxTree.value(node).length()), message, hint));
+    }
+}

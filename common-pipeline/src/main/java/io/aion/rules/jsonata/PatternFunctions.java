@@ -1,0 +1,119 @@
+package io.aion.rules.jsonata;
+
+import com.dashjoin.jsonata.Functions;
+import com.dashjoin.jsonata.Utils;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** JSONata's functions of these names, on a {@link BoundedPattern}. Null is "no value". */
+public final class PatternFunctions {
+
+    private static final Pattern REFERENCE = Pattern.compile("\\$(\\$|0|[1-9][0-9]?)");
+
+    /** Beyond the limits of an evaluation, which sees only the finished result. */
+    private static final int MAX_MATCHES = 250_000;
+
+    private static final int MAX_LENGTH = 8 << 20;
+
+    private PatternFunctions() {}
+
+    /** {@code $contains}. */
+    public static @Nullable Boolean contains(@Nullable String text, Object sought) {
+        return text == null ? null : BoundedPattern.find(sought, text).find();
+    }
+
+    /** {@code $match}. */
+    public static @Nullable List<Object> match(@Nullable String text, Object sought, @Nullable Number limit) {
+        if (text == null) {
+            return null;
+        }
+        List<Object> found = Utils.createSequence();
+        matches(text, sought, limit).forEach(match -> found.add(BoundedPattern.describe(match)));
+        return found;
+    }
+
+    /** {@code $split}. */
+    public static @Nullable List<String> split(@Nullable String text, Object separator, @Nullable Number limit) {
+        if (text == null || separator instanceof String) {
+            return Functions.split(text, separator, limit);
+        }
+        List<String> parts = new ArrayList<>();
+        int end = 0;
+        for (MatchResult match : matches(text, separator, limit)) {
+            parts.add(text.substring(end, match.start()));
+            end = match.end();
+        }
+        if (limit == null || parts.size() < limit.longValue()) {
+            parts.add(text.substring(end));
+        }
+        return parts;
+    }
+
+    /** {@code $replace}. */
+    public static @Nullable String replace(
+            @Nullable String text, Object sought, Object replacement, @Nullable Number limit) throws Throwable {
+        if (text == null) {
+            return null;
+        }
+        StringBuilder result = new StringBuilder();
+        int end = 0;
+        for (MatchResult match : matches(text, sought, limit)) {
+            result.append(text, end, match.start());
+            if (replacement instanceof String written) {
+                result.append(
+                        sought instanceof String
+                                ? written
+                                : REFERENCE
+                                        .matcher(written)
+                                        .replaceAll(reference ->
+                                                Matcher.quoteReplacement(group(reference.group(1), match))));
+            } else if (Functions.funcApply(replacement, List.of(BoundedPattern.describe(match)))
+                    instanceof String made) {
+                result.append(made);
+            } else {
+                throw new Uncomputable("the function in $replace must give a text");
+            }
+            if (result.length() > MAX_LENGTH) {
+                throw new Uncomputable("$replace makes a text longer than " + MAX_LENGTH);
+            }
+            end = match.end();
+        }
+        return result.append(text, end, text.length()).toString();
+    }
+
+    /** With fewer than 12 groups, {@code $12} is the first group and a 2. */
+    private static String group(String reference, MatchResult match) {
+        if (reference.equals("$")) {
+            return reference;
+        }
+        int number = Integer.parseInt(reference);
+        if (number <= match.groupCount()) {
+            return Objects.requireNonNullElse(match.group(number), "");
+        }
+        return number < 10 ? "" : group(reference.substring(0, 1), match) + reference.substring(1);
+    }
+
+    private static List<MatchResult> matches(String text, Object sought, @Nullable Number limit) {
+        long most = limit == null ? Long.MAX_VALUE : limit.longValue();
+        if (most < 0) {
+            throw new Uncomputable("the limit of a search must not be negative");
+        }
+        List<MatchResult> found = new ArrayList<>();
+        Matcher matcher = BoundedPattern.find(sought, text);
+        while (found.size() < most && (found.isEmpty() || matcher.end() < text.length()) && matcher.find()) {
+            if (!found.isEmpty() && matcher.start() == matcher.end()) {
+                throw new Uncomputable("a pattern matches the empty text again and again; write + instead of *");
+            }
+            if (found.size() == MAX_MATCHES) {
+                throw new Uncomputable("a pattern matches more than " + MAX_MATCHES + " times");
+            }
+            found.add(matcher.toMatchResult());
+        }
+        return found;
+    }
+}

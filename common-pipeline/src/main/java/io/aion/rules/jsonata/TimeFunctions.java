@@ -1,0 +1,150 @@
+package io.aion.rules.jsonata;
+
+import com.dashjoin.jsonata.Functions;
+import java.text.ParseException;
+import java.time.DateTimeException;
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** JSONata's functions of these names, on the kanban's own time, with ISO weeks and with the names of zones. Null is "no value". */
+public final class TimeFunctions {
+
+    private static final Pattern WEEK_MARKER = Pattern.compile("\\[\\[|\\[\\s*([Xxw])([^]]*)]");
+    private static final Pattern FRACTION_MARKER = Pattern.compile("\\[f[^]]*]");
+    private static final Pattern FRACTION = Pattern.compile("(?<=[.,:])[0-9]+");
+    private static final Pattern WITH_OFFSET = Pattern.compile("(?i)T.*[-+Z]");
+
+    /** No time has more numbers behind a dot, a comma or a colon. */
+    private static final int MAX_CANDIDATES = 10;
+
+    private TimeFunctions() {}
+
+    /** {@code $millis}. */
+    public static long millis() {
+        return CallContext.current().time;
+    }
+
+    /** {@code $now}. */
+    public static @Nullable String now(@Nullable String picture, @Nullable String zone) {
+        return fromMillis(millis(), picture, zone);
+    }
+
+    /** {@code $fromMillis}. A picture without a zone shows the time in the file's zone. */
+    public static @Nullable String fromMillis(
+            @Nullable Number millis, @Nullable String picture, @Nullable String zone) {
+        if (millis == null) {
+            return null;
+        }
+        ZoneId unnamed = picture == null ? ZoneOffset.UTC : CallContext.current().zone;
+        ZonedDateTime time = Instant.ofEpochMilli(millis.longValue()).atZone(zone == null ? unnamed : zone(zone));
+        int minutes = time.getOffset().getTotalSeconds() / 60;
+        return Functions.dateTimeFromMillis(
+                millis,
+                picture == null ? null : withWeeks(picture, time.toLocalDate()),
+                Integer.toString(minutes / 60 * 100 + minutes % 60));
+    }
+
+    /** {@code $toMillis}. A time without an offset is one of the file's zone. */
+    public static @Nullable Long toMillis(@Nullable String text, @Nullable String picture) throws ParseException {
+        if (text == null) {
+            return null;
+        }
+        if (picture != null) {
+            String lacking = lackingDate(picture);
+            Long read = read(now(lacking, null) + text, lacking + picture);
+            return picture.contains("[Z") || picture.contains("[z") ? read : local(read);
+        }
+        try {
+            return CallContext.current().zone.equals(ZoneOffset.UTC)
+                            || WITH_OFFSET.matcher(text).find()
+                    ? Functions.dateTimeToMillis(text, null)
+                    : local(Functions.dateTimeToMillis(text.contains("T") ? text + "Z" : text, null));
+        } catch (DateTimeException e) {
+            throw new Uncomputable(
+                    "$toMillis needs a time such as 2026-03-02T08:15:07Z, or a picture such as '[D].[M].[Y] [H]:[m]'");
+        }
+    }
+
+    /** @throws Uncomputable if it is neither a name nor an offset */
+    static ZoneId zone(String written) {
+        try {
+            if (written.matches("[-+]?[0-9]{1,4}")) {
+                int offset = Integer.parseInt(written);
+                return ZoneOffset.ofHoursMinutes(offset / 100, offset % 100);
+            }
+            return ZoneId.of(written);
+        } catch (DateTimeException e) {
+            throw new Uncomputable("'" + written + "' is not a time zone such as Europe/Berlin or +0900");
+        }
+    }
+
+    /** A week belongs to the year and the month of its Thursday. The library takes those of the day itself. */
+    private static String withWeeks(String picture, LocalDate day) {
+        LocalDate thursday = day.with(DayOfWeek.THURSDAY);
+        return WEEK_MARKER
+                .matcher(picture)
+                .replaceAll(marker -> Matcher.quoteReplacement(
+                        switch (marker.group(1)) {
+                            case null -> marker.group();
+                            case "X" -> part(thursday, "Y" + marker.group(2));
+                            case "x" -> part(thursday, "M" + marker.group(2));
+                            default ->
+                                part(
+                                        thursday.withDayOfMonth(Math.ceilDiv(thursday.getDayOfMonth(), 7)),
+                                        "D" + marker.group(2));
+                        }));
+    }
+
+    private static String part(LocalDate day, String marker) {
+        return Functions.dateTimeFromMillis(Duration.ofDays(day.toEpochDay()).toMillis(), "[" + marker + "]", null);
+    }
+
+    /** A picture of what comes before this picture's largest part. The library would take that from the clock, and a trial would differ. */
+    private static String lackingDate(String picture) {
+        StringBuilder lacking = new StringBuilder();
+        for (String parts : List.of("YX", "Md", "D", "Hh", "m", "s")) {
+            if (parts.chars().anyMatch(part -> picture.contains("[" + (char) part))) {
+                return lacking.toString();
+            }
+            lacking.append('[').append(parts.charAt(0)).append("] ");
+        }
+        return "";
+    }
+
+    /** The library reads .5 as 5 ms. So the digits that fit the place of the fraction go into the picture, and are added here. */
+    private static @Nullable Long read(String text, String picture) throws ParseException {
+        Matcher marker = FRACTION_MARKER.matcher(picture);
+        if (marker.find()) {
+            for (String digits : FRACTION.matcher(text)
+                    .results()
+                    .limit(MAX_CANDIDATES)
+                    .map(MatchResult::group)
+                    .toList()) {
+                if (Functions.dateTimeToMillis(text, marker.replaceFirst(digits)) instanceof Long whole) {
+                    return whole + Long.parseLong((digits + "00").substring(0, 3));
+                }
+            }
+        }
+        return Functions.dateTimeToMillis(text, picture);
+    }
+
+    private static @Nullable Long local(@Nullable Long asUtc) {
+        return asUtc == null
+                ? null
+                : LocalDateTime.ofInstant(Instant.ofEpochMilli(asUtc), ZoneOffset.UTC)
+                        .atZone(CallContext.current().zone)
+                        .toInstant()
+                        .toEpochMilli();
+    }
+}
