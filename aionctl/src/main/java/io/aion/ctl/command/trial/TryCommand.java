@@ -143,7 +143,7 @@ public final class TryCommand extends AionCommand {
         }
         Recording recording = recordingFile == null
                 ? new LogSpan(device.of(api), "", span.from(env()), span.toInLog(env(), device.of(api)))
-                : new RecordingFile(recordingFile).between(span.from(env()), span.to(env()));
+                : new RecordingFile(recordingFile, after.file().timeZone()).between(span.from(env()), span.to(env()));
         Report report = new Report(before, after, scope, new Tolerance(ignored, tolerance.abs()));
         try (Programs programs = wait.programs(env(), after, changed.folder())) {
             TrialOutcome outcome = compare(

@@ -57,7 +57,12 @@ public final class TestRun {
                 now = switch (step) {
                     case Wait wait -> now.plus(wait.length());
                     case Send send -> send(send, now, pipeline);
-                    case Play play -> playback.play(new RecordingFile(play.recording()), pipeline, _ -> {});
+                    case Play play ->
+                        playback.play(
+                                new RecordingFile(
+                                        play.recording(), wiring.file().timeZone()),
+                                pipeline,
+                                _ -> {});
                 };
             }
             pipeline.end(now);

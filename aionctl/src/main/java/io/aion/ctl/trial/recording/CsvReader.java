@@ -3,25 +3,49 @@ package io.aion.ctl.trial.recording;
 import io.aion.ctl.json.Json;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** Makes entries of the lines of a table, as {@link CsvWriter} writes it. One made by hand needs only {@code at} and {@code service}. */
+/**
+ * Makes entries of the lines of a table, as {@link CsvWriter} writes it or a spreadsheet saves it. One made by hand needs only {@code at}
+ * and {@code service}. Lines above the names of the columns are passed over.
+ */
 final class CsvReader {
 
-    /** A quote that is never closed would take in the rest of the file. */
-    private static final int LONGEST_CELL = 16 << 20;
+    private static final Pattern AT = Pattern.compile("(?i)(?:^|([,;\t|]))[\" \u00A0]*at[\" \u00A0]*(?:([,;\t|])|$)");
+    private static final List<String> NEEDED = List.of("at", "service");
 
-    private final List<String> cells = new ArrayList<>();
-    private final StringBuilder cell = new StringBuilder();
-    private boolean quoted;
+    private final Path file;
+    private final Optional<ZoneId> zone;
+    private final Map<String, Instant> latest = new HashMap<>();
+    private CsvRows rows = new CsvRows(',');
+    /** Of each column; empty for one without a name. */
     private List<List<Object>> paths = List.of();
+    /** Whether the table is as AION wrote it. There, {@code 1,5} is a text, and spaces count. */
+    private boolean verbatim;
+
+    private @Nullable Set<Character> decimalMarks;
+
+    /** @param zone of times without an offset */
+    CsvReader(Path file, Optional<ZoneId> zone) {
+        this.file = file;
+        this.zone = zone;
+    }
 
     /**
      * Takes the next line, with its line end.
@@ -30,80 +54,105 @@ final class CsvReader {
      * @throws IllegalArgumentException with what is wrong
      */
     Optional<Json> take(String line) {
-        if (!split(line)) {
-            return Optional.empty();
-        }
-        List<String> row = List.copyOf(cells);
-        cells.clear();
-        if (row.stream().allMatch(String::isEmpty)) {
-            return Optional.empty();
-        }
         if (paths.isEmpty()) {
-            readHeader(row.stream().map(CsvValues::text).toList());
+            seekHeader(line);
             return Optional.empty();
         }
-        return Optional.of(entry(row));
+        List<String> row = cells(rows.take(line));
+        return row.stream().allMatch(String::isEmpty) ? Optional.empty() : Optional.of(entry(row));
     }
 
-    /** Whether a quote is open. */
-    boolean isWithinCell() {
-        return quoted;
+    /** What is wrong if the file ends here. */
+    Optional<String> unfinished() {
+        if (rows.isWithinCell()) {
+            return Optional.of("a quote is not closed");
+        }
+        return paths.isEmpty() ? Optional.of("no row names the columns at and service") : Optional.empty();
     }
 
-    /** Whether the row has ended. */
-    private boolean split(String line) {
-        for (int i = 0; i < line.length(); i++) {
-            char next = line.charAt(i);
-            if (quoted && line.startsWith("\"\"", i)) {
-                cell.append(line.charAt(i++));
-            } else if (next == '"' && (quoted || cell.isEmpty())) {
-                quoted = !quoted;
-            } else if (!quoted && next == ',') {
-                endCell();
-            } else if (quoted || (next != '\r' && next != '\n')) {
-                cell.append(next);
+    private void seekHeader(String line) {
+        if (!rows.isWithinCell()) {
+            Matcher at = AT.matcher(line);
+            if (!at.find() || (at.group(1) == null && at.group(2) == null)) {
+                return;
+            }
+            rows = new CsvRows(at.group(at.group(1) == null ? 2 : 1).charAt(0));
+        }
+        List<String> written = rows.take(line);
+        verbatim = rows.delimiter == ',' && written.containsAll(CsvColumns.FIRST);
+        List<String> names = new ArrayList<>(cells(written));
+        NEEDED.stream()
+                .filter(needed -> !names.contains(needed))
+                .forEach(needed -> names.replaceAll(name -> name.equalsIgnoreCase(needed) ? needed : name));
+        if (names.containsAll(NEEDED)) {
+            paths = names.stream()
+                    .map(name -> name.isEmpty() ? List.of() : CsvColumns.path(CsvValues.text(name)))
+                    .toList();
+            Set<List<Object>> seen = new HashSet<>();
+            if (!paths.stream().allMatch(path -> path.isEmpty() || seen.add(path))) {
+                throw new IllegalArgumentException("two columns have the same name");
             }
         }
-        if (!quoted) {
-            endCell();
-        } else if (cell.length() > LONGEST_CELL) {
-            throw new IllegalArgumentException("a quote is not closed");
-        }
-        return !quoted;
     }
 
-    private void endCell() {
-        cells.add(cell.toString());
-        cell.setLength(0);
-    }
-
-    private void readHeader(List<String> columns) {
-        if (!columns.containsAll(List.of("at", "service"))) {
-            throw new IllegalArgumentException("the first row must name the columns at and service, between commas");
-        }
-        paths = columns.stream().map(CsvColumns::path).toList();
-        if (new HashSet<>(paths).size() < paths.size()) {
-            throw new IllegalArgumentException("two columns have the same name");
-        }
+    private List<String> cells(List<String> row) {
+        return verbatim ? row : row.stream().map(SpreadsheetCells::trimmed).toList();
     }
 
     private Json entry(List<String> row) {
-        if (row.size() > paths.size()) {
+        if (row.stream().skip(paths.size()).anyMatch(cell -> !cell.isEmpty())) {
             throw new IllegalArgumentException("this row has " + row.size() + " cells, the first has " + paths.size());
         }
         Map<List<Object>, Json> values = new LinkedHashMap<>();
-        for (int i = 0; i < row.size(); i++) {
+        for (int i = 0; i < Math.min(row.size(), paths.size()); i++) {
             List<Object> path = paths.get(i);
-            CsvValues.read(row.get(i)).ifPresent(value -> values.put(path, value));
+            String cell = row.get(i);
+            if (!path.isEmpty()) {
+                CsvValues.read(verbatim ? cell : SpreadsheetCells.plain(cell, () -> decimalMark(cell)))
+                        .ifPresent(value -> values.put(path, value));
+            }
         }
         values.putIfAbsent(List.of("key"), Json.of(Kanban.DEFAULT_KEY));
         Json entry = CsvColumns.entry(values);
         if (entry.at("service").text().isEmpty()) {
             throw new IllegalArgumentException("service is empty");
         }
+        Instant at = SpreadsheetCells.time(entry.at("at").text(), zone);
+        if (latest.put(entry.at("service").text(), at) instanceof Instant before && at.isBefore(before)) {
+            throw new IllegalArgumentException(
+                    "this row is older than one above it; sort the rows by at, oldest first");
+        }
+        entry = entry.with("at", Json.of(at.toString()));
         if (entry.at("id").isNull()) {
-            entry = entry.with("id", Json.of(KanbanId.first(Clock.fixed(Entries.at(entry), ZoneOffset.UTC))));
+            entry = entry.with("id", Json.of(KanbanId.first(Clock.fixed(at, ZoneOffset.UTC))));
         }
         return entry.at("flow").isNull() ? entry.with("flow", entry.at("id")) : entry;
+    }
+
+    /** For a cell such as 1.234. The numbers that decide it may stand further down. */
+    private Optional<Character> decimalMark(String cell) {
+        if (decimalMarks == null) {
+            decimalMarks = marksInFile();
+        }
+        if (decimalMarks.size() == 1) {
+            return decimalMarks.stream().findFirst();
+        }
+        return rows.delimiter == ',' && cell.contains(".") ? Optional.of('.') : Optional.empty();
+    }
+
+    private Set<Character> marksInFile() {
+        Set<Character> found = new HashSet<>();
+        CsvRows all = new CsvRows(rows.delimiter);
+        try (TextLines lines = new TextLines(file)) {
+            for (String line = lines.next(); line != null; line = lines.next()) {
+                cells(all.take(line)).stream()
+                        .map(SpreadsheetCells::marks)
+                        .filter(marks -> marks.size() == 1)
+                        .forEach(found::addAll);
+            }
+        } catch (IOException e) {
+            throw new IllegalArgumentException("the rest of the file can't be read as UTF-8", e);
+        }
+        return found;
     }
 }

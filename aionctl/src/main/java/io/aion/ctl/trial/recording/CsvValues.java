@@ -24,7 +24,10 @@ final class CsvValues {
 
     static String write(Json value) {
         if (value instanceof Json.Text(String text)) {
-            return NOT_PLAIN.matcher(text).matches() ? "'" + text : text;
+            return NOT_PLAIN.matcher(text).matches()
+                            || !SpreadsheetCells.marks(text).isEmpty()
+                    ? "'" + text
+                    : text;
         }
         return JsonWriter.line(value);
     }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Locale;
@@ -25,16 +26,23 @@ public final class RecordingFile implements Recording {
     private static final String NO_TIME = "at must be a time with its zone, such as 2026-01-31T10:20:30Z";
 
     private final Path file;
+    private final Optional<ZoneId> zone;
     private final Instant from;
     private final Instant to;
     private volatile double progress;
 
     /** All of that file. */
     public RecordingFile(Path file) {
-        this(file, Instant.MIN, Instant.MAX);
+        this(file, Optional.empty());
     }
 
-    private RecordingFile(Path file, Instant from, Instant to) {
+    /** @param zone of a table's times that have no offset */
+    public RecordingFile(Path file, Optional<ZoneId> zone) {
+        this(file, zone, Instant.MIN, Instant.MAX);
+    }
+
+    private RecordingFile(Path file, Optional<ZoneId> zone, Instant from, Instant to) {
+        this.zone = zone;
         this.file = file;
         this.from = from;
         this.to = to;
@@ -49,7 +57,7 @@ public final class RecordingFile implements Recording {
     @Override
     public Instant read(Consumer<Json> entry) {
         Instant last = Instant.EPOCH;
-        CsvReader table = new CsvReader();
+        CsvReader table = new CsvReader(file, zone);
         boolean csv = isCsv(file);
         long number = 0;
         try (TextLines lines = new TextLines(file)) {
@@ -78,8 +86,8 @@ public final class RecordingFile implements Recording {
             String reason = e instanceof NoSuchFileException ? "there is no such file" : e.toString();
             throw new Failure(ExitCode.USAGE, "'" + file + "' can't be read: " + reason);
         }
-        if (table.isWithinCell()) {
-            throw wrong(number, "a quote is not closed");
+        if (csv && table.unfinished().orElse(null) instanceof String why) {
+            throw wrong(number, why);
         }
         return last;
     }
@@ -96,7 +104,7 @@ public final class RecordingFile implements Recording {
 
     @Override
     public Recording between(Instant start, Instant end) {
-        return new RecordingFile(file, start.isAfter(from) ? start : from, end.isBefore(to) ? end : to);
+        return new RecordingFile(file, zone, start.isAfter(from) ? start : from, end.isBefore(to) ? end : to);
     }
 
     @Override

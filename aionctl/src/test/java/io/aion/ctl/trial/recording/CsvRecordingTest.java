@@ -15,9 +15,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,7 @@ class CsvRecordingTest {
             "[]",
             "{a",
             "a,b",
+            "1,5",
             "a;b",
             "\"",
             "\"a\"",
@@ -106,11 +109,42 @@ class CsvRecordingTest {
     }
 
     @Test
+    void aTableMayBeAsASpreadsheetSavesIt() throws IOException {
+        String table = """
+        Presse 9;;;;;
+
+        At; Service; raw; bar; on;
+        01.03.2026 09:00; press ;21.000;1,234;WAHR;
+        ;;;;;
+        2026/3/1 9:00:01,5;press;7;-0,5;FALSE;
+        """;
+        for (String delimiter : List.of(";", "\t")) {
+            Path file = Files.writeString(folder.resolve("a.csv"), table.replace(";", delimiter));
+            List<Finished> kanban = new ArrayList<>();
+            new RecordingFile(file, Optional.of(ZoneId.of("Europe/Berlin")))
+                    .read(entry -> kanban.add(Entries.finished(entry)));
+
+            assertThat(kanban)
+                    .extracting(one -> one.sender().service() + " " + one.time())
+                    .containsExactly("press 2026-03-01T08:00:00Z", "press 2026-03-01T08:00:01.500Z");
+            assertThat(kanban)
+                    .extracting(one -> one.kanban().metadata())
+                    .containsExactly(
+                            Map.of("raw", 21_000L, "bar", 1.234, "on", true),
+                            Map.of("raw", 7L, "bar", -0.5, "on", false));
+        }
+    }
+
+    @Test
     void aWrongTableIsRefusedWithItsLine() {
         String row = "\n2026-03-01T00:00:00Z,press,";
         Map.of(
-                        "at;service\n",
-                        ":1: .*between commas",
+                        "time;service\n",
+                        ":1: .*no row names the columns",
+                        "at;service;a\n2026-03-01T00:00:00Z;press;1.234",
+                        ":2: .*1.234 may have a decimal mark",
+                        "at,service,a" + row + "1\n2026-02-01T00:00:00Z,press",
+                        ":3: .*oldest first",
                         "at,service,a,a\n",
                         ":1: .*same name",
                         "at,service\n01.03.2026 09:00,press",

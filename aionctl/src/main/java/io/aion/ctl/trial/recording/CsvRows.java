@@ -1,0 +1,61 @@
+package io.aion.ctl.trial.recording;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Splits the lines of a table into cells (RFC 4180, with any delimiter). */
+final class CsvRows {
+
+    /** A quote that is never closed would take in the rest of the file. */
+    private static final int LONGEST_CELL = 16 << 20;
+
+    final char delimiter;
+    private final List<String> cells = new ArrayList<>();
+    private final StringBuilder cell = new StringBuilder();
+    private boolean quoted;
+
+    CsvRows(char delimiter) {
+        this.delimiter = delimiter;
+    }
+
+    /**
+     * Takes the next line, with its line end.
+     *
+     * @return the row that it completes; no cells while a quote is open
+     * @throws IllegalArgumentException if a quote stays open for too long
+     */
+    List<String> take(String line) {
+        for (int i = 0; i < line.length(); i++) {
+            char next = line.charAt(i);
+            if (quoted && line.startsWith("\"\"", i)) {
+                cell.append(line.charAt(i++));
+            } else if (next == '"' && (quoted || cell.chars().allMatch(before -> before == ' '))) {
+                quoted = !quoted;
+            } else if (!quoted && next == delimiter) {
+                endCell();
+            } else if (quoted || (next != '\r' && next != '\n')) {
+                cell.append(next);
+            }
+        }
+        if (quoted) {
+            if (cell.length() > LONGEST_CELL) {
+                throw new IllegalArgumentException("a quote is not closed");
+            }
+            return List.of();
+        }
+        endCell();
+        List<String> row = List.copyOf(cells);
+        cells.clear();
+        return row;
+    }
+
+    /** Whether a quote is open. */
+    boolean isWithinCell() {
+        return quoted;
+    }
+
+    private void endCell() {
+        cells.add(cell.toString());
+        cell.setLength(0);
+    }
+}
