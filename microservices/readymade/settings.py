@@ -13,9 +13,13 @@ Typed = TypeVar("Typed")
 def load(program: str, kind: type[Typed]) -> Typed:
     """Reads them for the program in this file, beside which its settings.json lies. Ends the process if they are wrong.
 
+    It also ends a program that reaches the world if this is a trial, so call it first.
+
     `kind` is a TypedDict with the keys of settings.json. A key that is neither required nor has a default is `NotRequired` there.
     """
     schema = json.loads(Path(program).with_name("settings.json").read_text("utf-8"))
+    if os.environ.get("AION_TRIAL") and "reaches-world" in schema.get("traits", ["reaches-world"]):
+        raise SystemExit("this ready-made reaches the world outside AION, so it does not run in a trial (AION_TRIAL is set)")
     if differing := kind.__annotations__.keys() ^ schema["properties"].keys():
         raise SystemExit(f"only one of settings.json and the class {kind.__name__} has {', '.join(sorted(differing))}; add it to the other")
     if VARIABLE not in os.environ:
