@@ -1,15 +1,19 @@
 """From a kanban to a mail. No field of a kanban can add a header or a recipient."""
 
+import functools
+import html
 import mimetypes
 import re
+from datetime import UTC, tzinfo
 from email import policy, utils
 from email.header import Header
 from email.message import EmailMessage
 from pathlib import Path
 
 import aion
+from mail_table import MailTable
 from options import Options
-from readymade import template
+from readymade import local_time, template
 
 ADDRESS = re.compile(r"(?!.*=\?)[A-Za-z0-9.#$&'*+/=?^_`{|}~-]{1,64}@[A-Za-z0-9.-]{1,189}")
 BREAKS = re.compile(r"[\x00-\x1f\x7f-\x9f\u2028\u2029]")  # line ends and other controls
@@ -31,16 +35,23 @@ def recipients(settings: Options, work: aion.Work) -> list[str]:
     return list(addresses)
 
 
-def compose(settings: Options, work: aion.Work, to: list[str]) -> bytes:
+def compose(settings: Options, work: aion.Work, to: list[str], zone: tzinfo | None) -> bytes:
     """The mail. A repeated one has the same Message-ID, by which many mailboxes show it once."""
-    mail = EmailMessage(POLICY)
+    mail, shown = EmailMessage(POLICY), functools.partial(local_time.for_people, zone=zone)
     mail.set_raw("From", settings["from"])
     mail.set_raw("To", ",\r\n ".join(to))
-    mail.set_raw("Subject", subject(template.fill(settings["subject"], work)))
-    mail.set_raw("Date", utils.format_datetime(template.flow_start(work)))
+    mail.set_raw("Subject", subject(template.fill(settings["subject"], work, shown)))
+    mail.set_raw("Date", utils.format_datetime(template.flow_start(work).astimezone(zone or UTC)))
     mail.set_raw("Message-ID", f"<{template.header_id(work)}.{work.here.instance}@{settings['from'].rpartition('@')[2]}>")
     mail.set_raw("Auto-Submitted", "auto-generated")  # RFC 3834: no out-of-office replies
-    mail.set_content(template.fill(settings["text"], work))
+    text = template.fill(settings.get("text", "" if "table" in settings else "{$metadata}"), work, shown)
+    if field := settings.get("table", "").strip("{}"):
+        table = MailTable(field.rstrip("?"), template.value(f"{{{field}}}", work), shown)
+        mail.set_content(f"{text}\n\n{table.as_text()}".lstrip("\n"))
+        mail.add_alternative(f"<p>{'<br>'.join(html.escape(text).splitlines())}</p>\n{table.as_html()}", subtype="html")
+        mail.add_attachment(table.as_csv(), maintype="text", subtype="csv", filename=f"{work.here.service}.csv", params={"charset": "utf-8"})
+    else:
+        mail.set_content(text)
     for file, content in attachments(work) if settings["attach"] else []:
         kind, packed = mimetypes.guess_type(file.name)
         # Python would take the bytes of these for mails of their own.

@@ -24,7 +24,8 @@ Options = TypedDict(
         "from": str,
         "to": list[str],
         "subject": str,
-        "text": str,
+        "text": NotRequired[str],
+        "table": NotRequired[str],
         "attach": bool,
     },
 )

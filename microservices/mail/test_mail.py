@@ -189,3 +189,19 @@ def test_an_upload_may_take_longer_than_any_time_limit(monkeypatch):
         with contextlib.closing(connections.connect(*listener.getsockname(), None)) as server:
             server.sock.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, 65_536)
             assert server.data(mail) == (250, b"taken")
+
+
+def test_a_table_keeps_its_texts_and_times_are_the_plants(device, monkeypatch):
+    monkeypatch.setenv("AION_TIME_ZONE", "Asia/Tokyo")
+    rows = [{"品名": "<b>007", "n": -1.5, "at": "2026-03-04T00:30:00.000Z"}, {"品名": "=1+1", "seconds": {"run": 7}}]
+    with smtp() as (mails, settings, _):
+        device.start("mail", settings | {"table": "row.list", "subject": "From {row.list[0].at?}"})
+        without = device.put({})
+        device.handled([device.put({"row": {"list": one}}) for one in (rows, [])][-1])
+    full, empty = (one.mail for one in mails)
+    assert full["Subject"] == "From 2026-03-04 09:30:00 JST" and full["Date"].endswith("+0900")
+    assert full.get_body("plain").get_content().splitlines()[:2] == [f"品名    n     {'at':25}seconds.run", "<b>007  -1.5  2026-03-04 09:30:00 JST"]
+    assert ">&lt;b&gt;007</td>" in full.get_body("html").get_content()
+    attached = next(full.iter_attachments()).get_content().replace('"', "").splitlines()
+    assert attached == ["\ufeff品名,n,at,seconds.run", "<b>007,-1.5,2026-03-04 09:30:00 JST,", "'=1+1,,,7"]
+    assert "no rows" in empty.get_body("plain").get_content() and device.dead()[0] == without

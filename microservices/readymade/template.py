@@ -12,6 +12,7 @@ import aion
 from readymade import incoming
 
 PLACEHOLDER = re.compile(r'\{([^{}"\n?]+)(\??)\}')
+_INDEXED = re.compile(r"(.+?)((?:\[\d+\])+)")
 _UUID_7 = re.compile(r"([0-9a-f]{8})-([0-9a-f]{4})-7[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}")
 _SURROGATE = re.compile(r"[\ud800-\udfff]")
 _YEAR_9999 = 253_402_300_799  # seconds since the epoch, the last that a datetime holds
@@ -87,7 +88,12 @@ def _look_up(placeholder: re.Match[str], work: aion.Work) -> Any:
     if name in _FACTS:
         return _FACTS[name](work)
     field: Any = work.kanban.metadata
-    for step in [name] if name in field else name.split("."):
+    steps = [name] if name in field else name.split(".")
+    while steps:
+        step = steps.pop(0)
+        # `rows[0]`, as in an expression, unless a field has that very name.
+        if isinstance(field, Mapping) and step not in field and (indexed := _INDEXED.fullmatch(step)):
+            step, steps = indexed[1], re.findall(r"\d+", indexed[2]) + steps
         if isinstance(field, Mapping) and step in field:
             field = field[step]
         elif isinstance(field, list) and step.isdecimal() and int(step) < len(field):

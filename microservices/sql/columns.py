@@ -75,6 +75,8 @@ def fitted(value: object, column: Column) -> object:
     if kind in (Kind.TEXT, Kind.OTHER, Kind.UNTYPED, Kind.BOOLEAN) and isinstance(value, int | float):
         return template.as_text(value) if kind is Kind.TEXT else value
     text = template.as_text(value)
+    if kind in (Kind.SINGLE, Kind.DOUBLE, Kind.INTEGER_OR_DOUBLE) and text in ("Infinity", "-Infinity"):
+        return float(text)
     if kind in (Kind.DECIMAL, Kind.SINGLE, Kind.DOUBLE, Kind.INTEGER_OR_DOUBLE) and _NUMBER.fullmatch(text.strip()):
         # The zeros of 007 are a part of its value.
         number = None if re.fullmatch(r"0\d+", text.strip()) else _number(Decimal(text), isinstance(value, float), column)

@@ -120,6 +120,12 @@ class Database(ABC):
         """False if the key has no unique index, and the database would not say so by itself."""
         return True
 
+    def create_provisional(self, table: str, columns: Sequence[str]) -> None:
+        """Gives queries an empty table until the first row tells the types. Does nothing where a column needs a type."""
+
+    def drop_provisional(self, table: str) -> None:
+        """Makes room for the real table."""
+
     @abstractmethod
     def parameter(self, number: int) -> str:
         """What stands for a value in a statement. They count from 1."""

@@ -33,6 +33,7 @@ class Definition:
 
     def _read(self) -> Layout | None:
         with self._database.transaction():
+            self._database.drop_provisional(self._name)
             layout = self._database.layout(self._name.split("."))
             if layout is None:
                 return None

@@ -6,20 +6,21 @@ from database import Database
 from query import Query
 from readymade.service import Service
 from readymade.settings import load
+from retention import Retention
 from settings import SqlSettings
 from table import Table
 
 BATCH = 250  # rows; a transaction takes five round trips on PostgreSQL, so 50 ms allow 1,000 rows a second
 
 
-def database_of(settings: SqlSettings, data_path: Path) -> Database:
+def database_of(settings: SqlSettings, data_path: Path, create: bool = True) -> Database:
     """The database that `url` names. A relative file of SQLite is below `data_path`."""
     scheme, _, rest = settings["url"].partition(":")
     if scheme == "sqlite":
         from sqlite_file import Sqlite
 
         data_path.mkdir(parents=True, exist_ok=True)  # with the umask, unlike the folders that Sqlite makes
-        return Sqlite(data_path / rest.removeprefix("//"), create="table" in settings)
+        return Sqlite(data_path / rest.removeprefix("//"), create=create and "table" in settings)
     if scheme.startswith("postgres"):
         from postgresql import Postgresql
 
@@ -36,8 +37,12 @@ def main() -> None:
     database = database_of(settings, service.here.data_path)
     if "query" in settings:
         service.run(deliver=Query(database, settings["query"]).run)
-    else:
-        service.run_batches(Table(database, settings).write, size=BATCH)
+        return
+    table, retention = Table(database, settings), None
+    table.announce()
+    if "keep" in settings:
+        retention = Retention(database_of(settings, service.here.data_path, create=False), settings["table"], settings["keep"], service.stopping).run
+    service.run_batches(table.write, retention, size=BATCH)
 
 
 if __name__ == "__main__":

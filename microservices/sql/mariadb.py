@@ -1,5 +1,6 @@
 """MariaDB and MySQL."""
 
+import math
 from collections.abc import Sequence
 from typing import Any, ClassVar
 
@@ -75,6 +76,8 @@ class Mariadb(Server):
         """Without autocommit, the first statement begins a transaction."""
 
     def _run(self, statement: str, values: Sequence[object]) -> Result:
+        if math.inf in values or -math.inf in values:
+            raise DatabaseError(Fault.VALUES, "MariaDB and MySQL have no number for Infinity")
         cursor = self._connection.cursor(pymysql.cursors.SSCursor)  # the usual one reads a whole result into memory
         cursor.execute(statement, tuple(values))
         result = Result([column[0] for column in cursor.description or ()], cursor.fetchmany(MAX_ROWS + 1))

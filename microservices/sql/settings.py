@@ -8,6 +8,7 @@ class SqlSettings(TypedDict):
     table: NotRequired[str]
     columns: NotRequired[dict[str, str]]
     key: NotRequired[list[str]]
+    keep: NotRequired[str]
     query: NotRequired[str]
     username: str
     password: NotRequired[str]

@@ -3,6 +3,7 @@
 import contextlib
 import fcntl
 import os
+import re
 import sqlite3
 import time
 from collections.abc import Iterator, Sequence
@@ -16,6 +17,7 @@ from database import MAX_ROWS, STATEMENT_LIMIT, Database, DatabaseError, Fault, 
 AFFINITIES = {"INT": Kind.INTEGER_OR_DOUBLE, "CHAR": Kind.TEXT, "CLOB": Kind.TEXT, "TEXT": Kind.TEXT, "BLOB": Kind.OTHER}
 AFFINITIES |= dict.fromkeys(("REAL", "FLOA", "DOUB"), Kind.DOUBLE)
 STEPS = 100_000  # of a statement between two looks at the clock
+PROVISIONAL = "CONSTRAINT aion_provisional CHECK (1)"  # marks a table that was made before its first row
 
 
 class Sqlite(Database):
@@ -34,6 +36,7 @@ class Sqlite(Database):
         self._file = file
         self._create = create
         self._log = file
+        self._write_lock: sqlite3.Connection | None = None
         self._file_id: tuple[int, int] | None = None
         self._log_id: tuple[int, int] | None = None
 
@@ -49,14 +52,23 @@ class Sqlite(Database):
             with contextlib.suppress(OSError), _locked(self._log.parent):
                 if _id(self._log) == self._log_id:
                     _remove_log(self._log)
+        if self._write_lock:
+            self._write_lock.close()
+            self._write_lock = None
         super().close()
 
     @contextlib.contextmanager
     def transaction(self) -> Iterator[None]:
+        changes = self._connection.total_changes
         with super().transaction():
             yield
         # So the file alone has all rows, also if somebody moves it without its log. A reader's open transaction puts that off.
-        self._checkpoint("PASSIVE")
+        if self._write_lock and self._connection.total_changes != changes:
+            # Up to SQLite 3.51.2, a checkpoint during another program's commit can corrupt the file (the "WAL-reset bug").
+            # A passive one keeps no writer out, so a second connection does.
+            with contextlib.suppress(sqlite3.Error), self._write_lock:
+                self._write_lock.execute("BEGIN IMMEDIATE")
+                self._checkpoint("PASSIVE")
         if _id(self._file) != self._file_id:
             raise DatabaseError(Fault.OTHER, "the file was moved or removed just now")
 
@@ -66,6 +78,19 @@ class Sqlite(Database):
     def layout(self, path: Sequence[str]) -> Layout | None:
         found = self.run("SELECT name, upper(type) FROM pragma_table_info(?, ?)", (path[-1], path[0] if len(path) > 1 else "main")).rows
         return Layout(tuple(path), [Column(name, _kind(declared), declared) for name, declared in found]) if found else None
+
+    def create_provisional(self, table: str, columns: Sequence[str]) -> None:
+        self.connect()
+        with self.transaction():
+            self.drop_provisional(table)
+            self.run(f"CREATE TABLE IF NOT EXISTS {self.identifier(*table.split('.'))} ({', '.join(map(self.identifier, columns))}, {PROVISIONAL})")
+
+    def drop_provisional(self, table: str) -> None:
+        name = table.rpartition(".")[2]
+        parts = self.run("SELECT sql FROM sqlite_master WHERE tbl_name = ? COLLATE NOCASE", [name]).rows
+        # With somebody's index, trigger or row, it is theirs.
+        if len(parts) == 1 and PROVISIONAL in parts[0][0] and not self.run(f"SELECT 1 FROM {self.identifier(name)} LIMIT 1").rows:
+            self.run(f"DROP TABLE {self.identifier(name)}")
 
     def _checkpoint(self, mode: str) -> None:
         """Copies the rows of the write-ahead log into the file."""
@@ -78,17 +103,23 @@ class Sqlite(Database):
         if self._create and not file.exists():
             _create_readable(file, self._log)
         self._file_id = _id(file)
-        connection = sqlite3.connect(f"{file.as_uri()}?mode=rw", uri=True, isolation_level=None, check_same_thread=False)
+        connection = _connect(file)
         if self._create and not file.stat().st_size:
             connection.execute("PRAGMA journal_mode = WAL")  # readers then never hold up a row
         connection.execute("SELECT count(*) FROM sqlite_master").fetchall()  # opens the log
+        connection.execute("PRAGMA foreign_keys = ON")
         self._log_id = _id(self._log)
+        if self._log_id:
+            connection.execute("PRAGMA wal_autocheckpoint = 0")  # `transaction` does it safely
+            self._write_lock = _connect(file)
+            self._write_lock.execute("SELECT count(*) FROM sqlite_master").fetchall()
         return connection
 
     def _begin(self) -> None:
         end = time.monotonic() + STATEMENT_LIMIT
         self._connection.set_progress_handler(lambda: time.monotonic() > end, STEPS)
-        self.run("BEGIN")
+        # One that reads first would not wait for its turn to write.
+        self.run("BEGIN IMMEDIATE" if self._create else "BEGIN")
 
     def _run(self, statement: str, values: Sequence[object]) -> Result:
         if statement == "ROLLBACK" and not self._connection.in_transaction:  # a trigger has done it
@@ -103,9 +134,15 @@ class Sqlite(Database):
         code = getattr(error, "sqlite_errorname", "")
         if code == "SQLITE_CONSTRAINT_NOTNULL":
             return DatabaseError(Fault.NULL, error)
+        if typed := re.match(r'CHECK constraint failed: typeof\("(.*)"\) IN \(.*\'real\'', str(error)):
+            return DatabaseError(Fault.VALUES, f"the column '{typed[1]}' takes only numbers")
         if code.startswith(("SQLITE_CONSTRAINT", "SQLITE_MISMATCH", "SQLITE_TOOBIG")) or isinstance(error, OverflowError):
             return DatabaseError(Fault.VALUES, error)
         return DatabaseError(Fault.NO_KEY if "ON CONFLICT clause does not match" in str(error) else Fault.OTHER, error)
+
+
+def _connect(file: Path) -> sqlite3.Connection:
+    return sqlite3.connect(f"{file.as_uri()}?mode=rw", uri=True, isolation_level=None, check_same_thread=False)
 
 
 def _kind(declared: str) -> Kind:

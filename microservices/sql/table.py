@@ -1,5 +1,6 @@
 """Writes the rows of a batch in one transaction."""
 
+import contextlib
 import itertools
 import time
 from collections.abc import Iterator, Sequence
@@ -11,7 +12,7 @@ from database import Database, DatabaseError, Fault, Layout
 from definition import ID, TIME, Definition, Row
 from readymade import template
 from readymade.batches import Batch
-from readymade.retry import TryLater
+from readymade.retry import FIRST_PAUSE, TryLater
 from settings import SqlSettings
 
 WHOLE_METADATA = {"metadata": "{$metadata}"}
@@ -33,6 +34,15 @@ class Table:
         self._columns: dict[str, Column] = {}
         """Those that it writes, by their names in the settings."""
         self._read_at = 0.0
+
+    def announce(self) -> None:
+        """Lets queries find the table before its first row. A fault that lasts is told with that row."""
+        for _ in range(3):  # several microservices may create one file at the same moment
+            with contextlib.suppress(DatabaseError):
+                self._database.create_provisional(self._name, list(dict.fromkeys([ID, TIME, *self._templates])))
+                break
+            time.sleep(FIRST_PAUSE)
+        self._database.close()
 
     def write(self, batch: Batch) -> None:
         """Returns when the rows are committed."""

@@ -6,6 +6,7 @@ import os
 import secrets
 import shutil
 import sqlite3
+import time
 from concurrent.futures import Future
 from datetime import UTC, datetime
 from decimal import Decimal
@@ -356,3 +357,53 @@ def test_behind_pgbouncer_rows_reach_their_table_and_no_setting_stays(postgresql
             assert not any(reason for _ in range(10) for table in tables.values() for reason in write(table, names))
             assert [database.run(f"SELECT n, count(*) FROM {name} GROUP BY n") for name in names] == [[(100, 10)], [(1, 10)]]
             assert timeouts() == ["0", "0"]
+
+
+def test_rows_go_after_their_age(device, database):
+    device.start("sql", database.settings | {"columns": {"n": "{n}"}, "keep": "10s"})
+    for n, hours in enumerate((-48, 1, -1)):
+        device.handled(device.put({"n": n}, id=ids.first_id(int((time.time() + hours * 3600) * 1e6))))
+    until(lambda: database.run("SELECT n FROM $TABLE") == [(1,)])
+
+
+def test_infinity_is_stored_or_refused_in_plain_words(database, opened):
+    [reason] = write(opened(columns={"n": "{n}"}), {"n": "-Infinity"})
+    if database.kind == "mariadb":
+        assert "no number for Infinity" in reason
+    else:
+        assert database.run("SELECT n FROM $TABLE") == [(float("-inf"),)]
+
+
+def test_a_foreign_key_holds(database, opened):
+    database.run("CREATE TABLE $TABLE (n INTEGER PRIMARY KEY, parent INTEGER, FOREIGN KEY (parent) REFERENCES $TABLE (n))")
+    table = opened(columns={"n": "{n}", "parent": "{parent?}"})
+    assert [bool(write(table, row)[0]) for row in ({"n": 1}, {"n": 2, "parent": 9}, {"n": 3, "parent": 1})] == [False, True, False]
+
+
+@pytest.mark.parametrize("database", ["sqlite"], indirect=True)
+def test_a_query_finds_a_table_before_its_first_row_which_still_decides_the_types(opened):
+    table, query = opened(columns={"n": "{n}"}, key=["n"]), opened(query="select count(n) as n from $TABLE")
+    table.announce()
+    assert hand(query.run).outputs[0].metadata["rows"] == [{"n": 0}]
+    assert write(table, {"n": 1}) == [""] and "the column 'n' takes only numbers" in write(table, {"n": "warm"})[0]
+    table.announce()
+    assert hand(query.run).outputs[0].metadata["rows"] == [{"n": 1}]
+
+
+def test_nobody_can_write_during_a_checkpoint_and_a_reader_makes_none(tmp_path):
+    database, others = main.database_of({"url": "sqlite:a.db", "table": "t"}, tmp_path), []
+
+    def write_beside(statement):
+        if "wal_checkpoint" in statement:
+            with contextlib.closing(sqlite3.connect(tmp_path / "a.db", timeout=0)) as other:
+                try:
+                    others.append(other.execute("BEGIN IMMEDIATE"))
+                except sqlite3.OperationalError as error:
+                    others.append(str(error))
+
+    database.connect()
+    database._connection.set_trace_callback(write_beside)
+    for statement in ("CREATE TABLE t (n)", "INSERT INTO t VALUES (1)", "SELECT * FROM t"):
+        with database.transaction():
+            database.run(statement)
+    assert others == ["database is locked"]

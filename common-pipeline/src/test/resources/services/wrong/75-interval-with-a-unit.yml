@@ -1,17 +1,10 @@
-# error 10:17 'interval: 60s' is not a whole number (it is in milliseconds: write 60000)
-# error 11:17 (it is in milliseconds: write 300000)
-# error 12:17 (it is in milliseconds: write 1500)
-# error 13:17 (it is in milliseconds: write 500)
-# error 14:17 (it is in milliseconds: write 7200000)
-# error 15:17 'interval: often' is not a whole number (it is in milliseconds, and at most a year)
-# error 16:17 'interval: 60s'
-# error 17:14 'scale: 2x' is not a whole number (from 1 to 999)
+# error 7:17 'interval: often' is not a length of time from 0s to 365d (the units are ms, s, m, h and d)
+# error 8:14 'scale: 2x' is not a whole number (from 1 to 999)
+# error 9:31 'every: 5ms' is not a length of time from 10ms to 1d
+# error 10:32 'maxAge: 1.5s' is not a multiple of 1s
 microservices:
-  a: {interval: 60s}
-  b: {interval: 5 min}
-  c: {interval: 1.5 seconds}
-  d: {interval: 500ms}
-  e: {interval: 2h}
-  f: {interval: often}
-  g: {interval: "60s"}
-  h: {scale: 2x}
+  a: {interval: 5 min}
+  b: {interval: often}
+  c: {scale: 2x}
+  d: {readyMade: {s7: {every: 5ms, host: plc, read: {a: MW0}}}}
+  e: {readyMade: {s7: {maxAge: 1.5s, host: plc, write: {a: MW0}}}}

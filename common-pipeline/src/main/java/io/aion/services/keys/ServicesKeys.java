@@ -245,7 +245,7 @@ public final class ServicesKeys {
                             "maxReplicas"),
                     Key.of(
                             "interval",
-                            new Whole(0, YEAR_MS, "it is in milliseconds, and at most a year", true),
+                            new Whole(0, YEAR_MS, "it is in milliseconds, and at most a year", 1),
                             "none",
                             "time between two starts, in milliseconds",
                             "period"),

@@ -28,6 +28,7 @@ public record SettingsSchema(Map<?, ?> keywords) {
     /** A secret or a variable is filled in at the start, so the program checks such a text. */
     private static final String FILLED_LATER = "[^\\u0000]*\\$(?:\\{secret:|\\()[^\\u0000]*";
 
+    private static final Map<String, Integer> UNIT_MILLIS = Map.of("ms", 1, "s", 1_000);
     private static final int MAX_ENTRIES = 500;
     private static final SettingsSchema EMPTY = new SettingsSchema(Map.of());
 
@@ -88,7 +89,12 @@ public record SettingsSchema(Map<?, ?> keywords) {
         return switch (text("type", "")) {
             case "string" -> textShape();
             case "boolean" -> new Bool();
-            case "integer" -> new Whole(number("minimum", 0), number("maximum", Integer.MAX_VALUE), "");
+            case "integer" ->
+                new Whole(
+                        number("minimum", 0),
+                        number("maximum", Integer.MAX_VALUE),
+                        "",
+                        UNIT_MILLIS.getOrDefault(text("unit", ""), 0));
             case "array" -> new ListOf(at("items").shape(title), number("maxItems", MAX_ENTRIES), example());
             case "object" -> keywords.containsKey("properties") ? group(title) : map(title, null);
             default -> throw new IllegalStateException("the schema of " + title + " has a type that AION can't read");

@@ -135,7 +135,12 @@ public final class ServicesSchema {
                 json.writeEndArray();
             }
             case Whole whole -> {
-                types(required ? List.of("integer") : List.of("integer", "null"));
+                if (whole.unitMillis() > 0) {
+                    types(required ? List.of("integer", "string") : List.of("integer", "string", "null"));
+                    json.writeStringProperty("pattern", "^" + Scalars.DURATION.pattern() + "$");
+                } else {
+                    types(required ? List.of("integer") : List.of("integer", "null"));
+                }
                 json.writeNumberProperty("minimum", whole.min());
                 json.writeNumberProperty("maximum", whole.max());
             }

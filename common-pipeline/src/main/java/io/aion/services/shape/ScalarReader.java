@@ -4,6 +4,7 @@ import io.aion.services.At;
 import io.aion.services.Faults;
 import io.aion.services.Secrets;
 import io.aion.services.Spelling;
+import io.aion.services.TimeSpans;
 import io.aion.services.shape.Item.Leaf;
 import io.aion.services.shape.Shape.Choice;
 import io.aion.services.shape.Shape.Text;
@@ -11,6 +12,7 @@ import io.aion.services.shape.Shape.Whole;
 import io.aion.services.yaml.NodeFacts;
 import io.aion.services.yaml.Scalars;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -47,8 +49,10 @@ public final class ScalarReader {
         At at = NodeFacts.at(node);
         OptionalLong value = Scalars.whole(node.getValue());
         if (value.isEmpty() && !Scalars.number(node.getValue())) {
-            String range = "from " + whole.min() + " to " + whole.max();
-            String hint = whole.milliseconds() ? milliseconds(node.getValue()).orElse(whole.why()) : range;
+            if (whole.unitMillis() > 0) {
+                return lengthOfTime(node, whole, label);
+            }
+            String hint = "from " + whole.min() + " to " + whole.max();
             faults.error(at, wrong(label, node, "is not a whole number"), ShapeReader.hint(node.getValue(), hint));
             return Optional.empty();
         }
@@ -66,9 +70,27 @@ public final class ScalarReader {
         return Optional.of(new Leaf(value.getAsLong(), at));
     }
 
-    private static Optional<String> milliseconds(String duration) {
-        OptionalLong value = Scalars.milliseconds(duration);
-        return value.isPresent() ? Optional.of("it is in milliseconds: write " + value.getAsLong()) : Optional.empty();
+    private Optional<Item> lengthOfTime(ScalarNode node, Whole whole, String label) {
+        At at = NodeFacts.at(node);
+        long unit = whole.unitMillis();
+        long millis = Scalars.milliseconds(node.getValue()).orElse(-1);
+        if (millis < whole.min() * unit || millis > whole.max() * unit) {
+            String range = "from " + withUnit(whole.min() * unit) + " to " + withUnit(whole.max() * unit);
+            faults.error(
+                    at,
+                    wrong(label, node, "is not a length of time " + range),
+                    ShapeReader.hint(node.getValue(), "the units are ms, s, m, h and d"));
+            return Optional.empty();
+        }
+        if (millis % unit != 0) {
+            faults.error(at, wrong(label, node, "is not a multiple of " + withUnit(unit)), "round it");
+            return Optional.empty();
+        }
+        return Optional.of(new Leaf(millis / unit, at));
+    }
+
+    private static String withUnit(long millis) {
+        return millis % 1_000 == 0 ? TimeSpans.write(Duration.ofMillis(millis)) : millis + "ms";
     }
 
     Optional<Item> text(ScalarNode node, Text text, String label) {

@@ -18,10 +18,14 @@ public sealed interface Shape {
         }
     }
 
-    /** A whole number. */
-    record Whole(long min, long max, String why, boolean milliseconds) implements Shape {
+    /**
+     * A whole number.
+     *
+     * @param unitMillis for a length of time, which may be written with a unit: the milliseconds that 1 stands for. Else 0
+     */
+    record Whole(long min, long max, String why, long unitMillis) implements Shape {
         public Whole(long min, long max, String why) {
-            this(min, max, why, false);
+            this(min, max, why, 0);
         }
 
         @Override

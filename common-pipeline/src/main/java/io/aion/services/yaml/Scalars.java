@@ -12,7 +12,8 @@ public final class Scalars {
 
     private static final Pattern FLOAT = Pattern.compile("[-+]?[0-9]+(\\.[0-9]*)?([eE][-+]?[0-9]{1,2})?");
 
-    private static final Pattern DURATION = Pattern.compile(
+    /** What {@link #milliseconds} reads, in lower case. */
+    public static final Pattern DURATION = Pattern.compile(
             "([0-9]{1,9}(?:\\.[0-9]{1,9})?) ?(ms|s|m|h|d)(?:(?<=s)ec(?:onds?|s)?|(?<=m)in(?:utes?|s)?|(?<=h)ours?|(?<=d)ays?)?");
 
     private Scalars() {}

@@ -57,6 +57,15 @@ class ReadyMadeTest {
     }
 
     @Test
+    void aLengthOfTimeTakesAUnitAndTheProgramGetsTheNumber() throws IOException {
+        String file = file("s7: {host: plc, every: 1.5s, maxAge: 2m, read: {a: MW0}, write: {a: MW0}}");
+        assertThat(service(file).readyMade().orElseThrow().json(Map.of()))
+                .contains("\"every\":1500,", "\"maxAge\":120,");
+        assertThat(SCHEMAS.getSchema(ServicesSchema.json()).validate(file, InputFormat.YAML))
+                .isEmpty();
+    }
+
+    @Test
     void readNamesATagListWhoseValuesAScreenMayShow() throws IOException {
         String file =
                 file("modbus: {host: plc, read: Meter.CSV}") + "pages: {hall: {port: 8100, show: [{value: a.power}]}}";

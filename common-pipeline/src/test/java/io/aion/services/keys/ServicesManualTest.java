@@ -116,7 +116,7 @@ class ServicesManualTest {
     private static String what(Shape shape) {
         return switch (shape) {
             case Bool bool -> "yes or no";
-            case Whole whole -> whole.min() + " to " + whole.max();
+            case Whole whole -> whole.min() + " to " + whole.max() + (whole.unitMillis() > 0 ? ", or with a unit" : "");
             // The page says once what a name is made of.
             case Text text -> text.rule().what().replaceFirst(" made of .*", "");
             case Choice choice -> "`" + String.join("`, `", choice.words()) + "`";

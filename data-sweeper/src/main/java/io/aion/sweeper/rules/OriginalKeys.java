@@ -83,7 +83,7 @@ final class OriginalKeys {
     private OriginalKeys() {}
 
     private static Whole milliseconds(long least) {
-        return new Whole(least, LONGEST, "it is in milliseconds", true);
+        return new Whole(least, LONGEST, "it is in milliseconds", 1);
     }
 
     private static Key endings(String name) {

@@ -90,7 +90,7 @@ class OriginalKeysTest {
         RulesFile.Parsed parsed = parse("""
             sweepTargets:
               - name: a
-                interval: 5s
+                interval: soon
               - {name: b, fileExtention: ['*.jpg'], interval: 1}
               - {name: c, fileExtention: [jpg]}
               - {name: d, interval: 1}
@@ -103,7 +103,7 @@ class OriginalKeysTest {
         assertThat(parsed.rules()).isEmpty();
         assertThat(parsed.faults()).extracting(fault -> fault.line()).containsExactly(3, 4, 5, 6, 7, 9, 10, 11);
         assertThat(parsed.faults().toString())
-                .contains("write 5000", "${secret:")
+                .contains("the units", "${secret:")
                 .doesNotContain("secret1");
     }
 

@@ -1,0 +1,65 @@
+"""A list of a kanban as a table in plain text, in HTML and in CSV. No I/O."""
+
+import csv
+import html
+import io
+import unicodedata
+from collections.abc import Callable, Iterator
+
+import aion
+from readymade import template
+
+MAX_SHOWN = 200  # rows in the mail itself; Gmail cuts off a long one
+MAX_CELLS = 500_000  # rows that all have other fields would give billions
+MAX_PADDED = 40  # characters; one long text must not widen all rows
+FORMULA_SIGNS = ("=", "+", "-", "@", "＝", "＋", "－", "＠")
+CELL_STYLE = "border:1px solid #999;padding:2px 8px;text-align:"
+
+
+class MailTable:
+    """A column for each field of any row, in the order in which they first appear."""
+
+    def __init__(self, name: str, entries: object, shown: Callable[[str], str]) -> None:
+        """`shown` gives a text the form that people read. Raises aion.GiveUp."""
+        # An expression gives a list of one entry as that entry.
+        listed = entries if isinstance(entries, list) else [] if entries is None else [entries]
+        rows = [dict(_flat(entry)) if isinstance(entry, dict) else {name: entry} for entry in listed]
+        columns = list(dict.fromkeys(column for row in rows for column in row))
+        if len(rows) * len(columns) > MAX_CELLS:
+            raise aion.GiveUp(f"the table of '{name}' has more than {MAX_CELLS} cells, which is too much for a mail")
+        values: list[list[object]] = [[*columns], *([row.get(column) for column in columns] for row in rows)]
+        self._cells = [[(shown(template.as_text(value)), isinstance(value, int | float)) for value in row] for row in values]
+        self._note = f"The attachment has all {len(rows)} rows." if len(rows) > MAX_SHOWN else "" if rows else "The table has no rows."
+
+    def as_text(self) -> str:
+        rows = [[" ".join(text.split()) for text, _ in row] for row in self._cells[: MAX_SHOWN + 1]]
+        widths = [min(max(map(_width, column)), MAX_PADDED) for column in zip(*rows, strict=True)]
+        lines = ["  ".join(text + " " * (width - _width(text)) for text, width in zip(row, widths, strict=True)).rstrip() for row in rows]
+        return "\n".join([*lines, self._note]).strip("\n")
+
+    def as_html(self) -> str:
+        def line(row: list[tuple[str, bool]], tag: str) -> str:
+            cells = (f'<{tag} style="{CELL_STYLE}{"right" if number else "left"}">{html.escape(text)}</{tag}>' for text, number in row)
+            return f"<tr>{''.join(cells)}</tr>\n"
+
+        lines = (line(row, "td" if place else "th") for place, row in enumerate(self._cells[: MAX_SHOWN + 1]))
+        return f'<table style="border-collapse:collapse">\n{"".join(lines)}</table><p>{self._note}</p>'
+
+    def as_csv(self) -> bytes:
+        """With the byte order mark by which Excel knows UTF-8. An apostrophe keeps a spreadsheet from running a text as a formula."""
+        file = io.StringIO()
+        rows = ([f"'{text}" if not number and text.lstrip().startswith(FORMULA_SIGNS) else text for text, number in row] for row in self._cells)
+        csv.writer(file, quoting=csv.QUOTE_ALL).writerows(rows)
+        return file.getvalue().encode("utf-8-sig")
+
+
+def _flat(fields: dict[str, object], prefix: str = "") -> Iterator[tuple[str, object]]:
+    for name, value in fields.items():
+        if isinstance(value, dict):
+            yield from _flat(value, f"{prefix}{name}.")
+        else:
+            yield prefix + name, value
+
+
+def _width(text: str) -> int:
+    return sum(2 if unicodedata.east_asian_width(character) in "WF" else 1 for character in text)

@@ -1,0 +1,68 @@
+"""Deletes the rows that are older than `keep`."""
+
+import threading
+from datetime import UTC, datetime, timedelta
+
+import columns
+from database import Database, DatabaseError
+from definition import TIME
+from readymade.retry import Backoff, TryLater
+
+UNITS = {"s": 1, "m": 60, "h": 3_600, "d": 86_400}
+LONGEST_PAUSE = 3_600.0  # seconds between two rounds; without an index, each reads the whole table
+PORTION = 5_000  # rows of one transaction, so that new rows never wait long
+BREATH = 0.2  # seconds between two portions; a writer of SQLite looks for its turn every 0.1 s
+EPOCH = datetime.fromtimestamp(0, UTC)
+
+
+class Retention:
+    """Needs a connection of its own."""
+
+    def __init__(self, database: Database, table: str, keep: str, stopping: threading.Event) -> None:
+        self._database = database
+        self._table = table
+        self._keep = timedelta(seconds=int(keep[:-1]) * UNITS[keep[-1]])
+        self._stopping = stopping
+
+    def run(self) -> None:
+        """Until the process stops."""
+        backoff, before = Backoff("deleting old rows", self._stopping), datetime.now(UTC)
+        pause = usual = min(self._keep.total_seconds() / 10, LONGEST_PAUSE)
+        while not self._stopping.wait(pause):
+            now = datetime.now(UTC)
+            try:
+                # A clock that is years ahead for a moment must not empty the table.
+                self.delete_before(min(before, now) - self._keep)
+            except TryLater as failure:
+                pause = backoff.failed(failure)
+            else:
+                backoff.succeeded()
+                before, pause = now, usual
+
+    def delete_before(self, limit: datetime) -> None:
+        """Raises TryLater."""
+        try:
+            self._database.connect()
+            while self._delete_portion(limit) and not self._stopping.wait(BREATH):
+                pass
+        except (DatabaseError, columns.Misfit) as error:
+            raise TryLater(f"{self._database.name} deletes no old rows of '{self._table}': {error}") from None
+        finally:
+            self._database.close()
+
+    def _delete_portion(self, limit: datetime) -> bool:
+        """Returns whether more may be left."""
+        database = self._database
+        with database.transaction():
+            if (layout := database.layout(self._table.split("."))) is None:
+                return False
+            if (column := layout.column(TIME)) is None:
+                raise TryLater(f"'keep' needs the column {TIME} in '{self._table}'; add it, or remove 'keep'")
+            time, first, last = database.identifier(column.name), columns.fitted(EPOCH, column), columns.fitted(limit, column)
+            # The lower end spares what is no time: SQLite sorts each number before each text.
+            rows = f"FROM {database.identifier(*layout.path)} WHERE {time} >= {database.parameter(1)} AND {time}"
+            old = database.run(f"SELECT {time} {rows} < {database.parameter(2)} LIMIT {PORTION}", [first, last]).rows
+        if old:
+            with database.transaction():
+                database.run(f"DELETE {rows} <= {database.parameter(2)}", [first, max(row[0] for row in old)])
+        return len(old) == PORTION
