@@ -4,6 +4,7 @@ import contextlib
 import fnmatch
 import hashlib
 import os
+import re
 import stat
 import sys
 from collections.abc import Iterator
@@ -67,11 +68,17 @@ def opened(file: Path) -> IO[bytes]:
 def digest(file: Path, size: int = sys.maxsize) -> bytes:
     """Of its first `size` bytes."""
     summed = hashlib.sha256()
-    with opened(file) as content:
-        while piece := content.read(min(size, PIECE)):
-            summed.update(piece)
-            size -= len(piece)
+    for piece in pieces(file, 0, size):
+        summed.update(piece)
     return summed.digest()
+
+
+def pieces(file: Path, start: int, end: int) -> Iterator[bytes]:
+    """Its bytes between the two."""
+    with opened(file) as content:
+        content.seek(start)
+        while piece := content.read(min(max(end - content.tell(), 0), PIECE)):
+            yield piece
 
 
 def breaks_line(file: Path, position: int) -> bool:
@@ -81,6 +88,29 @@ def breaks_line(file: Path, position: int) -> bool:
         before, after = content.read(min(position, 2)), content.read(2)
     # In UTF-16, a line's end has a zero beside it.
     return before.rstrip(b"\0").endswith((b"\r", b"\n")) or after.lstrip(b"\0").startswith((b"\r", b"\n"))
+
+
+def wide_encoding(file: Path) -> str:
+    """UTF-16 or UTF-32 with its byte order, if the file begins so. Else an empty text."""
+    with opened(file) as content:
+        start = content.read(4)
+    names = ("utf-32-le", "utf-32-be", "utf-16-le", "utf-16-be")
+    return next((name for name in names if re.match("[\ufeff\t-~]", start.decode(name, errors="replace"))), "")
+
+
+def unended_line(file: Path, size: int) -> bytes:
+    """What follows the last line end in its first `size` bytes."""
+    encoding, start = wide_encoding(file) or "ascii", max(size - PIECE, 0)
+    with opened(file) as content:
+        content.seek(start)
+        last = content.read(size - start)
+    # LF first: a cut between CR and LF would count a line twice.
+    for end in ("\n".encode(encoding), "\r".encode(encoding)):
+        at = len(last)
+        while (at := last.rfind(end, 0, at + len(end) - 1)) >= 0:
+            if (start + at) % len(end) == 0:
+                return last[at + len(end) :]
+    return b"" if start else last
 
 
 def open_for_writing() -> set[Path]:

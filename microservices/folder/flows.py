@@ -1,12 +1,13 @@
 """From a complete file to its flows. Each step sends first and notes then: a crash between the two can repeat, but never lose."""
 
 import itertools
+import json
 import logging
 import os
 import shutil
 import time
 import uuid
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -14,10 +15,10 @@ import files
 import formats
 from aion import ids
 from files import Version
-from readymade import incoming, template
+from readymade import incoming, local_time, template
 from readymade.encoding import Unreadable
 from readymade.service import Service
-from sent import Note, Sent
+from sent import DAY, Note, Sent
 from settings import FolderSettings
 
 MAX_NAME = 255  # bytes of a file's name
@@ -36,19 +37,22 @@ class Flows:
         self._sent = sent
         self._rows_copy = service.here.data_path / ".rows"
         self._unfinished = sent.unfinished()
+        self._zone = local_time.plant_zone()
+        self.held_since = dict.fromkeys(sent.holding(), time.monotonic())
+        """Of each file whose last line waits for its end."""
 
     def begin(self, file: Path, version: Version, unchanged: Callable[[], bool]) -> None:
-        """Sends a copy of the file, if that is still `unchanged` when the copy is complete."""
+        """Sends its new rows. Or sends a copy of the file, if that is still `unchanged` when the copy is complete."""
         if self._settings["format"] == "file":
             self._begin_file(file, version, unchanged)
         else:
-            self._begin_rows(file, version, unchanged)
+            self._begin_rows(file, version)
 
     def resume(self) -> None:
         """Sends the rest of the rows that a stop, a crash or an error has interrupted. They have the ids that they had."""
         if note := self._unfinished:
             try:
-                self._send_rows(note, formats.rows(self._rows_copy, self._settings))
+                self._send_rows(note, self._rows(note))
             except (Unreadable, FileNotFoundError) as fault:
                 log.warning("the rows of %r after line %d can't be sent, so the file counts as new: %s", note.version.readable, note.line, fault)
                 self._sent.forget(note.version.name)
@@ -66,34 +70,80 @@ class Flows:
         self._service.begin(incoming.first_kanban(here, {"name": version.readable, "size": version.size, "modified": modified}, copy)).result()
         self._sent.add(note)
 
-    def _begin_rows(self, file: Path, version: Version, unchanged: Callable[[], bool]) -> None:
+    def release(self, name: bytes) -> None:
+        """Sends the last line of this file, though it has no end."""
+        if self._unfinished:
+            return
+        if (note := self._sent.of(name)) and note.rest:
+            self._write_copy([note.rest])
+            try:
+                self._send_copy(note._replace(rest=b""))
+            except Unreadable as fault:
+                log.warning("the end of %r is passed over: %s", note.version.readable, fault)
+                self._sent.add(note._replace(rest=b""))
+        self.held_since.pop(name, None)
+
+    def _begin_rows(self, file: Path, version: Version) -> None:
+        """Takes the bytes that `version` had, also if more have come since. Copies only the new ones, which spares the flash."""
+        digest, before = files.digest(file, version.size), self._sent.of(version.name)
+        note, start = Note(version, digest), 0
+        if not before or before.version.size >= version.size or files.digest(file, before.version.size) != before.digest:
+            self.release(version.name)
+        elif before.form and self._form(before).settings == self._settings and (before.rest or not files.unended_line(file, before.version.size)):
+            note, start = note._replace(line=before.line, form=before.form), before.version.size - len(before.rest)
+        else:
+            # If half a row was sent after all, the whole one follows.
+            note = note._replace(line=before.line if before.rest or files.breaks_line(file, before.version.size) else max(before.line - 1, 0))
         if self._unfinished:
             return  # its rows go first, and need the copy
+        rest = self._to_hold(file, version)
         try:
-            with files.opened(file) as content, open(self._rows_copy, "wb") as copy:
-                shutil.copyfileobj(content, copy)
-                copy.flush()
-                os.fsync(copy.fileno())
-            if unchanged():
-                rows = formats.rows(self._rows_copy, self._settings)
-                note = Note(version, files.digest(self._rows_copy), self._last_line_sent(version), ids.first_id(time.time_ns() // 1000))
-                self._sent.add(note)
-                self._unfinished = note
-                self._send_rows(note, rows)
-        finally:
-            if not self._unfinished:
-                self._rows_copy.unlink(missing_ok=True)
+            self._send_part(file, start, note._replace(rest=rest))
+        except Unreadable:
+            if start or not rest:
+                raise
+            self._send_part(file, start, note)  # a title and a header alone may make no sense
 
-    def _last_line_sent(self, version: Version) -> int:
-        """A file that has only grown goes on where it ended. If its writer has paused within a row, that row is sent again."""
-        before = self._sent.of(version.name)
-        if not before or before.version.size >= version.size or files.digest(self._rows_copy, before.version.size) != before.digest:
-            return 0
-        return before.line if files.breaks_line(self._rows_copy, before.version.size) else before.line - 1
+    def _to_hold(self, file: Path, version: Version) -> bytes:
+        if self._settings["remove"] or time.time() - version.modified / 1e9 > DAY:
+            return b""
+        rest = files.unended_line(file, version.size)
+        return b"" if formats.is_whole_json(rest) else rest
 
-    def _send_rows(self, note: Note, rows: formats.Rows) -> None:
+    def _send_part(self, file: Path, start: int, note: Note) -> None:
+        self._write_copy(files.pieces(file, start, note.version.size - len(note.rest)))
+        if file.stat().st_size >= note.version.size and files.digest(file, note.version.size) == note.digest:
+            self._send_copy(note)
+
+    def _write_copy(self, pieces: Iterable[bytes]) -> None:
+        with open(self._rows_copy, "wb") as copy:
+            copy.writelines(pieces)
+            copy.flush()
+            os.fsync(copy.fileno())
+
+    def _send_copy(self, note: Note) -> None:
+        try:
+            rows = self._rows(note)
+        except Unreadable:
+            self._rows_copy.unlink()
+            raise
+        if broken := [fault for line, fault in rows.broken.items() if line > note.line]:
+            more = f" (and {len(broken) - 1} more)" if len(broken) > 1 else ""
+            log.warning("a row of %r is passed over: %s%s", note.version.readable, broken[0], more)
+        note = note._replace(flow=ids.first_id(time.time_ns() // 1000))
+        self._sent.add(note)
+        self._unfinished = note
+        self._send_rows(note, rows)
+
+    def _form(self, note: Note) -> formats.Form:
+        return formats.Form(**json.loads(note.form)) if note.form else formats.Form(self._settings)
+
+    def _rows(self, note: Note) -> formats.Rows:
+        return formats.Rows(self._rows_copy, self._form(note), self._zone)
+
+    def _send_rows(self, note: Note, found: formats.Rows) -> None:
         service, first = self._service, uuid.UUID(note.flow).int >> LINE_BITS << LINE_BITS
-        rows = (row for row in rows if row[0] > note.line)
+        rows = (row for row in found if row[0] > note.line)
         while some := list(itertools.islice(rows, ROWS_AT_ONCE)):
             if service.stopping.is_set():
                 return
@@ -104,7 +154,14 @@ class Flows:
             for flow in flows:
                 flow.result()
             note = self._unfinished = note._replace(line=some[-1][0])
-            self._sent.add(note)
+            if len(some) == ROWS_AT_ONCE:
+                self._sent.add(note)
+        if note.line:
+            note = note._replace(form=json.dumps(vars(found.form)))
+        elif note.rest:  # only a row shows what the header is
+            note = note._replace(rest=self._rows_copy.read_bytes() + note.rest)
         self._sent.add(note._replace(flow=""))
+        if note.rest:
+            self.held_since[note.version.name] = time.monotonic()
         self._unfinished = None
         self._rows_copy.unlink()

@@ -1,47 +1,127 @@
 """The rows of a file in CSV or JSON Lines."""
 
+import contextlib
 import json
 from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+from datetime import tzinfo
 from pathlib import Path
 
 import aion
+import files
 from aion.codec import encode
 from aion.payloads import MEMBER
-from readymade import csv_values, numerals
-from readymade.csv_file import CsvFile
+from readymade import csv_values, local_time, numerals
+from readymade.csv_file import CsvFile, CsvTail
 from readymade.encoding import Unreadable, encoding_of, lines
 from settings import FolderSettings
 
 MAX_LINE = 200_000  # characters of JSON Lines: in any alphabet, they fit into a kanban
 CHARACTERS = {"auto": "", "comma": ",", "semicolon": ";", "tab": "\t", "bar": "|", "space": " ", "point": "."}
 _ORIGIN = {"folder": {"name": "", "line": 0}}  # each row gets it, and it counts against the limit of values
-Rows = Iterator[tuple[int, Mapping[str, object]]]
+MAX_BROKEN = 1_000  # rows that are passed over at a time
+GOOD_FOR_BROKEN = 4  # rows at least for each broken one in a new file; with fewer, the settings are more likely wrong than a row torn
+Row = tuple[int, Mapping[str, object]]
 
 
-def rows(file: Path, settings: FolderSettings) -> Rows:
-    """The line and the fields of each. Checks the whole file before it returns, and raises Unreadable or OSError then."""
-    return _csv(file, settings) if settings["format"] == "csv" else _json_lines(file, encoding_of(file, settings.get("encoding", "")))
+@dataclass
+class Form:
+    """What the lines of a file have shown so far. With it, appended lines are read without those before."""
+
+    settings: FolderSettings
+    lines: int = 0
+    encoding: str = ""
+    """Empty while all was ASCII."""
+    delimiter: str = ""
+    header: list[str] = field(default_factory=list)
+    columns: list[str] = field(default_factory=list)
+    marks: dict[str, str] = field(default_factory=dict)
+    times: dict[str, float] = field(default_factory=dict)
+    """The last one of each column, in seconds since the epoch."""
 
 
-def _csv(file: Path, settings: FolderSettings) -> Rows:
-    table = CsvFile(
-        file,
-        encoding=settings.get("encoding", ""),
-        delimiter=CHARACTERS[settings["delimiter"]],
-        header_line=settings.get("headerLine", 0),
-        columns=settings.get("columns", ()),
-    )
-    _check(dict.fromkeys(table.columns), "the header")
-    return csv_values.values(table, CHARACTERS[settings["decimal"]], settings.get("texts", ()))
+class Rows:
+    """The line and the fields of each row. `form` is complete when all have been taken."""
+
+    def __init__(self, file: Path, form: Form, zone: tzinfo | None) -> None:
+        """`file` has the lines after `form.lines`. Checks all of them, and raises Unreadable or OSError."""
+        self.form = form
+        self.broken: dict[int, str] = {}
+        """The fault of each line that is passed over."""
+        self._file = file
+        self._zone = zone
+        self._before = form.lines
+        self._encoding = self._find_encoding()
+        self._rows = self._csv() if form.settings["format"] == "csv" else self._json_lines()
+        for text in lines(file, self._encoding, MAX_LINE):
+            form.lines += 1
+            if self._before and "\ufffd" in text:
+                self._pass_over(form.lines, f"line {form.lines} has bytes that are not {self._encoding}")
+            elif not form.encoding and (not text.isascii() or self._encoding != "utf-8"):
+                form.encoding = files.wide_encoding(file) or self._encoding
+        if self.broken and not self._before and form.lines - len(self.broken) < GOOD_FOR_BROKEN * len(self.broken):
+            raise Unreadable(self.broken[min(self.broken)])
+
+    def __iter__(self) -> Iterator[Row]:
+        return ((line, {name: self._zoned(name, value) for name, value in fields.items()}) for line, fields in self._rows if line not in self.broken)
+
+    def _find_encoding(self) -> str:
+        named = self.form.settings.get("encoding", "")
+        if not self._before:
+            return encoding_of(self._file, named)
+        with contextlib.suppress(Unreadable):
+            return self.form.encoding or encoding_of(self._file, named)
+        return "utf-8"
+
+    def _pass_over(self, line: int, fault: str) -> None:
+        self.broken[line] = fault
+        if len(self.broken) > MAX_BROKEN:
+            raise Unreadable(self.broken[min(self.broken)])
+
+    def _csv(self) -> Iterator[Row]:
+        form, settings = self.form, self.form.settings
+        if self._before:
+            table: CsvFile = CsvTail(self._file, self._encoding, form.delimiter, form.header, form.columns, self._before)
+        else:
+            table = CsvFile(
+                self._file,
+                encoding=self._encoding,
+                delimiter=CHARACTERS[settings["delimiter"]],
+                header_line=settings.get("headerLine", 0),
+                data_line=settings.get("dataLine", 0),
+                columns=settings.get("columns", ()),
+            )
+            _check(dict.fromkeys(table.columns), "the header")
+            form.delimiter, form.header, form.columns = table.delimiter, table.header, table.columns
+        table.pass_over = self._pass_over
+        return csv_values.values(table, CHARACTERS[settings["decimal"]], settings.get("texts", ()), form.marks)
+
+    def _json_lines(self) -> Iterator[Row]:
+        def filled() -> Iterator[tuple[int, str]]:
+            return (one for one in enumerate(lines(self._file, self._encoding, MAX_LINE), self._before + 1) if one[1].strip())
+
+        for line, text in filled():
+            try:
+                _check(_fields(line, text), f"line {line}")
+            except Unreadable as fault:
+                self._pass_over(line, str(fault))
+        return ((line, _fields(line, text)) for line, text in filled() if line not in self.broken)
+
+    def _zoned(self, name: str, value: object) -> object:
+        if not self._zone or not isinstance(value, str) or name in self.form.settings.get("texts", ()):
+            return value
+        if not (moment := local_time.of_logger(value, self._zone, self.form.times.get(name, 0))):
+            return value
+        self.form.times[name] = moment.timestamp()
+        return moment.isoformat()
 
 
-def _json_lines(file: Path, encoding: str) -> Rows:
-    def read() -> Rows:
-        return ((line, _fields(line, text)) for line, text in enumerate(lines(file, encoding, MAX_LINE), 1) if text.strip())
-
-    for line, fields in read():
-        _check(fields, f"line {line}")
-    return read()
+def is_whole_json(line: bytes) -> bool:
+    """Whether it can't be the beginning of a longer line."""
+    try:
+        return isinstance(json.loads(line), dict | list)
+    except (ValueError, RecursionError):
+        return False
 
 
 def _fields(line: int, text: str) -> Mapping[str, object]:

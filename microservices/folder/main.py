@@ -6,6 +6,7 @@ It looks again and again instead of asking the system for events, because a netw
 import logging
 import os
 import time
+from collections.abc import Collection
 from pathlib import Path
 
 import files
@@ -34,9 +35,10 @@ class Folder:
         self._root = service.here.data_path / settings["path"]
         self._settle = settings["settle"] / 1000
         self._unchanged_since: dict[Version, float] = {}
-        self._waiting_since: dict[bytes, float] = {}
+        self._waiting_since: dict[bytes, tuple[float, int]] = {}  # with the size at that time
         self._failed: dict[Version, str] = {}
         self._refused: dict[Version, str] = {}
+        self._told: dict[bytes, str] = {}
         self._written: set[Path] = set()
         self._written_at = 0.0
         self._sent = Sent(service.here.data_path / ".sent.db")
@@ -74,7 +76,13 @@ class Folder:
         self._refused = {version: reason for version, reason in self._refused.items() if version in present}
         waiting = {version for version in present - self._refused.keys() if not self._is_sent(version) or self._to_remove(version)}
         self._unchanged_since = {version: self._unchanged_since.get(version, now) for version in waiting}
-        self._waiting_since = {version.name: self._waiting_since.get(version.name, now) for version in waiting}
+        self._waiting_since = {version.name: self._waiting_since.get(version.name, (now, version.size)) for version in waiting}
+        self._told = {one.name: self._told[one.name] for one in waiting | self._refused.keys() if one.name in self._told}
+        try:
+            if not errors:
+                self._release_last_lines({version.name for version in waiting | self._refused.keys()}, now)
+        except OSError as error:
+            errors.append(error)
         faults = [f"the folder can't be read: {one_line(error)}" for error in errors]
         for version in sorted(waiting - self._failed.keys()):
             if self._service.stopping.is_set():
@@ -83,14 +91,17 @@ class Folder:
                 unready = self._unready(version, now)
                 if not unready:
                     self._take(version)
-                elif now - self._waiting_since[version.name] >= PATIENCE * self._settle:
+                elif now - self._waiting_since[version.name][0] >= PATIENCE * self._settle:
                     faults.append(f"the file {version.readable!r} is not taken, because {unready}")
             except OSError as error:
                 self._failed[version] = f"the file {version.readable!r} can't be copied or removed: {error.strerror}"
             except Unreadable as cause:
                 self._refused[version] = f"the file {version.readable!r} is refused: {cause}"
-                log.warning("%s", self._refused[version])
-        return [*faults, *self._failed.values(), *self._refused.values()]
+                self._waiting_since[version.name] = now, version.size
+                if self._told.get(version.name) != self._refused[version]:  # it may grow each second
+                    log.warning("%s", self._refused[version])
+                self._told[version.name] = self._refused[version]
+        return [*faults, *self._failed.values(), *self._told.values()]
 
     def _is_sent(self, version: Version) -> bool:
         note = self._sent.of(version.name)
@@ -102,12 +113,18 @@ class Folder:
 
     def _unready(self, version: Version, now: float) -> str:
         """Why the file may not be complete, or an empty text."""
-        if now - self._unchanged_since[version] < self._settle:
+        since, size = self._waiting_since[version.name]
+        grows = self._settings["format"] != "file" and not self._settings["remove"] and version.size > size
+        if now - (since if grows else self._unchanged_since[version]) < self._settle:
             return "it keeps changing; it must stay as it is for the time of 'settle'"
-        # Without `remove`, the rest of a file comes as a change. But half a row would be a wrong value.
-        file = self._root / os.fsdecode(version.name)
-        harmful = self._settings["remove"] or (self._settings["format"] != "file" and not files.breaks_line(file, version.size))
-        return "a program has it open for writing" if harmful and self._is_written(file) else ""
+        # Without `remove`, the rest of a file comes as a change.
+        return "a program has it open for writing" if self._settings["remove"] and self._is_written(self._root / os.fsdecode(version.name)) else ""
+
+    def _release_last_lines(self, changed: Collection[bytes], now: float) -> None:
+        """A line that has waited long for its end has none."""
+        for name, since in list(self._flows.held_since.items()):
+            if now - since >= PATIENCE * self._settle and name not in changed and not self._is_written(self._root / os.fsdecode(name)):
+                self._flows.release(name)
 
     def _is_written(self, file: Path) -> bool:
         """A look at all processes takes too long to do it for each of many small files."""
@@ -130,6 +147,7 @@ class Folder:
             self._flows.begin(file, version, unchanged)
         if self._is_sent(version):
             del self._waiting_since[version.name]
+            self._told.pop(version.name, None)
             if self._to_remove(version) and not self._is_written(file) and unchanged():
                 file.unlink()
                 self._sent.forget(version.name)

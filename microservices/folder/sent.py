@@ -18,7 +18,10 @@ LATER_COLUMNS = {
     "line": "INTEGER DEFAULT 0",
     "flow": "TEXT DEFAULT ''",
     "day": "INTEGER",
+    "form": "TEXT DEFAULT ''",
+    "rest": "BLOB DEFAULT x''",
 }
+NOTED = "modified, name, size, touched, digest, line, flow, form, rest"
 
 
 class Note(NamedTuple):
@@ -31,6 +34,10 @@ class Note(NamedTuple):
     """Of the last row that was sent."""
     flow: str = ""
     """While rows remain to be sent: the id from which theirs are counted."""
+    form: str = ""
+    """JSON of the Form with which the next lines are read. Empty if the file has to be read from its beginning."""
+    rest: bytes = b""
+    """The end of the file that is held back, because it may be half a row."""
 
 
 class Sent:
@@ -54,9 +61,13 @@ class Sent:
         """That of the file whose rows were under way when the last process ended."""
         return self._find("flow != ?", "")
 
+    def holding(self) -> list[bytes]:
+        """The names whose notes have a `rest`."""
+        return [row[0] for row in self._database.execute("SELECT name FROM sent WHERE length(rest)")]
+
     def add(self, note: Note) -> None:
         values = (*note.version, *note[1:], _today())
-        self._database.execute("REPLACE INTO sent (modified, name, size, touched, digest, line, flow, day) VALUES (?, ?, ?, ?, ?, ?, ?, ?)", values)
+        self._database.execute(f"REPLACE INTO sent ({NOTED}, day) VALUES ({', '.join('?' * len(values))})", values)
         self._known[note.version.name] = note
 
     def forget(self, name: bytes) -> None:
@@ -75,7 +86,7 @@ class Sent:
             self._day = today
 
     def _find(self, condition: str, value: bytes | str) -> Note | None:
-        row = self._database.execute(f"SELECT modified, name, size, touched, digest, line, flow FROM sent WHERE {condition}", (value,)).fetchone()
+        row = self._database.execute(f"SELECT {NOTED} FROM sent WHERE {condition}", (value,)).fetchone()
         return Note(Version(*row[:4]), *row[4:]) if row else None
 
 

@@ -14,5 +14,6 @@ class FolderSettings(TypedDict):
     delimiter: Literal["auto", "comma", "semicolon", "tab", "bar", "space"]
     decimal: Literal["auto", "point", "comma"]
     headerLine: NotRequired[int]
+    dataLine: NotRequired[int]
     columns: NotRequired[list[str]]
     texts: NotRequired[list[str]]

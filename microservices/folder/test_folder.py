@@ -153,7 +153,7 @@ def test_after_a_kill_within_a_file_each_row_comes_and_a_repeated_one_has_its_id
     device.channel.queue_bind("narrow", "after.a", "default.1")
     device.channel.queue_unbind("out", "after.a", "default.1")
     file, settings = device.data / "inbox" / "a.csv", {"path": "inbox", "settle": 100, "format": "csv"}
-    write(file, "\n".join(["n", *map(str, range(700))]).encode())
+    write(file, "\n".join(["n", *map(str, range(700)), ""]).encode())
     device.start("folder", settings)
     until(lambda: device.count("narrow") == 300)
     device.kill()
@@ -164,3 +164,55 @@ def test_after_a_kill_within_a_file_each_row_comes_and_a_repeated_one_has_its_id
         _, properties, body = until(lambda: (got := device.channel.basic_get("narrow", auto_ack=True))[0] and got)
         seen.append((properties.message_id, json.loads(body)["metadata"]["n"]))
     assert [n for _, n in sorted(set(seen))] == list(range(700)) and 700 < len(seen) <= 900
+
+
+def append(file, content):
+    with open(file, "ab") as logger:
+        logger.write(content)
+
+
+def test_rows_come_while_a_logger_never_pauses(device):
+    file, written = device.data / "inbox" / "day.csv", []
+    write(file, b"n,rpm\n")
+    device.start("folder", {"path": "inbox", "settle": 1000, "format": "csv"})
+    until(lambda: append(file, b"%d,1500\n" % len(written)) or written.append(len(written)) or device.count("out") > 100)
+    assert [device.take()["metadata"]["n"] for _ in written] == written
+
+
+@pytest.mark.parametrize("encoding", ["cp932", "utf-16-le"])
+def test_half_a_row_waits_a_torn_one_is_named_and_columns_keep_their_types(device, encoding):
+    file, settings = device.data / "inbox" / "a.csv", {"path": "inbox", "settle": 500, "format": "csv"}
+    write(file, b"")
+    device.start("folder", settings)
+    for more, row in [
+        ("id;rpm\r\n007;1500\r\n2;15", ("007", 1500, 2)),
+        ("10\r\n3;15", ("2", 1510, 3)),
+        ('4;1520\r\n"5\r\n6;断線\r\n', ("6", "断線", 6)),
+        ("id;rpm\r\n7;1530,5\r\n", ("7", 1530.5, 8)),
+    ]:
+        append(file, more.encode(encoding))
+        found = device.take()["metadata"]
+        assert (found["id"], found["rpm"], found["folder"]["line"]) == row
+        if row[0] == "2":
+            device.stop()
+            device.start("folder", settings)
+    device.logs("passed over: line 4 has 3 values for 2 columns")
+
+
+def test_a_last_line_without_an_end_comes_also_if_its_file_is_replaced(device):
+    file = device.data / "inbox" / "result.csv"
+    write(file, b"n,mm\n1,5\n2,6")
+    device.start("folder", {"path": "inbox", "settle": 100, "format": "csv"})
+    assert device.take()["metadata"]["n"] == 1
+    write(file, b"n,mm\n3,7")
+    assert [device.take()["metadata"]["n"] for _ in range(2)] == [2, 3]
+    append(file, b"\n4,8\n")
+    assert device.take()["metadata"]["n"] == 4
+
+
+def test_a_loggers_times_get_the_plants_offset_also_in_the_hour_that_comes_twice(device, monkeypatch):
+    monkeypatch.setenv("AION_TIME_ZONE", "Europe/Berlin")
+    write(device.data / "inbox" / "a.csv", b"at,n\n2026/10/25 2:45,1\n25.10.2026 02:15:00,2\n2026-10-25 02:50,3\n03/04/2026 10:00,4\n")
+    device.start("folder", {"path": "inbox", "settle": 100, "format": "csv"})
+    times = ["2026-10-25T02:45:00+02:00", "2026-10-25T02:15:00+01:00", "2026-10-25T02:50:00+01:00", "03/04/2026 10:00"]
+    assert [device.take()["metadata"]["at"] for _ in times] == times

@@ -8,7 +8,7 @@ import csv
 import itertools
 import re
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
@@ -19,11 +19,15 @@ DELIMITERS = {",": "comma", ";": "semicolon", "\t": "tab", "|": "bar"}
 SAMPLE = 200  # rows that show the delimiter and the header
 MAX_ROW = 80_000  # characters, so that a row fits into a kanban with its header
 MAX_COLUMNS = 10_000
+MAX_UNIT_LINES = 3
 _EXCEL_HINT = re.compile(r'"?sep=(.)"?[\r\n]*', re.IGNORECASE)
 _EXCEL_TEXT = re.compile(r'="([^"]*)"')  # how exports keep Excel from dropping leading zeros
-_UNIT = re.compile(r"[nµμumckMh]?(?:m|g|s|N|Nm|Pa|bar|V|A|W|Wh|Hz|[lL])(?:/\w+|[23²³])?|°[CF]?|℃|%|K|deg|rpm|ppm|psi|inch|sec|min|pcs|Ω|dB")
+_UNIT = re.compile(
+    r"[nµμumckMh]?(?:m|g|s|N|Nm|Pa|bar|V|A|VA|var|W|Wh|Hz|S|[lL])[23²³]?(?:/\S+)?|[°º] ?[CF]?|[℃℉%KΩ個回秒分]|1/\w+|dB\S*"
+    r"|(?i:deg(?:rees)?[ .]?[CF]?|celsius|% ?r\.?[HF]\.?|RH ?%|percent|rpm|pp[mb]|psi|inch|sec|min|pcs|counts?|volts?|lux|ohm)"
+)
 _NO_NAME = re.compile(r"(?=.*\d)[\d\W]+|nan|#?n/a", re.IGNORECASE)  # such as a date or a time
-_NO_DATA = re.compile(r"-*|\[.*\]|\(.*\)")
+_NO_DATA = re.compile(r"-*|\[.*\]|\(.*\)|(?i:[ymdhs]{2,4}(?:[-/.: ][ymdhs]{2,4})+)")
 
 
 class Record(NamedTuple):
@@ -38,11 +42,18 @@ class Record(NamedTuple):
 class CsvFile:
     """One file. All methods raise Unreadable and OSError. The arguments settle what the file leaves open."""
 
-    def __init__(self, file: Path, *, encoding: str = "", delimiter: str = "", header_line: int = 0, columns: Sequence[str] = ()) -> None:
+    _lines_before = 0
+    pass_over: Callable[[int, str], None] | None = None
+    """If set, it gets the line and the fault of each broken row, and `rows` goes on."""
+
+    def __init__(self, file: Path, *, encoding: str = "", delimiter: str = "", header_line: int = 0, data_line: int = 0, columns: Sequence[str] = ()) -> None:
         """`columns` names those of a file without a header, or replaces the names in `header_line`."""
         self._file = file
         self.encoding = encoding_of(file, encoding)
-        hint = _EXCEL_HINT.fullmatch(next(self._lines(), ""))
+        first = next(self._lines(), "")
+        hint = _EXCEL_HINT.fullmatch(first)
+        if first.startswith(('"TOA5",', "TOA5,")):  # Campbell Scientific's loggers
+            header_line, data_line = header_line or 2, data_line or 5
         # A title need not be CSV.
         self._skipped = max(header_line - 1, 1 if hint else 0)
         self.delimiter = delimiter or (hint[1] if hint else self._find_delimiter())
@@ -50,9 +61,14 @@ class CsvFile:
         if header_line and sample and sample[0].line != header_line:
             raise Unreadable(f"line {header_line} is empty; correct 'headerLine'")
         self._header = Record(0, []) if not sample or (columns and not header_line) else sample[0] if header_line else _find_header(sample)
-        self._units = _units_line(self._header, sample)
+        self._units = data_line - 1 if data_line else _units_line(self._header, sample, bool(header_line))
         self.columns = _names(list(columns) or self._header.cells)
         """Their names, in order. One without a name is `column3` by its place."""
+
+    @property
+    def header(self) -> list[str]:
+        """The names as the file has them."""
+        return self._header.cells
 
     def rows(self) -> Iterator[tuple[int, dict[str, str]]]:
         """The line and the texts of each row below the header. A row that ends early has empty texts."""
@@ -62,23 +78,36 @@ class CsvFile:
                 continue
             if len(cells) > width:
                 cure = f"put a value with a {DELIMITERS.get(self.delimiter, 'delimiter')} in quotes, or set 'delimiter', 'headerLine' or 'columns'"
-                raise Unreadable(f"line {line} has {len(cells)} values for {width} columns; {cure}")
-            yield line, dict(itertools.zip_longest(self.columns, cells, fillvalue=""))
+                self._broken(line, f"line {line} has {len(cells)} values for {width} columns; {cure}")
+            else:
+                yield line, dict(itertools.zip_longest(self.columns, cells, fillvalue=""))
+
+    def _broken(self, line: int, fault: str) -> None:
+        if not self.pass_over:
+            raise Unreadable(fault) from None
+        self.pass_over(line, fault)
 
     def _lines(self) -> Iterator[str]:
         return lines(self._file, self.encoding, MAX_ROW)
 
     def _records(self, delimiter: str) -> Iterator[Record]:
         """Without the empty cells at their ends, which a spreadsheet adds."""
+        skipped = self._skipped
+        while skipped := (yield from self._records_after(skipped, delimiter)):
+            line = self._lines_before + skipped
+            self._broken(line, f"a quote in line {line} is not closed within {MAX_ROW} characters; write a quote in a value twice")
+
+    def _records_after(self, skipped: int, delimiter: str) -> Generator[Record, None, int]:
+        """Returns the line in which a quote stays open, or 0 at the end of the file."""
         ended: list[bool] = []
 
         def source() -> Iterator[str]:
-            yield from itertools.islice(self._lines(), self._skipped, None)
+            yield from itertools.islice(self._lines(), skipped, None)
             ended.append(True)
 
         # Not strict, which would refuse a space after a quote. A quote that stays open shows at the end of the file.
         reader = csv.reader(source(), delimiter=delimiter, skipinitialspace=True)
-        line = self._skipped + 1
+        line = skipped + 1
         try:
             for found in reader:
                 if ended or sum(map(len, found)) > MAX_ROW:
@@ -87,10 +116,11 @@ class CsvFile:
                 while cells and not cells[-1]:
                     cells.pop()
                 if cells:
-                    yield Record(line, cells)
-                line = self._skipped + reader.line_num + 1
+                    yield Record(self._lines_before + line, cells)
+                line = skipped + reader.line_num + 1
         except csv.Error:
-            raise Unreadable(f"a quote in line {line} is not closed within {MAX_ROW} characters; write a quote in a value twice") from None
+            return line
+        return 0
 
     def _sample(self, delimiter: str) -> list[Record]:
         return list(itertools.islice(self._records(delimiter), SAMPLE))
@@ -112,6 +142,14 @@ class CsvFile:
         if len(best) > 1:
             raise Unreadable(f"both a {DELIMITERS[best[0]]} and a {DELIMITERS[best[1]]} divide its rows; set 'delimiter'")
         return best[0] if best else ";"
+
+
+class CsvTail(CsvFile):
+    """The lines that were appended to a file, in a file of their own."""
+
+    def __init__(self, file: Path, encoding: str, delimiter: str, header: list[str], columns: list[str], lines_before: int) -> None:
+        self._file, self.encoding, self.delimiter, self.columns = file, encoding, delimiter, columns
+        self._header, self._lines_before, self._skipped, self._units = Record(0, header), lines_before, 0, 0
 
 
 def _find_header(sample: list[Record]) -> Record:
@@ -142,13 +180,26 @@ def _find_header(sample: list[Record]) -> Record:
     return header
 
 
-def _units_line(header: Record, sample: list[Record]) -> int:
-    """The line between the header and the numbers that has only their units, such as `mm` or `[bar]`. Else 0."""
-    below = [record for record in sample if record.line > header.line]
-    if not header.line or len(below) < 2 or not _has_number(below[1].cells):
+def _units_line(header: Record, sample: list[Record], header_is_sure: bool = False) -> int:
+    """The last of the lines between the header and the numbers that only describe them, as `mm` or `[bar]` do. Else 0."""
+    below = [record for record in sample if record.line > header.line][: MAX_UNIT_LINES + 1]
+    data = next((record for record in below if _has_number(record.cells)), None)
+    if not header.line or not below:
         return 0
-    pairs = itertools.zip_longest(below[0].cells, below[1].cells, fillvalue="")
-    return below[0].line if all(_NO_DATA.fullmatch(unit) or (_UNIT.fullmatch(unit) and _has_number([value])) for unit, value in pairs) else 0
+    if not data:  # a logger has just begun it
+        only_units = len(below) == 1 and len(below[0].cells) > 1 and all(_NO_DATA.fullmatch(one) or _UNIT.fullmatch(one) for one in below[0].cells)
+        return below[0].line if only_units else 0
+    timed = any(":" in cell and cell[0].isdigit() for cell in data.cells)
+    last = 0
+    for line, cells in below[: below.index(data)]:
+        pairs = itertools.zip_longest(cells, data.cells, fillvalue="")
+        known = all(_NO_DATA.fullmatch(unit) or (_UNIT.fullmatch(unit) and _has_number([value])) for unit, value in pairs)
+        # Where readings have a time, a line without one is no reading. But it may be the true header below a title.
+        untimed = timed and not any(cell[:1].isdigit() and ":" in cell for cell in cells) and (header_is_sure or last or not cells[0])
+        if not known and not untimed:
+            break
+        last = line
+    return last
 
 
 def _follows_gap(record: Record, sample: list[Record]) -> bool:

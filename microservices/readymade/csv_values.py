@@ -13,6 +13,8 @@ from readymade.numerals import COMMA, POINT
 Value = str | int | float | None
 # An identifier: a number would lose its zeros or its plus, or its last digits in a program that has only floats.
 _CODE = re.compile(r"[0０]\d+|-?\d{16,}|\+\d{9,}")
+_FAILED = re.compile(r"[-+#]*(?:err(?:or)?|over|under|ovf|o\.?l|burn ?out|inf|invalid|\*+|\++|#+|エラー)!?", re.IGNORECASE)  # a reading
+TEXTS, WHOLE = "", "?"  # beside the decimal marks, what a column has had so far
 
 
 @dataclass
@@ -31,7 +33,7 @@ class _Column:
     either: int = 0
 
     def note(self, line: int, text: str) -> None:
-        if text.lower() in numerals.NO_VALUE:
+        if text.lower() in numerals.NO_VALUE or _FAILED.fullmatch(text):
             return
         self.filled += 1
         self.codes = self.codes or bool(_CODE.fullmatch(text))
@@ -46,20 +48,26 @@ class _Column:
             self.doubt = f"{text} in line {line}"
 
     def has_numbers(self, mark: str) -> bool:
-        """A device may write OVER or ERR among its measurements. Among whole numbers, a text is a sign of identifiers."""
+        """A device may write OVER or ERR among its measurements. Among whole numbers, another text is a sign of identifiers."""
         return not self.codes and (self.numbers[mark] == self.filled or (self.fractions[mark] > 0 and 2 * self.numbers[mark] >= self.filled))
 
 
-def values(table: CsvFile, decimal: str = "", texts: Collection[str] = ()) -> Iterator[tuple[int, dict[str, Value]]]:
+def values(table: CsvFile, decimal: str = "", texts: Collection[str] = (), known: dict[str, str] | None = None) -> Iterator[tuple[int, dict[str, Value]]]:
     """The line and the values of each row. Reads the whole file before it returns, and raises Unreadable or OSError then.
 
     `decimal` is the decimal mark, and the columns `texts` stay texts. An empty cell is None.
+    `known` has what earlier rows of a growing file have shown of its columns. That holds for these rows too, and they add to it.
     """
-    columns = [_Column(name) for name in table.columns if name not in texts]
+    known = {} if known is None else known
+    columns = [_Column(name) for name in table.columns if name not in texts and known.get(name) != TEXTS]
     for line, row in table.rows():
         for column in columns:
             column.note(line, row[column.name])
-    marks = _marks(columns, decimal, table.delimiter)
+    marks = _later_marks(columns, decimal, table.delimiter, known) if known else _marks(columns, decimal, table.delimiter)
+    for column in columns:
+        if column.filled and known.get(column.name, WHOLE) == WHOLE:
+            mark = marks.get(column.name, TEXTS)
+            known[column.name] = mark if not mark or column.proof or column.doubt else WHOLE
     return ((line, {name: _value(text, marks.get(name)) for name, text in row.items()}) for line, row in table.rows())
 
 
@@ -83,10 +91,18 @@ def _marks(columns: list[_Column], decimal: str, delimiter: str) -> dict[str, st
     return marks
 
 
+def _later_marks(columns: list[_Column], decimal: str, delimiter: str, known: dict[str, str]) -> dict[str, str]:
+    """One odd cell changes no column, and holds up no row."""
+    proven = {*known.values()} & {POINT, COMMA} or {mark for column in columns for mark in column.proof}
+    usual = decimal or (min(proven) if len(proven) == 1 else POINT if delimiter == COMMA else WHOLE)
+    marks = {column.name: usual for column in columns if column.name in known or column.has_numbers(POINT if usual == WHOLE else usual)}
+    return marks | {name: mark for name, mark in known.items() if mark in (POINT, COMMA)}
+
+
 def _value(text: str, mark: str | None) -> Value:
     if not mark:
         return text or None
-    number = numerals.plain(text, mark)
-    if number is None:
+    number = numerals.plain(text, POINT if mark == WHOLE else mark)
+    if number is None or _CODE.fullmatch(text) or (mark == WHOLE and number != numerals.plain(text, COMMA)):
         return None if text.lower() in numerals.NO_VALUE else text
     return int(number) if number.lstrip("-").isdecimal() else numerals.float_or_text(number)

@@ -60,7 +60,7 @@ def codec_of(name: str) -> str:
 
 def lines(file: Path, encoding: str, longest: int) -> Iterator[str]:
     """With their ends, whichever system has written them. Raises Unreadable for one of more than `longest` characters."""
-    with open(file, encoding=encoding, newline="") as text:
+    with open(file, encoding=encoding, newline="", errors="replace") as text:
         for number, line in enumerate(iter(lambda: text.readline(longest + 1), ""), 1):
             if len(line) > longest:
                 raise Unreadable(f"line {number} has more than {longest} characters")

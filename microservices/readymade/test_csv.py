@@ -82,7 +82,7 @@ def test_a_column_has_numbers_only_where_no_digit_changes(read, cells, expected)
         ("a;b\nx;1.234\n", "1.234 in line 2 may have a decimal mark or", {"decimal": "."}, [{"a": "x", "b": 1.234}]),
         ('a,b\nx,"1,234"\n', "1,234 in line 2 may have a decimal mark or", {"decimal": "."}, [{"a": "x", "b": 1234}]),
         ("a;b\n1;1.5\n2;2,5\n", "has 1.5 in line 2 and 2,5 in line 3", {"texts": ["b"]}, [{"a": 1, "b": "1.5"}, {"a": 2, "b": "2,5"}]),
-        ("x,1\ny,ERR\n", "line 1 has numbers where the header", {"columns": ["a", "b"]}, [{"a": "x", "b": "1"}, {"a": "y", "b": "ERR"}]),
+        ("x,1\ny,ERR\n", "line 1 has numbers where the header", {"columns": ["a", "b"]}, [{"a": "x", "b": 1}, {"a": "y", "b": "ERR"}]),
         ("Device;G-100\n\na;b\n1;2\n", "both line 1 and line 3 could be the header", {"header_line": 3}, [{"a": 1, "b": 2}]),
         ("a,a\n1,2\n", "two columns have the name 'a'", {"header_line": 1, "columns": ["a", "b"]}, [{"a": 1, "b": 2}]),
         ("a;b|c\nx;y|z\n", "both a semicolon and a bar", {"delimiter": "|"}, [{"a;b": "x;y", "c": "z"}]),
@@ -126,3 +126,17 @@ def test_memory_does_not_grow_with_the_file(tmp_path):
             tracemalloc.stop()
 
     assert peak(5_000) < 1.2 * peak(500)
+
+
+@pytest.mark.parametrize(
+    ("head", "form"),
+    [
+        ("Oven 2\nat,t,h\n,degC,%RH\n", {}),
+        ("at,t,h\nhh:mm,Deg C,%\n,Avg,Max\n", {}),
+        ('"TOA5","Roof","CR1000","1"\n"at","t","h"\n"TS","RN","Counts"\n"","","Tot"\n', {}),
+        ("at,t,h\nlocal,Grad,Prozent\n", {"header_line": 1}),
+        ("at,t,h\nlimit,30,60\n", {"data_line": 3}),
+    ],
+)
+def test_lines_below_the_header_are_no_rows(read, head, form):
+    assert read(head + "10:00,21,40\n10:01,22,ERR\n", **form) == [{"at": "10:00", "t": 21, "h": 40}, {"at": "10:01", "t": 22, "h": "ERR"}]
