@@ -21,6 +21,7 @@ CLOCK = 90_000  # Hz, of video in RTP
 MAX_SIDE = 1920  # pixels; a larger frame is scaled down
 MAX_PIXELS = 50_000_000  # of a frame that is decoded
 KEY_FRAME_PAUSE = 0.5  # seconds; a viewer with a bad link must not make every frame a key frame for all
+KEY_FRAME_EVERY = 2.0  # seconds, for viewers by WHEP: a relay such as go2rtc asks for none when a player joins it
 MAX_WAITING = 30  # frames for one viewer
 DECODERS = {b"\xff\xd8": "mjpeg", b"\x89P": "png"}
 # A fixed quality in place of a bit rate: frames come at any pace, and a still scene should cost almost nothing.
@@ -50,6 +51,7 @@ class Viewer(MediaStreamTrack):
         super().__init__()
         self.connected = asyncio.Event()
         self.on_picture_loss: Callable[[], None] = lambda: None
+        self.is_page = False
         self._peer = peer
         self._waiting: asyncio.Queue[tuple[dict[str, Any], av.Packet]] = asyncio.Queue(MAX_WAITING)
         self._notices: deque[dict[str, Any]] = deque(maxlen=MAX_WAITING)
@@ -81,6 +83,7 @@ class Viewer(MediaStreamTrack):
 
     async def tell_metadata(self, page: ServerConnection) -> None:
         """Tells the page of each frame. By the RTP timestamp, it draws the boxes on the frame that they belong to."""
+        self.is_page = True
         while await self._noticed.wait():
             self._noticed.clear()
             while self._notices:
@@ -128,6 +131,8 @@ class VideoFeed:
         encoder, encoded, next_key_frame = Encoder(self._codec), None, 0.0
         while True:
             self._woken.clear()
+            if time.monotonic() >= next_key_frame - KEY_FRAME_PAUSE + KEY_FRAME_EVERY and not all(viewer.is_page for viewer in self._viewers):
+                self._key_frame_wanted = True
             key_frame = self._key_frame_wanted and time.monotonic() >= next_key_frame
             if (frame := self._newest()) and (frame is not encoded or key_frame):
                 if key_frame:
@@ -168,7 +173,7 @@ class Encoder:
         context = cast(av.VideoCodecContext, av.CodecContext.create(self._name, "w"))
         context.width, context.height, context.pix_fmt, context.options = width, height, "yuv420p", dict(self._options)
         context.time_base, context.framerate, context.thread_count = Fraction(1, CLOCK), Fraction(30), 1
-        context.gop_size = 300  # for players that never ask for a key frame
+        context.gop_size = 300  # VideoFeed says when a key frame is needed
         return context
 
 

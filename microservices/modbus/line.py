@@ -17,6 +17,7 @@ from readymade.retry import TryLater, log, one_line
 SHARED_TIMEOUT = 1.0  # seconds; the default where a silent unit blocks a wire
 SHORTEST_WAIT = 0.05  # seconds; the operating system alone may delay an answer so long
 LATE = 2  # time-outs for which an RTU answer that is overdue may still come
+LISTENING = 0.6  # seconds; for 0.5, a device built on libmodbus takes any frame for the answer of the unit that was asked
 STALE = 15.0  # seconds without a byte after which silence may mean that a router has forgotten the connection
 BITS = 11  # of a character on the wire
 SHORTEST_GAP = 0.00175  # seconds between two frames; "Modbus over serial line", 2.5.1.1
@@ -48,6 +49,8 @@ class Line:
         self._pause = max(settings["pause"] / 1000, max(3.5 * self._character, SHORTEST_GAP) if self._character else 0)
         self._answer_times: dict[int, float] = {}
         self._overdue: dict[tuple[int, int, int], float] = {}
+        self._unanswered = (-1, -math.inf)  # the unit of the last request without an answer, and its time
+        self._neighbours_listen = False
         self._open()
 
     def ask(self, unit: int, pdu: bytes, answer_size: int, spare: float = math.inf) -> bytes:
@@ -56,9 +59,18 @@ class Line:
         # An RTU answer does not say which addresses it is for. So the same kind of request must wait until the overdue answer can't come any more.
         kind = (unit, pdu[0], answer_size)
         time.sleep(max(self._overdue.pop(kind, 0) - time.monotonic(), 0))
+        silent, asked = self._unanswered
+        if self._neighbours_listen:
+            time.sleep(max(asked + LISTENING - time.monotonic(), 0))
+        began = time.monotonic()
         answer = self._read(unit, pdu, answer_size, wait) if pdu[0] in READS else self._exchange(unit, pdu, answer_size, wait)
         if answer is not None:
             return answer
+        if self._rtu and unit != silent and math.isinf(spare) and began < asked + LISTENING and not self._neighbours_listen:
+            self._neighbours_listen = True
+            sentence = "unit %d of %s has missed a request that closely followed one to the silent unit %d; the wire now rests %.1f s after those"
+            log.info(sentence, unit, subject(self._settings), silent, LISTENING)
+        self._unanswered = unit, began + self._pause
         late = self._timeout - wait + LATE * self._timeout if self._rtu else 0
         self._overdue[kind] = time.monotonic() + late
         raise NoAnswer(self._silence(), late)

@@ -1,5 +1,6 @@
 """Against libmodbus: RTU, several units, and the faults of wires and devices."""
 
+import contextlib
 import math
 import subprocess
 import termios
@@ -9,6 +10,7 @@ from pathlib import Path
 import aion
 import pytest
 from conftest import PATIENCE, until
+from line import Line
 from main import ModbusConnection, devices_of
 from readymade.machine_connection import AskAgain, NoAnswer
 from readymade.machine_writer import addressed_unit
@@ -249,3 +251,16 @@ def test_each_bad_surrounding_gets_one_sentence_and_the_readings_go_on(device, t
         wire.plug(port)
         reads(12)
         assert device.log.count("can't be opened") == 1
+
+
+def test_a_unit_that_listens_for_its_dead_neighbours_answer_misses_only_one_request():
+    with Wire([1]) as wire:
+        settings = DEFAULTS | tcp(wire) | {"framing": "rtu", "timeout": 300}
+        line, request, answers = Line(settings), bytes([3, 0, 0, 0, 1]), []
+        for dead in range(5, 10):
+            deaf_until = time.monotonic() + 0.5
+            wire.ignores = lambda *_, end=deaf_until: time.monotonic() < end
+            for unit, spare in ((dead, 0.05), (1, math.inf)):
+                with contextlib.suppress(NoAnswer):
+                    answers.append(line.ask(unit, request, 4, spare))
+        assert len(answers) >= 4

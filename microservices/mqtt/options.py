@@ -27,5 +27,6 @@ class Options(TypedDict):
     privateKey: NotRequired[str]
     alpn: NotRequired[str]
     keepAlive: int
+    maxPerSecond: NotRequired[int]
     maxBytes: NotRequired[int]
     will: NotRequired[State]

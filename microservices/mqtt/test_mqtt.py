@@ -6,6 +6,7 @@ import queue
 import select
 import socket
 import subprocess
+import time
 from pathlib import Path
 from types import SimpleNamespace
 from urllib.parse import urlsplit
@@ -289,3 +290,11 @@ def test_the_will_tells_a_stop_and_a_kill_over_websocket(device, broker):
         assert broker.next().payload == b"online"
         end()
         assert broker.next().payload == b"offline"
+
+
+def test_a_backlog_keeps_to_the_brokers_rate(device, broker):
+    device.start("mqtt", {"url": broker.url, "publish": "out/n", "maxPerSecond": 10})
+    device.handled(device.put({}))
+    began = time.monotonic()
+    device.handled([device.put({"n": n}) for n in range(21)][-1])
+    assert time.monotonic() - began >= 2

@@ -6,10 +6,11 @@ import functools
 import math
 import struct
 import uuid
+from collections.abc import Callable
 from datetime import UTC, datetime
 from typing import NamedTuple
 
-from asyncua import Client, ua
+from asyncua import Client, Node, ua
 from asyncua.common.ua_utils import data_type_to_variant_type
 from asyncua.common.utils import Buffer, NotEnoughData
 from asyncua.ua import ua_binary
@@ -36,7 +37,11 @@ class Decoder:
     asyncua's own decoder is not used: it loads all types of a server, renames members, and keeps the types by namespace index beyond the session.
     """
 
-    def __init__(self, client: Client) -> None:
+    def __init__(self, client: Client, node_of: Callable[[str], Node]) -> None:
+        """`node_of` gives the variable that has a name."""
+        self._node_of = node_of
+        self._declared_type = functools.cache(self._ask_declared_type)
+        self._unlinked: dict[ua.NodeId, ua.NodeId] = {}
         self._client = client
         self._type = functools.cache(self._ask_type)
         self._encoded_type = functools.cache(self._ask_encoded_type)
@@ -47,8 +52,16 @@ class Decoder:
             return Sample(datetime.now(UTC), name, data)
         at = data.SourceTimestamp or data.ServerTimestamp or datetime.now(UTC)
         status = ua.StatusCode(data.StatusCode.value & STATUS if data.StatusCode else 0)
+        self._link_encoding(name, data.Value.Value if data.Value else None)
         value = Unreadable(status.name) if status.is_bad() else attempted(self._json, data.Value, False)
         return Sample(at, name, Doubtful(plain(value), status.name) if status.is_uncertain() and not isinstance(value, Unreadable) else value)
+
+    def _link_encoding(self, name: str, value: object) -> None:
+        """Some servers have no reference from an encoding to its type. The variable's DataType then names the structure."""
+        while isinstance(value, list) and value:
+            value = value[0]
+        if isinstance(value, ua.ExtensionObject) and value.Body and not self._encoded_type(value.TypeId) and (declared := self._declared_type(name)):
+            self._unlinked[value.TypeId] = declared
 
     def _json(self, value: object, single: bool) -> object:
         match value:
@@ -81,7 +94,7 @@ class Decoder:
 
     def _extension(self, encoding: ua.NodeId, body: Buffer) -> object:
         try:
-            value = self._structure(self._encoded_type(encoding), body)
+            value = self._structure(self._encoded_type(encoding) or self._unlinked.get(encoding, encoding), body)
             if not len(body):
                 return value
         except (NotEnoughData, struct.error, IndexError, ValueError, RecursionError):
@@ -128,6 +141,10 @@ class Decoder:
         except ua.UaStatusCodeError:
             return None
         return ua.NodeId(types[0].NodeId.Identifier, types[0].NodeId.NamespaceIndex) if types else None
+
+    def _ask_declared_type(self, name: str) -> ua.NodeId | None:
+        declared = call(self._client.read_attributes([self._node_of(name)], ua.AttributeIds.DataType))[0].Value.Value
+        return declared if isinstance(declared, ua.NodeId) and not self._type(declared).abstract and self._type(declared).structure else None
 
     def _ask_type(self, data_type: ua.NodeId) -> _Type:
         node = self._client.get_node(data_type)

@@ -76,7 +76,8 @@ def look(client: Client, address: str) -> None:
         raise ValueRefused(ua.StatusCode(error.code).name) from None
     if not found:
         raise ValueRefused("it shows this user no variable")
-    names, decoder = names_of([path for path, _ in found]), Decoder(client)
+    names = names_of([path for path, _ in found])
+    decoder = Decoder(client, lambda name: client.get_node(found[names.index(name)][1]))
     answers = OperationLimit(client, READ).ask(client.read_attributes, [client.get_node(id) for _, id in found])
     addresses = {name: address_of(id, uris) for name, (_, id) in zip(names, found, strict=True)}
     print_read(addresses, {name: decoder.sample(name, data).value for name, data in zip(names, answers, strict=True)})

@@ -45,7 +45,7 @@ class OpcUaConnection:
         self._namespaces = namespaces
         self._together = settings["every"] / 2000
         self._client = call(open_session(settings, certificates))
-        self._decoder = Decoder(self._client)
+        self._decoder = Decoder(self._client, lambda name: self._nodes[name])
         self._nodes: dict[str, Node] = {}
         self._unresolved: dict[str, Unreadable] = {}
         self._changes = Changes(self._addresses)

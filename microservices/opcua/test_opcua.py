@@ -304,3 +304,13 @@ def test_against_node_opcua(device, pems, tmp_path, monkeypatch):
         own = {"certificate": pems["device.pem"], "privateKey": pems["device.key"]}
         device.start("opcua", {"url": url, "read": read, "serverCertificate": (tmp_path / "pki/own/certs/certificate.pem").read_text(), **own})
         device.logs("refuses the secure channel: BadSecurityChecksFailed (it must trust 'certificate')")
+
+
+def test_a_structure_that_only_its_data_type_names(device, plc):
+    valve = sync.new_struct(plc.server, 1, "Valve", [structures104.new_struct_field("Turns", KINDS.Int16)])[0]
+    for name, encoding in (("unlinked", ua.NodeId(987_654, 1)), ("itself", valve.nodeid)):
+        value = ua.Variant(ua.ExtensionObject(encoding, Body=b"\7\0"), KINDS.ExtensionObject)
+        plc.server.nodes.objects.add_variable(ua.NodeId(name, 1), name, value, datatype=valve.nodeid)
+    device.start("opcua", {"url": plc.url, "read": {name: f"ns=1;s={name}" for name in ("unlinked", "itself")}})
+    found = device.take()["metadata"]
+    assert found["unlinked"] == found["itself"] == {"Turns": 7}

@@ -46,7 +46,9 @@ class CsvFile:
     pass_over: Callable[[int, str], None] | None = None
     """If set, it gets the line and the fault of each broken row, and `rows` goes on."""
 
-    def __init__(self, file: Path, *, encoding: str = "", delimiter: str = "", header_line: int = 0, data_line: int = 0, columns: Sequence[str] = ()) -> None:
+    def __init__(
+        self, file: Path, *, encoding: str = "", delimiter: str = "", header_line: int = 0, data_line: int = 0, columns: Sequence[str] = ()
+    ) -> None:
         """`columns` names those of a file without a header, or replaces the names in `header_line`."""
         self._file = file
         self.encoding = encoding_of(file, encoding)

@@ -52,7 +52,9 @@ class _Column:
         return not self.codes and (self.numbers[mark] == self.filled or (self.fractions[mark] > 0 and 2 * self.numbers[mark] >= self.filled))
 
 
-def values(table: CsvFile, decimal: str = "", texts: Collection[str] = (), known: dict[str, str] | None = None) -> Iterator[tuple[int, dict[str, Value]]]:
+def values(
+    table: CsvFile, decimal: str = "", texts: Collection[str] = (), known: dict[str, str] | None = None
+) -> Iterator[tuple[int, dict[str, Value]]]:
     """The line and the values of each row. Reads the whole file before it returns, and raises Unreadable or OSError then.
 
     `decimal` is the decimal mark, and the columns `texts` stay texts. An empty cell is None.

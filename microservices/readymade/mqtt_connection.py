@@ -5,9 +5,11 @@ Each connection has a client of its own, which never reconnects: paho's own rese
 
 import contextlib
 import queue
+import re
 import socket
 import ssl
 import threading
+import time
 from collections import deque
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NamedTuple, TypeVar
@@ -26,6 +28,8 @@ PORTS = {"mqtt": 1883, "mqtts": 8883, "ws": 80, "wss": 443}
 SESSION_SECONDS = 30 * 86_400  # how long a broker keeps messages for a subscriber that is away
 IN_FLIGHT = 100  # messages that are received and not yet confirmed by RabbitMQ
 MAX_WINDOW = 100  # messages that are published and not yet confirmed by the broker
+AWS_HOST = re.compile(r".*\.iot(?:-fips)?\.[\w-]+\.amazonaws\.com(?:\.cn)?\.?")
+AWS_RATE = 90  # publishes a second; AWS IoT Core discards those above 100, and the network may bunch them
 CONNECTED = 0  # in place of a packet id, which CONNACK lacks
 CERTIFICATE_DATES = (9, 10)  # OpenSSL's codes for a certificate that is not yet valid, or has expired
 CURES = {
@@ -113,7 +117,10 @@ class Connection:
         will: Will | None = None,
         kind: str = "the MQTT broker",
     ) -> None:
-        """Reads `url`, `version`, `clientId`, `keepAlive`, `username` and `password`. Unless `clean`, the session outlasts the connection."""
+        """Reads `url`, `version`, `clientId`, `keepAlive`, `maxPerSecond`, `username` and `password`.
+
+        Unless `clean`, the session outlasts the connection.
+        """
         url = urlsplit(settings["url"])
         self.broker = f"{kind} {url.netloc}"
         self.ended = threading.Event()
@@ -124,6 +131,8 @@ class Connection:
         self._answers: queue.SimpleQueue[tuple[int, Any] | None] = queue.SimpleQueue()
         self._early: dict[int, Any] = {}  # answers by their packet ids; some clouds confirm out of order
         self._window = 1
+        self._rate = settings.get("maxPerSecond", AWS_RATE if AWS_HOST.fullmatch(url.hostname or "") else 0)
+        self._next_publish = 0.0
         self._one_request = threading.Lock()
         client = self._client = _Client(
             CallbackAPIVersion.VERSION2,
@@ -200,6 +209,9 @@ class Connection:
                 raise
 
     def _send(self, message: Message) -> int:
+        if self._rate:
+            self.ended.wait(self._next_publish - time.monotonic())
+            self._next_publish = time.monotonic() + 1 / self._rate
         properties = None
         if self._v5 and message.id:
             properties = Properties(PacketTypes.PUBLISH)

@@ -1,8 +1,10 @@
 """Tag lists: CSV files with a row for each value to read, as vendors and TIA Portal export them."""
 
+import itertools
 import os
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from decimal import Decimal
 from pathlib import Path
 from typing import Any
@@ -121,11 +123,30 @@ def _places(cells: list[str]) -> dict[str, int]:
     return places if "name" in places and any(column in places for column in PLACES) else {}
 
 
+def _with_structures(rows: Mapping[int, Row]) -> Iterator[tuple[int, Row]]:
+    """A name that several structures of a data block have gets that of its structure before it. The first keeps its plain name too."""
+    counts, seen = Counter(row["name"] for row in rows.values()), set()
+    path: list[str] = []
+    opened: list[str] = []
+    for (line, row), following in itertools.zip_longest(rows.items(), list(rows.values())[1:]):
+        # The list does not show the depth. But a structure or an array of them begins where its first member does.
+        if following and "address" not in row and row.get("offset") and row["offset"] == following["offset"]:
+            opened = [*(one for one in opened if not row["name"].startswith(f"{one}[")), row["name"]]
+        elif opened:
+            path, opened = path[: -len(opened)] + opened, []
+        qualified = path and not opened and counts[row["name"]] > 1
+        if not qualified or row["name"] not in seen:
+            yield line, row
+        if qualified:
+            yield line, {**row, "name": ".".join([*path, row["name"]])}
+        seen.add(row["name"])
+
+
 def _addresses(rows: Mapping[int, Row], address_of: AddressOf, rule: Mapping[str, Any]) -> tuple[dict[str, str], list[str]]:
     addresses: dict[str, str] = {}
     first_lines: dict[str, int] = {}
     faults = []
-    for line, row in rows.items():
+    for line, row in _with_structures(rows):
         name = field_name(row["name"])
         try:
             if UNUSED.fullmatch(row["name"]) or not (address := address_of(row)):

@@ -41,3 +41,9 @@ def test_a_data_block(tmp_path, caplog):
     assert len(caplog.messages) == 1 and "'Names'" in caplog.text
     with pytest.raises(SystemExit, match="set 'block'"):
         addresses(tmp_path / "db.csv", BLOCK)
+
+
+def test_members_of_the_same_name_get_that_of_their_structure(tmp_path):
+    block = 'Name;Data type;Offset\nMotor1;Struct;0.0\nSpeed;Int;0.0\nMotor2;"Drive";2.0\nSpeed;Int;2.0\nLoad;Int;4.0\n'
+    expected = {"Speed": 0, "Motor1_Speed": 0, "Motor2_Speed": 2, "Load": 4}
+    assert addresses(tmp_path / "db.csv", block, 1) == {name: f"DB1.DBW{byte} INT" for name, byte in expected.items()}

@@ -22,6 +22,7 @@ from signature import is_signed
 
 MAX_CALLERS = 32  # at a time, each with a thread and a body; further ones wait to be accepted
 MAX_LINE = 1024  # bytes of the line before a chunk
+ID_HEADERS = ("Idempotency-Key", "X-Shopify-Webhook-Id", "Webhook-Id")  # the same in each repeat of a request
 
 log = logging.getLogger("readymade")
 
@@ -38,6 +39,8 @@ class Listener(socketserver.ThreadingTCPServer):
         self.service = service
         self.token = settings.get("token", "")
         self.signature = settings.get("signature")
+        self.passed_headers = settings.get("passHeaders", [])
+        self.status = HTTPStatus(settings["status"])
         self._tls = tls.server_context(settings) if "certificate" in settings else None
         self.repeats = Repeats()
         self._callers = threading.BoundedSemaphore(MAX_CALLERS)
@@ -85,7 +88,7 @@ class Request(BaseHTTPRequestHandler):
 
     def do_POST(self) -> None:
         try:
-            self._answer(HTTPStatus.ACCEPTED, {"id": self._begin_flow()})
+            self._answer(self.server.status, {"id": self._begin_flow()})
         except Rejected as rejected:
             self._answer(rejected.status, {"error": str(rejected)})
             self._discard_rest()
@@ -102,7 +105,9 @@ class Request(BaseHTTPRequestHandler):
         body = content.unpacked(body, self.headers)
         read = content.read(body, self.headers)
         service, origin = self.server.service, {"webhook": self._path_and_query(path, parameters)}
-        id = f"{key} {self.path}" if (key := self.headers.get("Idempotency-Key")) else ""
+        if names := self.server.passed_headers:
+            origin["webhook"]["headers"] = {name: ", ".join(self.headers.get_all(name, [])) or None for name in names}
+        id = next((f"{key} {self.path}" for name in ID_HEADERS if (key := self.headers.get(name))), "")
         try:
             confirmed = self.server.repeats.once(id, body, lambda: service.begin(incoming.from_content(service.here, read, body, origin)))
         except OSError as error:

@@ -20,6 +20,8 @@ class Options(TypedDict):
     token: NotRequired[str]
     listen: NotRequired[int]
     address: str
+    passHeaders: NotRequired[list[str]]
+    status: int
     signature: NotRequired[Signature]
     ca: NotRequired[str]
     certificate: NotRequired[str]

@@ -217,3 +217,10 @@ def test_over_https_only_callers_with_the_token_begin_a_flow(device, certificate
     assert post(b"{}", "/?token=sesame") == post(b"{}", Authorization="Bearer sesame") == 202
     assert until(lambda: device.count("out")) == 2 and "sesame" not in json.dumps(device.take()) + device.log
     device.stop()
+
+
+def test_named_headers_go_along_and_a_repeat_of_shopify_begins_no_flow(device):
+    post = listening(device, passHeaders=["X-GitHub-Event", "X-Other"], status=200)
+    for id in "aab":
+        assert post(b"{}", X_Shopify_Webhook_Id=id, x_github_event=id, Cookie="secret") == 200
+    assert [device.take()["metadata"]["webhook"]["headers"] for _ in "ab"] == [{"X-GitHub-Event": id, "X-Other": None} for id in "ab"]
