@@ -13,8 +13,8 @@ clients: ## the clients of all languages as packages, in clients/dist: what `aio
 	@scripts/clients pack $(LANGUAGES)
 
 # With job control, so that Ctrl-C is for the script only: make would end with an error at once, and not wait.
-run: ## the example pipeline, live; FOR=20s ends it with a summary, SERVICES=my/services.yml, PROVIDER=engine|packages|environment, PORTS=12000, STATE=folder
-	@exec bash -c 'set -m; AION_STARTED_BY=$$$$ scripts/run "$$@"; exit $$?' run $(if $(FOR),--for "$(FOR)") $(if $(SERVICES),--services "$(SERVICES)") $(if $(PROVIDER),--provider "$(PROVIDER)") $(if $(PORTS),--ports "$(PORTS)") $(if $(STATE),--state "$(STATE)")
+run: ## the example pipeline, live; FOR=20s ends it with a summary, EXAMPLE=press, SERVICES=my/services.yml, PROVIDER=engine|packages|environment, PORTS=12000, STATE=folder
+	@exec bash -c 'set -m; AION_STARTED_BY=$$$$ scripts/run "$$@"; exit $$?' run $(if $(FOR),--for "$(FOR)") $(if $(EXAMPLE),--example "$(EXAMPLE)") $(if $(SERVICES),--services "$(SERVICES)") $(if $(PROVIDER),--provider "$(PROVIDER)") $(if $(PORTS),--ports "$(PORTS)") $(if $(STATE),--state "$(STATE)")
 
 lint: ## the usual linters on new code in every language, and its types; FIX=yes corrects what they can correct
 	@scripts/lint $(if $(FIX),--fix)

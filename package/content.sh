@@ -20,11 +20,13 @@ fill() { # FOLDER, in which java is already
   cp "$project/package/nothing.yml" "$root/examples/"
   cp "$project/$example/services.yml" "$root/$example/"
   cp "$project/$example/target/runtime/host-watch.jar" "$root/$example/Runtime/host-watch/"
-  # Of the other examples what `aionctl new service --template` is made of.
+  example_files | tar -c -h -C "$project" --null -T - | tar -x -C "$root"
+  # `aionctl new service --template` also takes some of their tests.
   (cd "$project" && sed -n 's|^\(examples/[^ ]*\) .*|\1|p' aionctl/src/main/resources/io/aion/ctl/new/*/files | xargs cp --parents -t "$root")
   # The ready-made microservices without their tests, and the client that they run on.
-  tar -c -C "$project" --exclude={__pycache__,'.*','test*',conftest.py,Dockerfile,image,README.md} microservices | tar -x -C "$root"
+  tar -c -C "$project" --exclude={__pycache__,'.*','test*',conftest.py,Dockerfile,image,lock,README.md} microservices | tar -x -C "$root"
   tar -c -C "$project/clients/python/src" --exclude=__pycache__ aion | tar -x -C "$root/microservices"
+  PLATFORM=$platform "$project/microservices/run" --package-wheels "$root/microservices/wheels"
   for language in python go node web; do
     [ ! -f "$project/clients/dist/$language/VERSION" ] || cp -R "$project/clients/dist/$language" "$root/clients/"
   done
@@ -37,6 +39,13 @@ fill() { # FOLDER, in which java is already
   chmod -R u=rwX,go=rX "$root"
   find "$root" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +
 }
+
+# example_files: the other examples, without their tests. Git tells them from the models and databases that a run leaves there.
+example_files() (
+  cd "$project" || exit
+  { git ls-files -z --error-unmatch examples 2>/dev/null || find examples ! -type d -print0; } |
+    grep -zvE '^examples/host-watch/|/(tests|e2e|__pycache__)/|/\.'
+)
 
 # aionctl_page: the page of the manual, of what docs/reference/aionctl.md has from the commands themselves.
 aionctl_page() {

@@ -51,3 +51,15 @@ lay() { # FROM HOME PATH LIST
   done < <(cd "$from" && find . -type l -print0)
   (cd "$from" && find . -depth -print0) | while IFS= read -r -d '' link; do printf '%s\0' "$3${link#.}"; done >>"$4"
 }
+
+# copy_example NAME FOLDER: prints where its copy is. An example writes beside its file, and users change it.
+copy_example() {
+  [[ $1 != */* && -f $project/examples/$1/services.yml ]] ||
+    fail "Name one of the examples: $(cd "$project/examples" && dirname -- */services.yml | xargs)"
+  if [ ! -d "$2/$1" ]; then
+    (umask 077 && mkdir -p "$2" && rm -rf "$2/.new" && tar -c -h -C "$project/examples/$1" --exclude=.venv . | tar -x -C "$2" --one-top-level=.new &&
+      mv "$2/.new" "$2/$1") || fail "The example can't be copied to $2."
+  fi
+  say "  The example runs from $2/$1. Change it there, or delete that folder to begin anew."
+  echo "$2/$1"
+}
