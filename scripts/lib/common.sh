@@ -34,6 +34,10 @@ refuse_space() {
   esac
 }
 
+# read_only FOLDER: whether the kernel refuses to write there. The mount's options do not always show that.
+read_only() { [[ $(LC_ALL=C && export LC_ALL && { mkdir -p "$1" && touch "$1"; } 2>&1) == *"Read-only file system"* ]]; }
+read_only_text() { echo "The disk of $1 is read-only. Linux does that after errors of the disk (see dmesg): check it with fsck, or replace it."; }
+
 step_pid=''
 
 # end_step: for traps; what runs in the background does not hear Ctrl-C by itself.

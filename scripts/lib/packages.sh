@@ -2,6 +2,9 @@
 # RabbitMQ and Redis of the distribution's packages as private instances: own data folder, ports, Erlang node name,
 # cookie and name service (epmd), so that no system service and no other instance notices them. Sourced after state.sh.
 
+# shellcheck source=SCRIPTDIR/repair.sh
+. "$project/scripts/lib/repair.sh"
+
 # The package's wrappers in /usr/sbin change user and home; those in /usr/lib/rabbitmq/bin do not.
 # AION_PROGRAMS is for tests: where programs are looked for.
 programs=${AION_PROGRAMS-/usr/lib/rabbitmq/bin:$PATH:/usr/local/sbin:/usr/sbin:/sbin:/opt/homebrew/sbin:/opt/homebrew/bin}
@@ -42,6 +45,7 @@ packages_prepare() { packages_usable || fail "RabbitMQ and Redis from packages: 
 packages_down() {
   stop "$state/run/redis.pid" 15
   rabbitmq_package_stop
+  [ ! -d "$state/rabbitmq/spare" ] || rabbitmq_keep_spares
 }
 
 # Erlang drops a SIGTERM that comes early in its start, and RabbitMQ's script passes on only the first one. So Erlang is asked again.
@@ -73,19 +77,30 @@ packages_rabbitmq_up() {
   fi
   rabbitmq_package_stop
   refuse_taken amqp management stream distribution epmd
-  mkdir -p "$state/rabbitmq/conf.d" "$state/rabbitmq/data"
+  undo_start_without "$state/rabbitmq/data"
+  rabbitmq_repair
   rabbitmq_instance "listeners.tcp.local = 127.0.0.1:$(port amqp)" \
     "management.tcp.ip = 127.0.0.1" "management.tcp.port = $(port management)" \
     "stream.listeners.tcp.local = 127.0.0.1:$(port stream)" >"$state/rabbitmq/conf.d/10-instance.conf"
   start_daemon "$state/run/epmd.pid" "$state/log/epmd.log" "$(program epmd)" -address 127.0.0.1 -port "$(port epmd)"
-  (trap : INT TERM HUP && rabbitmq_package_start)
-  step "RabbitMQ starts" "$state/log/rabbitmq-start.log" await_rabbitmq_package || {
+  rabbitmq_package_try || {
     local cause
     cause=$(other_rabbitmq)
-    fail "RabbitMQ did not start." "$(log_of rabbitmq "$state/log")" ${cause:+"$cause"}
+    # The data of another version are whole: a person can still go back to it.
+    { [ -z "$cause" ] && start_without RabbitMQ "$state/rabbitmq/data" "the kanban that waited" rabbitmq_package_try; } ||
+      fail "RabbitMQ did not start." "$(log_of rabbitmq "$state/log")" ${cause:+"$cause"}
   }
+  [ ! -s "$state/run/boot-report" ] || notice repaired.rabbitmq "$(cat "$state/run/boot-report")"
+  rabbitmq_keep_spares
+  # RabbitMQ does not sync all that it makes at its first start.
+  [ -n "$(kept rabbitmq)" ] || find "$state/rabbitmq" ! -type l -exec sync {} + 2>/dev/null || true
   keep rabbitmq "$(rabbitmq_version)"
   good "RabbitMQ $(rabbitmq_version) on 127.0.0.1:$(port amqp) ${dim}(package, private instance)${plain}"
+}
+
+rabbitmq_package_try() {
+  (trap : INT TERM HUP && rabbitmq_package_start)
+  step "RabbitMQ starts" "$state/log/rabbitmq-start.log" await_rabbitmq_package
 }
 
 # other_rabbitmq: what to do where the data are of another version, as after an upgrade of the system. A much newer one refuses them.
@@ -122,11 +137,12 @@ rabbitmq_package_start() {
   export RABBITMQ_MAX_NUMBER_OF_PROCESSES=131072
   # RabbitMQ binds each of Erlang's schedulers to a core. On a shared device, a kanban then waits for that core while another is free.
   export RABBITMQ_SCHEDULER_BIND_TYPE=u
+  rabbitmq_boot_scripts
   find_moved_queues "$data/$RABBITMQ_NODENAME"
   start_daemon "$state/run/rabbitmq.pid" "$state/log/rabbitmq.out" "$(program rabbitmq-server)"
 }
 await_rabbitmq_package() {
-  if until_true "${AION_READY_LIMIT:-120}" rabbitmq_answers_or_ended && running "$state/run/rabbitmq.pid"; then return 0; fi
+  if until_true "${AION_READY_LIMIT:-120}" rabbitmq_checked_or_ended && running "$state/run/rabbitmq.pid"; then return 0; fi
   last_lines "$state/log/rabbitmq.out" || true
   return 1
 }
@@ -141,6 +157,7 @@ find_moved_queues() {
   done
 }
 rabbitmq_answers_or_ended() { rabbitmq_answers || ! running "$state/run/rabbitmq.pid"; }
+rabbitmq_checked_or_ended() { { [ -e "$state/run/boot-report" ] && rabbitmq_answers; } || ! running "$state/run/rabbitmq.pid"; }
 
 packages_redis_up() {
   if running "$state/run/redis.pid" && until_true 30 redis_answers; then
@@ -150,16 +167,18 @@ packages_redis_up() {
   refuse_taken redis
   mkdir -p "$state/redis"
   redis_user >"$state/redis/user.conf"
-  redis_package_start || { redis_package_repair && redis_package_start; } || {
+  undo_start_without "$state/redis/appendonlydir"
+  redis_mend_manifest
+  redis_package_start || { redis_package_repair && redis_package_start; } ||
+    start_without Redis "$state/redis/appendonlydir" "static kanban and the states of rules" redis_package_start ||
     fail "Redis did not start." "$(tell_log "$state/log/redis.log")"
-  }
   good "Redis $(redis_package_version) on 127.0.0.1:$(port redis) ${dim}(package, private instance)${plain}"
 }
 
 redis_package_start() {
   start_daemon "$state/run/redis.pid" "$state/log/redis.log" "$(program redis-server)" "$project/config/redis/redis.conf" \
     --include "$state/redis/user.conf" --bind 127.0.0.1 --port "$(port redis)" --dir "$state/redis" --daemonize no
-  until_true 30 redis_answers_or_ended && running "$state/run/redis.pid"
+  until_true "${AION_READY_LIMIT:-30}" redis_answers_or_ended && running "$state/run/redis.pid"
 }
 redis_answers_or_ended() { redis_answers || ! running "$state/run/redis.pid"; }
 redis_package_repair() {

@@ -16,8 +16,22 @@ make_state() {
   mkdir -p "$1/run" "$1/log"
   state=$(cd "$1" && pwd)
   refuse_space "$state"
-  [ -s "$state/id" ] || random 4 >"$state/id"
-  [ -s "$state/secret" ] || random 16 >"$state/secret"
+  # RabbitMQ's data fit only the name and the password of their first start.
+  [ -s "$state/id" ] || write_first id 4 "$(compgen -G "$state/rabbitmq/data/aion-*@localhost" | sed -n '1s/.*aion-\(.*\)@localhost/\1/p')"
+  [ -s "$state/secret" ] || write_first secret 16 "$(sed -n 's|^aion.redis.url=redis://aion:\(.*\)@127.*|\1|p' "$state/aion.properties" 2>/dev/null)"
+}
+write_first() { printf %s "${3:-$(random "$2")}" >"$state/$1" && sync "$state/$1"; } # FILE BYTES EARLIER
+
+free_megabytes() { df -Pk "$state" | awk 'NR == 2 { print int($4 / 1000) }'; }
+
+# notice NAME TEXT: says it, and leaves it in AION's home, from where AION tells a person. `aion run` has its home in the state, and
+# the service its state in the home.
+notice() {
+  local folder=$state/home/notices
+  say "  $2"
+  [ ! -e "$state/../token" ] || folder=$state/../notices
+  [ -d "${folder%/*}" ] || return 0
+  { mkdir -p "$folder" && echo "$2" >"$folder/.$1" && mv "$folder/.$1" "$folder/$1"; } || true
 }
 
 # take_free_ports: for a state that has none yet.
@@ -51,7 +65,9 @@ port() {
 # kept KEY / keep KEY VALUE: which provider was chosen.
 kept() { sed -n "s/^$1=//p" "$state/provider" 2>/dev/null || true; }
 keep() {
+  [ "$(kept "$1")" != "$2" ] || return 0
   { grep -v "^$1=" "$state/provider" 2>/dev/null || true; echo "$1=$2"; } >"$state/provider.new"
+  sync "$state/provider.new"
   mv "$state/provider.new" "$state/provider"
 }
 
@@ -74,7 +90,7 @@ redis_user() { echo "user aion on #$(printf %s "$(cat "$state/secret")" | sha256
 redis_repair='files=appendonlydir manifest=appendonlydir/appendonly.aof.manifest
 [ -f $manifest ] && command -v redis-check-aof && ! redis-check-aof $manifest &&
   rm -rf $files.damaged && cp -R $files $files.damaged && echo y | redis-check-aof --fix $manifest'
-say_repaired() { say "  Redis's last file was damaged, as after a power cut. It was cut off before the fault. The files as they were: $1"; }
+say_repaired() { notice repaired.redis "Redis's last file was damaged, as after a power cut. It was cut off before the fault. The files as they were: $1"; }
 
 store_url() { echo "mongodb://127.0.0.1:$(port store)/aion"; }
 

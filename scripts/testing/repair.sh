@@ -1,0 +1,108 @@
+# shellcheck shell=bash
+# Servers after a power cut, and servers that hang. Sourced by scripts/test.
+
+# Fails where the packages are missing.
+repair_parts() { # NAME
+  server_parts "$1"
+  [ -z "$(packages_missing)" ] || { left_out "not installed: $(packages_missing)"; return 1; }
+  mkdir "$state/home"
+  write_properties "$(amqp_url)" "$(management_url)" "$(redis_url)"
+}
+starts() { "packages_$1_up" 2>"$own/err" || bad "$(cat "$own/err")"; }
+cut_power() { kill -KILL -- "-$(pid_in "$state/run/rabbitmq.pid")" && until_true 30 none_open "$(port distribution)"; }
+declare_queue() { management "$state" PUT "/queues/default/$1" '{"durable":true,"arguments":{"x-queue-type":"'"$2"'"}}'; }
+publish() {
+  same "$(management "$state" POST /exchanges/default/amq.default/publish \
+    '{"properties":{"delivery_mode":2},"routing_key":"'"$1"'","payload":"kanban","payload_encoding":"string"}')" '{"routed":true}'
+}
+holds_kanban() { has "$(management "$state" POST "/queues/default/$1/get" '{"count":1,"ackmode":"ack_requeue_true","encoding":"auto"}')" '"kanban"'; }
+folder_of_queue() { dirname "$(grep -l "default_$1" "$state"/rabbitmq/data/*/quorum/*/*/config)"; }
+
+test_repair_of_rabbitmq_keeps_confirmed_kanban() {
+  repair_parts cut || return 0
+  local queue data
+  data=$state/rabbitmq/data/aion-$(cat "$state/id")@localhost
+  # Its first start was cut.
+  mkdir -p "$data" && echo half >"$data/schema.DAT"
+  starts rabbitmq
+  for queue in kept:quorum fast:classic log:stream; do declare_queue "${queue%:*}" "${queue#*:}" && publish "${queue%:*}"; done
+  rabbitmq_keep_spares
+  declare_queue unelected quorum
+  cut_power
+  rm -r "$(folder_of_queue unelected)"
+  truncate -s 0 "$state"/rabbitmq/{.erlang.cookie,data/feature_flags} "$data"/{schema_version,*.config,nodes_running*,rabbit_serial,DECISION_TAB.LOG} \
+    "$data"/{quorum,coordination}/*/{*.dets,*/config} "$data"/msg_stores/vhosts/*/{.config,recovery.dets} "$(folder_of_queue kept)"/00000001.segment
+  starts rabbitmq
+  holds_kanban kept
+  holds_kanban fast
+  for queue in kept unelected log; do publish "$queue"; done
+  has "$(cat "$state/home/notices/repaired.rabbitmq")" names.dets
+
+  cut_power
+  truncate -s 0 "$(folder_of_queue unelected)/config"
+  rm -r "$state/rabbitmq/spare" "$data"/{coordination,stream}
+  starts rabbitmq
+  holds_kanban kept
+  has "$(cat "$state/home/notices/repaired.rabbitmq")" queues.damaged
+  for queue in unelected:quorum log:stream; do declare_queue "${queue%:*}" "${queue#*:}" && publish "${queue%:*}"; done
+  cut_power
+  packages_down
+}
+
+test_repair_of_rabbitmq_moves_data_aside_that_it_can_not_read() {
+  repair_parts aside || return 0
+  starts rabbitmq
+  declare_queue kept quorum
+  cut_power
+  truncate -s 0 "$state"/rabbitmq/data/*/schema.DAT
+  starts rabbitmq
+  has "$(cat "$state/home/notices/repaired.rabbitmq")" "$state/rabbitmq/data.damaged-"
+  grep -q default_kept "$state"/rabbitmq/data.damaged-*/*/quorum/*/*/config || bad "the queue's files are gone"
+  cut_power
+  packages_down
+}
+
+test_repair_of_redis_moves_only_data_that_are_at_fault() {
+  repair_parts manifest || return 0
+  starts redis
+  redis "$state" "SET topic kept" >/dev/null
+  packages_down
+  truncate -s 0 "$state"/redis/appendonlydir/*.manifest
+  # Without its settings it fails with any data.
+  project=$own refused packages_redis_up
+  starts redis
+  same "$(redis "$state" "STRLEN topic")" :4
+  packages_down
+  echo nonsense >"$state/redis/appendonlydir/appendonly.aof.manifest"
+  starts redis
+  grep -q kept "$state"/redis/appendonlydir.damaged-*/*.incr.aof || bad "the data are gone"
+  has "$(cat "$state/home/notices/repaired.redis")" "has begun without them"
+  packages_down
+}
+
+test_repair_of_the_state_finds_name_and_password_again() {
+  repair_parts secret || return 0
+  local before
+  before=$(cat "$state/id")$(cat "$state/secret")
+  mkdir -p "$state/rabbitmq/data/aion-$(cat "$state/id")@localhost"
+  truncate -s 0 "$state"/{id,secret}
+  make_state "$state"
+  same "$(cat "$state/id")$(cat "$state/secret")" "$before"
+}
+
+test_watch_ends_a_stopped_server_after_two_minutes() {
+  repair_parts hung || return 0
+  # shellcheck source=SCRIPTDIR/../lib/watch.sh
+  . "$here/lib/watch.sh"
+  local now
+  starts redis
+  # shellcheck disable=SC2317,SC2329 # the watch's clock
+  read_uptime() { uptime=$now; }
+  for now in 0 60 120 180; do ! end_if_hung redis || bad "it answers"; done
+  kill -STOP "$(pid_in "$state/run/redis.pid")"
+  # The machine itself stands still after 200.
+  for now in 200 1000 1060; do ! end_if_hung redis || bad "too early at $now"; done
+  now=1120
+  end_if_hung redis || bad "it stays"
+  gone "$state/run/redis.pid" || bad "it still runs"
+}
