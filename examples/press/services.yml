@@ -61,7 +61,7 @@ microservices:
     readyMade:
       sql:
         url: sqlite:$(AION_SERVICES_DIR)/press.db
-        query: select round(max(most), 1) as most, round(avg(mean), 1) as mean from pressure where time >= {schedule.previous}
+        query: select round(max(most), 1) as most, round(avg(mean), 1) as mean from pressure where time >= {schedule.previous} and time < {schedule.time}
     nextService: {default: [{name: report}]}
   report:
     readyMade:

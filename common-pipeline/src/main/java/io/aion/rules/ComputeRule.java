@@ -7,10 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** {@code compute}: splits a kanban, passes it over, sets its fields and chooses its key, in that order. It has no state. */
+/** {@code compute}: splits a kanban, adds the kept fields, passes it over, sets its fields and chooses its key, in that order. */
 final class ComputeRule implements Rule {
 
     /** As many outputs as any handler may finish. */
@@ -18,6 +17,7 @@ final class ComputeRule implements Rule {
 
     private final String split;
     private final ZoneId zone;
+    private final Keep keep;
     private final Optional<Expression> where;
     private final Map<String, Expression> set = new LinkedHashMap<>();
     private final Optional<Expression> key;
@@ -30,23 +30,38 @@ final class ComputeRule implements Rule {
         }
         key = settings.expression("key");
         zone = settings.context.zone();
+        keep = new Keep(settings);
     }
 
     @Override
     public boolean keepsState() {
-        return false;
+        return !keep.isEmpty();
+    }
+
+    @Override
+    public boolean sends(String connectionKey) {
+        return key.isPresent();
+    }
+
+    @Override
+    public Step start(RuleState state, long now) {
+        return keep.start(state);
     }
 
     @Override
     public Step receive(RuleState state, RuleInput input, long now) {
-        Kanban kanban = input.kanban();
-        long time = input.time();
-        Scope scope = new Scope(time, input.sender(), zone);
+        Optional<OperatorAction> action = OperatorAction.of(input, keep.series);
+        if (action.isPresent()) {
+            return keep.forget(state, action.get());
+        }
+        Scope scope = new Scope(input.time(), input.sender(), zone);
+        Keep.Changes kept = keep.new Changes(state);
         List<Output> outputs = new ArrayList<>(1);
         long size = 0;
-        for (Map<String, @Nullable Object> part : parts(kanban.metadata())) {
-            if (where.isEmpty() || where.get().holds(part, scope)) {
-                Map<String, @Nullable Object> metadata = part;
+        for (Map<String, @Nullable Object> part : parts(input.metadata())) {
+            Map<String, Object> group = keep.series.group(part);
+            Map<String, @Nullable Object> metadata = kept.join(group, part);
+            if (where.isEmpty() || where.get().holds(metadata, scope)) {
                 for (Map.Entry<String, Expression> field : set.entrySet()) {
                     metadata = Metadata.with(
                             metadata, field.getKey(), field.getValue().value(metadata, scope));
@@ -55,10 +70,21 @@ final class ComputeRule implements Rule {
                 if (size > RuleState.MAX_SIZE) {
                     throw new Refusal("its outputs would have more than " + (RuleState.MAX_SIZE >> 20) + " MiB");
                 }
-                outputs.add(Output.of(kanban, key(metadata, scope), metadata, time));
+                outputs.add(Output.of(input.kanban(), key(metadata, scope), metadata, input.time()));
+                kept.join(group, outputs.getLast().metadata());
             }
         }
-        return new Step(outputs, Map.of(), Set.of());
+        return kept.step(outputs, input.time());
+    }
+
+    @Override
+    public Step erase(RuleState state, Erasure erasure) {
+        return keep.erase(state, erasure);
+    }
+
+    @Override
+    public List<KeptFields> kept(RuleState state) {
+        return keep.list(state);
     }
 
     @Override

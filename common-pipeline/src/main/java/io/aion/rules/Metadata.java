@@ -1,21 +1,46 @@
 package io.aion.rules;
 
+import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and writes JSON values. A path names a field as a placeholder does: {@code load}, {@code sensor.load}, {@code values.0}. */
+/** Reads and writes JSON values. A path names a field as a placeholder does: {@code load}, {@code sensor.load}, {@code values.0} or {@code values[0]}. */
 final class Metadata {
 
     /** What a number or an entry counts for in {@link #size}. */
     private static final int VALUE_SIZE = 16;
 
+    private enum Absent {
+        FIELD
+    }
+
     private Metadata() {}
 
     /** The value at a path. Refuses the kanban if there is none. */
     static @Nullable Object get(Map<String, @Nullable Object> metadata, String path) {
+        Object value = find(metadata, path);
+        if (value instanceof Absent) {
+            throw new Refusal(missing(path));
+        }
+        return value;
+    }
+
+    /** Whether there is a value at the path; null is one. */
+    static boolean has(Map<String, @Nullable Object> metadata, String path) {
+        return !(find(metadata, path) instanceof Absent);
+    }
+
+    private static @Nullable Object find(Map<String, @Nullable Object> metadata, String path) {
+        Object value = walk(metadata, path);
+        return value instanceof Absent && path.contains("[")
+                ? walk(metadata, path.replaceAll("\\[([0-9]+)]", ".$1"))
+                : value;
+    }
+
+    private static @Nullable Object walk(Map<String, @Nullable Object> metadata, String path) {
         if (metadata.containsKey(path)) {
             return metadata.get(path);
         }
@@ -26,7 +51,7 @@ final class Metadata {
                 case List<?> list
                 when step.matches("[0-9]{1,9}") && Integer.parseInt(step) < list.size() ->
                     list.get(Integer.parseInt(step));
-                case null, default -> throw new Refusal(missing(path));
+                case null, default -> Absent.FIELD;
             };
         }
         return value;
@@ -59,6 +84,32 @@ final class Metadata {
     /** A whole number that a rule has put into its state. */
     static long whole(Map<String, @Nullable Object> state, String key) {
         return ((Number) Objects.requireNonNull(state.get(key), key)).longValue();
+    }
+
+    /** The same for one that may be missing, as in the state of an earlier release. */
+    static long whole(Map<String, @Nullable Object> state, String key, long otherwise) {
+        return state.get(key) instanceof Number number ? number.longValue() : otherwise;
+    }
+
+    /** The value as a list; an empty one if it is none. */
+    static List<?> list(@Nullable Object value) {
+        return value instanceof List<?> list ? list : List.of();
+    }
+
+    /** The metadata that has these values, each at the path that its key names. */
+    static Map<String, @Nullable Object> nested(Map<String, ? extends @Nullable Object> byPath) {
+        Map<String, @Nullable Object> metadata = Map.of();
+        for (String path : byPath.keySet()) {
+            metadata = with(metadata, path, byPath.get(path));
+        }
+        return metadata;
+    }
+
+    /** A value as people write it. 7 and 7.0 give one text, as senders differ in that. */
+    static String text(Object value) {
+        return value instanceof Double number
+                ? BigDecimal.valueOf(number).stripTrailingZeros().toPlainString()
+                : value.toString();
     }
 
     /** What a value is, for a reason in {@code dead}. It does not show the value, which may be about a person. */

@@ -20,7 +20,17 @@ public interface Rule {
      * @throws BadSettings with all faults that the schema can't find
      */
     static Rule of(String kind, Map<String, Object> settings, RuleContext context) {
+        return of(kind, new RuleSettings(settings, context));
+    }
+
+    /** What the writer of these settings may not have meant. Throws {@link BadSettings} if they are wrong. */
+    static List<BadSettings.Setting> warnings(String kind, Map<String, Object> settings, RuleContext context) {
         RuleSettings read = new RuleSettings(settings, context);
+        of(kind, read);
+        return read.warnings();
+    }
+
+    private static Rule of(String kind, RuleSettings read) {
         Rule rule = switch (kind) {
             case "alarm" -> new AlarmRule(read);
             case "compute" -> new ComputeRule(read);
@@ -30,6 +40,11 @@ public interface Rule {
         };
         read.requireNoFaults();
         return rule;
+    }
+
+    /** Whether an output can have this connection key. Nobody asks for {@code default}. */
+    default boolean sends(String key) {
+        return false;
     }
 
     /** Whether it has a state. If not, each step has only outputs, and any empty state will do. */

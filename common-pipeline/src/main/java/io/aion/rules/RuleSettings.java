@@ -19,6 +19,7 @@ final class RuleSettings {
 
     private final Map<String, Object> values;
     private final List<BadSettings.Setting> faults = new ArrayList<>();
+    private final List<BadSettings.Setting> warnings = new ArrayList<>();
 
     RuleSettings(Map<String, Object> values, RuleContext context) {
         this.context = context;
@@ -52,8 +53,7 @@ final class RuleSettings {
         try {
             return Optional.ofNullable(value).map(Object::toString).map(parser);
         } catch (BadText e) {
-            String message = "'" + path[path.length - 1] + "' " + e.getMessage();
-            faults.add(new BadSettings.Setting(List.of(path), e.offset, message, e.hint));
+            faults.add(setting(e, path));
             return Optional.empty();
         }
     }
@@ -64,6 +64,20 @@ final class RuleSettings {
 
     void fault(String message, String hint, String... path) {
         faults.add(new BadSettings.Setting(List.of(path), 0, message, hint));
+    }
+
+    /** Notes what the writer may not have meant. The rule runs all the same. */
+    void warning(BadText doubt, String... path) {
+        warnings.add(setting(doubt, path));
+    }
+
+    List<BadSettings.Setting> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    private static BadSettings.Setting setting(BadText bad, String... path) {
+        return new BadSettings.Setting(
+                List.of(path), bad.offset, "'" + path[path.length - 1] + "' " + bad.getMessage(), bad.hint);
     }
 
     void requireNoFaults() {

@@ -8,8 +8,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The state of one instance of a rule: entries by name, each with an optional time. Not thread-safe. */
@@ -70,17 +72,35 @@ public final class RuleState {
         return entry == null ? Map.of() : entry.value();
     }
 
+    /** When an entry is due; {@link StateEntry#NEVER} if there is none. */
+    long due(String name) {
+        StateEntry entry = entries.get(name);
+        return entry == null ? StateEntry.NEVER : entry.due();
+    }
+
     /** The step that writes an entry, and evicts others if it needs room. Refuses the kanban if there is no room. */
     Step write(String name, StateEntry entry, List<Output> outputs) {
-        int count = entries.size() + (entries.containsKey(name) ? 0 : 1);
-        long total = size + Metadata.size(entry.value()) - Metadata.size(value(name));
-        Set<String> evicted = new HashSet<>();
+        return withRoom(new Step(outputs, Map.of(name, entry), Set.of()));
+    }
+
+    /** The same for a step that changes several entries. */
+    Step withRoom(Step step) {
+        int count = entries.size();
+        long total = size;
+        for (String name : step.removed()) {
+            count -= entries.containsKey(name) ? 1 : 0;
+            total -= Metadata.size(value(name));
+        }
+        for (Map.Entry<String, StateEntry> entry : step.written().entrySet()) {
+            count += entries.containsKey(entry.getKey()) ? 0 : 1;
+            total += Metadata.size(entry.getValue().value()) - Metadata.size(value(entry.getKey()));
+        }
+        Set<String> evicted = new HashSet<>(step.removed());
         for (String other : evictable) {
             if (count <= MAX_ENTRIES && total <= MAX_SIZE) {
                 break;
             }
-            if (!other.equals(name)) {
-                evicted.add(other);
+            if (!step.written().containsKey(other) && evicted.add(other)) {
                 count--;
                 total -= Metadata.size(value(other));
             }
@@ -93,7 +113,31 @@ public final class RuleState {
             throw new Refusal("the rule would have to remember more than " + (MAX_SIZE >> 20)
                     + " MiB; send it smaller kanban, or fewer values of 'by'");
         }
-        return new Step(outputs, Map.of(name, entry), evicted);
+        return new Step(step.outputs(), step.written(), evicted);
+    }
+
+    /** The step that replaces the value of each entry, and keeps its time. An empty value removes the entry. */
+    Step rewrite(BiFunction<String, Map<String, @Nullable Object>, Map<String, @Nullable Object>> change) {
+        Map<String, StateEntry> written = new HashMap<>();
+        Set<String> removed = new HashSet<>();
+        entries.forEach((name, entry) -> {
+            Map<String, @Nullable Object> value = change.apply(name, entry.value());
+            if (value.isEmpty()) {
+                removed.add(name);
+            } else if (!value.equals(entry.value())) {
+                written.put(name, new StateEntry(value, entry.due(), entry.evictable()));
+            }
+        });
+        return new Step(List.of(), written, removed);
+    }
+
+    /** The step that sets one key in the value of an entry that exists, and keeps its time. */
+    Step note(String name, String key, @Nullable Object value) {
+        StateEntry entry = Objects.requireNonNull(entries.get(name));
+        return new Step(
+                List.of(),
+                Map.of(name, new StateEntry(Metadata.with(entry.value(), key, value), entry.due(), entry.evictable())),
+                Set.of());
     }
 
     private void remove(String name) {

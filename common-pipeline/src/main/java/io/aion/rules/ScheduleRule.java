@@ -2,20 +2,31 @@ package io.aion.rules;
 
 import io.aion.kanban.Kanban;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code schedule}: begins a flow at the times of a cron line. Its caller's clock must be the wall clock. */
 final class ScheduleRule implements Rule {
 
     private static final String NAME = "schedule";
+    private static final String PREVIOUS = "previous";
+    /** The time of the last kanban before the clock was set back. */
+    private static final String BEFORE_JUMP = "beforeJump";
+
+    /** A window that ends at the same time is sent 2 s later, and must then be stored. */
+    private static final long WAIT_BEFORE_QUERY = 5_000;
+
+    private static final long MAX_REPEATED = Duration.ofDays(1).toMillis();
 
     private final Cron cron;
     private final ZoneId zone;
+    private final long wait;
     /** Tells whether the state is of these settings. */
     private final String written;
 
@@ -23,18 +34,28 @@ final class ScheduleRule implements Rule {
         // Without a valid line there is a fault, and nobody gets this rule.
         cron = settings.parsed(Cron::new, "cron").orElseGet(() -> new Cron("0 0 * * *"));
         zone = settings.parsed(ScheduleRule::zone, "timeZone").orElse(settings.context.zone());
+        wait = settings.span("wait", settings.context.beforeQuery() ? WAIT_BEFORE_QUERY : 0);
         written = settings.text("cron") + " " + zone;
     }
 
-    /** A changed schedule counts from now. It keeps the time of its last kanban, so that reports leave no gap. */
+    /**
+     * A changed schedule counts from now, and so does one whose clock was set back. It keeps the time of its last kanban, so that
+     * reports leave no gap.
+     */
     @Override
     public Step start(RuleState state, long now) {
-        Map<String, @Nullable Object> value = state.value(NAME);
-        if (written.equals(value.get("cron"))) {
+        Map<String, @Nullable Object> value = new HashMap<>(state.value(NAME));
+        boolean unchanged = written.equals(value.get("cron"));
+        long next = cron.next(unchanged ? now - wait : now, zone);
+        if (unchanged && state.nextTime() <= next + wait) {
             return Step.NONE;
         }
-        long previous = value.isEmpty() ? cron.latest(now, zone) : Metadata.whole(value, "previous");
-        return step(List.of(), previous, cron.next(Math.max(now, previous), zone));
+        value.putIfAbsent(PREVIOUS, cron.latest(now, zone));
+        long previous = Metadata.whole(value, PREVIOUS);
+        if (previous > now && !SourceClock.isUnset(previous)) {
+            value.put(BEFORE_JUMP, previous);
+        }
+        return step(List.of(), value, next);
     }
 
     @Override
@@ -45,18 +66,33 @@ final class ScheduleRule implements Rule {
     /** Of several times that have passed, only the last one gives a kanban. */
     @Override
     public Step wake(RuleState state, String name, long now) {
-        long time = cron.latest(now, zone);
+        Map<String, @Nullable Object> value = new HashMap<>(state.value(NAME));
+        long time = cron.latest(now - wait, zone);
+        long previous = Metadata.whole(value, PREVIOUS);
+        long beforeJump = Metadata.whole(value, BEFORE_JUMP, previous);
+        value.put(PREVIOUS, time);
+        if (time == previous || time == beforeJump) {
+            return step(List.of(), value, cron.next(time, zone));
+        }
+        long from = LongStream.of(previous, beforeJump)
+                .filter(sent -> sent < time && !SourceClock.isUnset(sent))
+                .max()
+                .orElseGet(() -> cron.latest(time - 1, zone));
+        // A time far ahead came from a wrong clock. When it really comes, it gives a kanban.
+        if (!SourceClock.isUnset(time) && beforeJump - time > MAX_REPEATED) {
+            value.remove(BEFORE_JUMP);
+        }
         Map<String, @Nullable Object> metadata = Metadata.with(Map.of(), "schedule.time", Times.text(time));
-        metadata =
-                Metadata.with(metadata, "schedule.previous", Times.text(Metadata.whole(state.value(NAME), "previous")));
-        return step(List.of(Output.of(Kanban.empty(), Kanban.DEFAULT_KEY, metadata, time)), time, cron.next(now, zone));
+        metadata = Metadata.with(metadata, "schedule.previous", Times.text(from));
+        return step(
+                List.of(Output.of(Kanban.empty(), Kanban.DEFAULT_KEY, metadata, time)), value, cron.next(time, zone));
     }
 
-    private Step step(List<Output> outputs, long previous, long due) {
-        Map<String, @Nullable Object> value = new HashMap<>();
-        value.put("cron", written);
-        value.put("previous", previous);
-        return new Step(outputs, Map.of(NAME, new StateEntry(value, due, false)), Set.of());
+    private Step step(List<Output> outputs, Map<String, @Nullable Object> value, long next) {
+        return new Step(
+                outputs,
+                Map.of(NAME, new StateEntry(Metadata.with(value, "cron", written), next + wait, false)),
+                Set.of());
     }
 
     private static ZoneId zone(String name) {

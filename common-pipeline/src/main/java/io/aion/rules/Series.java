@@ -2,10 +2,19 @@ package io.aion.rules;
 
 import java.math.BigDecimal;
 import java.time.DateTimeException;
-import java.time.Duration;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.ResolverStyle;
+import java.time.temporal.ChronoField;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,19 +22,29 @@ import org.jspecify.annotations.Nullable;
  *
  * @param by path of a field; empty for one series
  * @param time path of a field; empty for the start of the flow
+ * @param zone of the times in that field that have no offset
  */
-record Series(String by, String time) {
+record Series(String by, String time, Optional<ZoneId> zone) {
 
     /** In 1973. Seconds since 1970 stay below it until the year 5138, so they are never taken for milliseconds. */
     private static final long EARLIEST = 100_000_000_000L;
 
-    /** One time in the far future would make all later kanban late. A day allows for a clock in the wrong zone. */
-    private static final long MAX_AHEAD = Duration.ofDays(1).toMillis();
+    /** The end of the year 9999. Microseconds since 1970 are above it. */
+    private static final long LATEST = 253_402_300_799_999L;
 
-    private static final int MAX_TEXT = 256;
+    /** The year comes first: 03/02/2026 is March in one country and February in another. */
+    private static final DateTimeFormatter LOCAL = new DateTimeFormatterBuilder()
+            .appendPattern("uuuu-M-d'T'H:mm[:ss]")
+            .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
+            .toFormatter(Locale.ROOT)
+            .withResolverStyle(ResolverStyle.STRICT);
+
+    private static final Pattern WITHOUT_OFFSET = Pattern.compile("[0-9-]+T[0-9:.]+");
+
+    static final int MAX_TEXT = 256;
 
     static Series of(RuleSettings settings) {
-        return new Series(settings.text("by"), settings.text("time"));
+        return new Series(settings.text("by"), settings.text("time"), settings.context.timeZone());
     }
 
     /** The field of {@code by} with its value; empty without {@code by}. */
@@ -50,10 +69,22 @@ record Series(String by, String time) {
                 + switch (group.get(by)) {
                     case null -> "";
                     case String text -> '"' + text;
-                    case Double number ->
-                        BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
-                    case Object other -> other.toString();
+                    case Object other -> Metadata.text(other);
                 };
+    }
+
+    /** The group that has this {@link #name}. */
+    Map<String, Object> groupOf(String name) {
+        String value = name.substring(prefix().length());
+        if (value.isEmpty()) {
+            return Map.of();
+        }
+        if (value.startsWith("\"")) {
+            return Map.of(by, value.substring(1));
+        }
+        return Map.of(
+                by,
+                Character.isLetter(value.charAt(0)) ? Boolean.valueOf(value) : Decimals.number(new BigDecimal(value)));
     }
 
     /** How all names begin, so that a rule with other settings does not continue these series. */
@@ -61,36 +92,46 @@ record Series(String by, String time) {
         return by + '\n' + time + '\n';
     }
 
-    /** The own time of a kanban whose flow began then. */
-    long ownTime(Map<String, @Nullable Object> metadata, long flowStart) {
+    /**
+     * The own time of a kanban.
+     *
+     * @param latest of its series so far. It tells apart the two hours that look alike when summer time ends
+     */
+    long ownTime(RuleInput input, long latest) {
         if (time.isEmpty()) {
-            return flowStart;
+            return input.time();
         }
-        long read = read(Metadata.get(metadata, time));
-        if (read < EARLIEST) {
+        long read = switch (Metadata.get(input.metadata(), time)) {
+            case Number millis when millis.doubleValue() >= EARLIEST -> (long) millis.doubleValue();
+            case String text -> read(text.replace(' ', 'T').replace('/', '-'), latest);
+            case null, default -> throw noTime();
+        };
+        if (read < 0 || read > LATEST) {
             throw noTime();
-        }
-        if (read - MAX_AHEAD > flowStart) {
-            throw new Refusal(time + " is more than a day in the future; check the clock of its source");
         }
         return read;
     }
 
-    private long read(@Nullable Object value) {
+    private long read(String text, long latest) {
         try {
-            return switch (value) {
-                case Number millis -> (long) millis.doubleValue();
-                case String text ->
-                    OffsetDateTime.parse(text.replace(' ', 'T')).toInstant().toEpochMilli();
-                case null, default -> throw noTime();
-            };
+            if (zone.isEmpty() || !WITHOUT_OFFSET.matcher(text).matches()) {
+                return OffsetDateTime.parse(text).toInstant().toEpochMilli();
+            }
+            ZonedDateTime local = LocalDateTime.parse(text, LOCAL).atZone(zone.get());
+            long first = local.toInstant().toEpochMilli();
+            return first + SourceClock.MAX_OVERTAKEN < latest
+                    ? local.withLaterOffsetAtOverlap().toInstant().toEpochMilli()
+                    : first;
         } catch (DateTimeException | ArithmeticException e) {
             throw noTime();
         }
     }
 
     private Refusal noTime() {
-        return new Refusal(time + " is not a time with an offset, as in 2026-03-02T08:15:07+09:00,"
-                + " nor milliseconds since 1970");
+        return new Refusal(
+                time + " is not a time with an offset, as in 2026-03-02T08:15:07+09:00, nor milliseconds since 1970"
+                        + (zone.isEmpty()
+                                ? "; a time without an offset needs 'timeZone' at the top of services.yml"
+                                : ", nor a local time, as in 2026-03-02 08:15:07"));
     }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value JSON values, as in a kanban's metadata. Nobody changes them
  * @param due when to wake the rule for it, on the caller's clock; or {@link #NEVER}
- * @param evictable whether it may go to make room for another: it only helps to recognise late kanban
+ * @param evictable whether it may go to make room for another: no output waits in it
  */
 public record StateEntry(Map<String, @Nullable Object> value, long due, boolean evictable) {
 

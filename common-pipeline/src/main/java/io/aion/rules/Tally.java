@@ -1,115 +1,173 @@
 package io.aion.rules;
 
 import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a window knows of one field, as JSON values for the state. Sums are decimal texts, so that they are exact and do not
- * depend on the order of the kanban.
+ * A working copy of what a window knows of one field, as JSON values for the state. Sums are decimal texts, so that they are exact
+ * and do not depend on the order of the kanban.
  */
 final class Tally {
 
-    private Tally() {}
+    /** As many as {@code split} takes. Each kanban stores the whole list again. */
+    private static final int MAX_LISTED = 1_000;
+    /** A quarter of what a kanban holds. */
+    private static final int MAX_LISTED_SIZE = 256 * 1024;
+    /** More than a machine has states or faults in a shift. A measured number soon has more. */
+    private static final int MAX_STATES = 200;
 
-    /**
-     * The tally with one more value.
-     *
-     * @param increase since the value before; null if that is unknown
-     */
-    static Map<String, @Nullable Object> add(
-            Map<String, @Nullable Object> before, Object value, long time, @Nullable BigDecimal increase) {
-        Map<String, @Nullable Object> tally = new HashMap<>(before);
-        count(tally, "count");
-        if (before.isEmpty() || time < Metadata.whole(before, "firstAt")) {
-            tally.put("first", value);
-            tally.put("firstAt", time);
+    private final Map<String, @Nullable Object> values;
+
+    Tally(@Nullable Object stored) {
+        values = new HashMap<>(Metadata.object(stored));
+    }
+
+    Map<String, @Nullable Object> value() {
+        return values;
+    }
+
+    void add(Object value, long time) {
+        count("count", 1);
+        if (time < Metadata.whole(values, "firstAt", Long.MAX_VALUE)) {
+            values.put("first", value);
+            values.put("firstAt", time);
         }
-        if (before.isEmpty() || time >= Metadata.whole(before, "lastAt")) {
-            tally.put("last", value);
-            tally.put("lastAt", time);
+        if (time >= Metadata.whole(values, "lastAt", Long.MIN_VALUE)) {
+            values.put("last", value);
+            values.put("lastAt", time);
         }
         if (value instanceof Number number) {
-            BigDecimal exact = decimal(number);
-            if (!(before.get("min") instanceof Number min) || exact.compareTo(decimal(min)) < 0) {
-                tally.put("min", number);
+            BigDecimal exact = Decimals.of(number);
+            if (!(values.get("min") instanceof Number min) || exact.compareTo(Decimals.of(min)) < 0) {
+                values.put("min", number);
             }
-            if (!(before.get("max") instanceof Number max) || exact.compareTo(decimal(max)) > 0) {
-                tally.put("max", number);
+            if (!(values.get("max") instanceof Number max) || exact.compareTo(Decimals.of(max)) > 0) {
+                values.put("max", number);
             }
-            count(tally, "numbers");
-            tally.put("sum", total(before, "sum").add(exact).toString());
+            count("numbers", 1);
+            sum("sum", exact);
         }
-        if (increase != null) {
-            tally.put("increase", total(before, "increase").add(increase).toString());
-        }
-        return tally;
     }
 
-    /** The result of a function such as {@code mean}. Without a value, all but {@code count} are null. */
-    static @Nullable Object result(Map<String, @Nullable Object> tally, String function) {
-        boolean numbers = tally.containsKey("numbers");
-        return switch (function) {
-            case "count" -> tally.getOrDefault("count", 0L);
-            case "sum", "increase" -> numbers ? number(total(tally, function)) : null;
-            case "mean" ->
-                numbers
-                        ? total(tally, "sum")
-                                .divide(BigDecimal.valueOf(Metadata.whole(tally, "numbers")), MathContext.DECIMAL128)
-                                .doubleValue()
-                        : null;
-            default -> tally.get(function);
-        };
+    /** A mistake that is larger than this window's increase was made in an earlier window. */
+    void increase(Counter.Change change) {
+        boolean madeHere = change.mistake().compareTo(Decimals.stored(values, "increase")) <= 0;
+        sum("increase", madeHere ? change.gain().subtract(change.mistake()) : change.gain());
+    }
+
+    /** @param sortTies whether values of one time are ordered by their text, instead of as they came */
+    void list(String field, Object value, long time, boolean sortTies) {
+        List<Map<String, @Nullable Object>> listed = listed();
+        listed.add(Map.of("at", time, "value", value));
+        if (listed.size() > MAX_LISTED || Metadata.size(listed) > MAX_LISTED_SIZE) {
+            throw new Refusal("the list of " + field + " is full: it takes " + MAX_LISTED + " values, or "
+                    + (MAX_LISTED_SIZE >> 10) + " KiB; choose shorter windows");
+        }
+        Comparator<Map<String, @Nullable Object>> byTime = Comparator.comparingLong(one -> Metadata.whole(one, "at"));
+        listed.sort(sortTies ? byTime.thenComparing(one -> String.valueOf(one.get("value"))) : byTime);
+        values.put("list", listed);
+    }
+
+    /** Refuses a value that {@code seconds} can't count. */
+    void requireState(String field, Object value) {
+        if (value instanceof Map || value instanceof List || value.toString().length() > Series.MAX_TEXT) {
+            throw new Refusal(field + " is " + Metadata.describe(value)
+                    + ", but seconds needs a number, true, false, or a text of at most " + Series.MAX_TEXT
+                    + " characters");
+        }
+        if (states().size() >= MAX_STATES && !states().containsKey(Metadata.text(value))) {
+            throw new Refusal(field + " has had " + MAX_STATES
+                    + " values in this window, which is the limit of seconds; let a compute turn it into a few states");
+        }
+    }
+
+    /** The field has had this value for so long. */
+    void hold(Object value, long millis, List<String> functions) {
+        if (functions.contains("seconds")) {
+            Map<String, @Nullable Object> states = states();
+            states.put(Metadata.text(value), Metadata.whole(states, Metadata.text(value), 0) + millis);
+            values.put("millisIn", states);
+        }
+        if (value instanceof Number number) {
+            count("millis", millis);
+            sum("area", Decimals.of(number).multiply(BigDecimal.valueOf(millis)));
+        }
     }
 
     /**
-     * By how much a counter has risen. A lower value is a restart from 0. It is a wrap if the counter has a known width, and a
-     * step of less than a quarter of its range explains it.
+     * The result of a function such as {@code mean}.
      *
-     * @param bits the width; 0 if it does not wrap
+     * @param sumOfNothing the sum and the increase without a number
      */
-    static BigDecimal increase(Number before, Number value, int bits) {
-        BigDecimal step = decimal(value).subtract(decimal(before));
-        if (step.signum() >= 0) {
-            return step;
-        }
-        BigDecimal wrapped = step.add(BigDecimal.TWO.pow(bits));
-        boolean wraps = bits > 0 && wrapped.signum() > 0 && wrapped.compareTo(BigDecimal.TWO.pow(bits - 2)) < 0;
-        return wraps ? wrapped : decimal(value).max(BigDecimal.ZERO);
-    }
-
-    private static void count(Map<String, @Nullable Object> tally, String key) {
-        tally.put(key, tally.containsKey(key) ? Metadata.whole(tally, key) + 1 : 1L);
-    }
-
-    private static BigDecimal total(Map<String, @Nullable Object> tally, String key) {
-        return tally.get(key) instanceof String text ? new BigDecimal(text) : BigDecimal.ZERO;
-    }
-
-    /** Its scale is 0 only for a whole number, so a sum stays whole only if all its values were. */
-    private static BigDecimal decimal(Number number) {
-        return switch (number) {
-            case BigInteger whole -> new BigDecimal(whole);
-            case Long whole -> BigDecimal.valueOf(whole);
-            default -> {
-                BigDecimal decimal = BigDecimal.valueOf(number.doubleValue());
-                yield decimal.setScale(Math.max(1, decimal.scale()));
+    @Nullable
+    Object result(String function, @Nullable Long sumOfNothing) {
+        return switch (function) {
+            case "count" -> values.getOrDefault("count", 0L);
+            case "sum", "increase" ->
+                values.containsKey("numbers") ? finite(Decimals.stored(values, function)) : sumOfNothing;
+            case "mean" -> quotient("sum", "numbers");
+            case "timeMean" -> quotient("area", "millis");
+            case "list" -> listed().stream().map(one -> one.get("value")).toList();
+            case "seconds" -> {
+                Map<String, @Nullable Object> states = states();
+                states.replaceAll((state, _) -> Decimals.seconds(Metadata.whole(states, state)));
+                yield states;
             }
+            default -> values.get(function);
         };
+    }
+
+    /** Removes single values. Counts and sums stay. */
+    void erase(Predicate<@Nullable Object> covered) {
+        for (String key : List.of("first", "last", "min", "max")) {
+            values.computeIfPresent(key, (_, value) -> covered.test(value) ? null : value);
+        }
+        List<Map<String, @Nullable Object>> listed = listed();
+        if (listed.removeIf(one -> covered.test(one.get("value")))) {
+            values.put("list", listed);
+        }
+        Map<String, @Nullable Object> states = states();
+        if (states.keySet().removeIf(covered::test)) {
+            values.put("millisIn", states);
+        }
+    }
+
+    private List<Map<String, @Nullable Object>> listed() {
+        List<Map<String, @Nullable Object>> listed = new ArrayList<>();
+        Metadata.list(values.get("list")).forEach(one -> listed.add(Metadata.object(one)));
+        return listed;
+    }
+
+    private Map<String, @Nullable Object> states() {
+        return new TreeMap<>(Metadata.object(values.get("millisIn")));
+    }
+
+    private void count(String key, long more) {
+        values.put(key, Metadata.whole(values, key, 0) + more);
+    }
+
+    private void sum(String key, BigDecimal more) {
+        values.put(key, Decimals.stored(values, key).add(more).toString());
+    }
+
+    private @Nullable Double quotient(String sum, String count) {
+        return values.get(count) instanceof Number divisor
+                ? Decimals.stored(values, sum)
+                        .divide(Decimals.of(divisor), MathContext.DECIMAL128)
+                        .doubleValue()
+                : null;
     }
 
     /** Null if no kanban can hold it. */
-    private static @Nullable Object number(BigDecimal decimal) {
-        if (!Double.isFinite(decimal.doubleValue())) {
-            return null;
-        }
-        if (decimal.scale() > 0) {
-            return decimal.doubleValue();
-        }
-        BigInteger whole = decimal.toBigInteger();
-        return whole.bitLength() < Long.SIZE ? (Object) whole.longValue() : whole;
+    private static @Nullable Object finite(BigDecimal decimal) {
+        return Double.isFinite(decimal.doubleValue()) ? Decimals.number(decimal) : null;
     }
 }

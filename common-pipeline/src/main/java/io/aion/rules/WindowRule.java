@@ -1,201 +1,120 @@
 package io.aion.rules;
 
-import io.aion.kanban.Kanban;
-import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
-/**
- * {@code window}: sums up the kanban of each span of time. The state has an entry for each value of {@code by}. An entry holds
- * all that its outputs need, so its windows still close after {@code every}, {@code by} or {@code time} have changed.
- */
+/** {@code window}: sums up the kanban of each span of time. The state has an entry for each value of {@code by}. */
 final class WindowRule implements Rule {
 
-    /** Kanban of several senders overtake one another by milliseconds. */
-    private static final long DEFAULT_WAIT = 1_000;
-    /** Each kanban rewrites all open windows of its series. */
-    private static final int MAX_OPEN = 100;
+    /** Before the name of a series, for kanban that are older than its first window, as when a logger's files come newest first. */
+    private static final String EARLIER = "earlier\n";
 
-    private static final Set<String> OF_ANY_VALUE = Set.of("count", "first", "last");
+    private static final int MAX_EARLIER = 31;
 
+    private final WindowSettings settings;
     private final Series series;
-    private final long every;
-    private final long wait;
-    /** The functions of each field. */
-    private final Map<String, List<String>> fields = new LinkedHashMap<>();
 
-    private final Map<String, @Nullable Object> bits;
+    WindowRule(RuleSettings written) {
+        settings = new WindowSettings(written);
+        series = settings.series;
+    }
 
-    WindowRule(RuleSettings settings) {
-        series = Series.of(settings);
-        every = settings.span("every", Long.MAX_VALUE);
-        wait = settings.span("wait", DEFAULT_WAIT);
-        bits = settings.object("counterBits");
-        settings.object("fields").forEach((field, functions) -> {
-            List<?> names = functions instanceof List<?> list ? list : List.of();
-            fields.put(field, names.stream().map(Object::toString).toList());
-            if (names.isEmpty()) {
-                settings.fault("'" + field + "' has no function", "as in: [min, mean, max]", "fields", field);
-            }
-            if (field.equals(series.by()) || field.equals("window")) {
-                settings.fault("the output has '" + field + "' already", "choose another field", "fields", field);
-            }
-        });
-        if (settings.has("fields") && fields.isEmpty()) {
-            settings.fault("'fields' names no field", "as in: {bar: [min, mean, max]}", "fields");
-        }
-        if (every == 0) {
-            settings.fault("'every' must be longer than 0", "as in: 10s", "every");
-        } else if (wait / every > MAX_OPEN) {
-            settings.fault(
-                    "more than " + MAX_OPEN + " windows would be open at once",
-                    "make 'every' longer, or 'wait' shorter",
-                    "every");
-        }
-        for (String field : bits.keySet()) {
-            if (!fields.getOrDefault(field, List.of()).contains("increase")) {
-                settings.fault(
-                        "'counterBits' names '" + field + "', but 'fields' asks for no increase of it",
-                        "as in: fields: {" + field + ": [increase]}",
-                        "counterBits",
-                        field);
-            }
-        }
+    @Override
+    public boolean sends(String key) {
+        return settings.soFar > 0 && key.equals(WindowSettings.SO_FAR);
+    }
+
+    @Override
+    public long memory() {
+        return settings.spans.lengths().getMax();
     }
 
     @Override
     public Step receive(RuleState state, RuleInput input, long now) {
-        Kanban kanban = input.kanban();
-        long flowStart = input.time();
-        Map<String, Object> group = series.group(kanban.metadata());
-        long time = series.ownTime(kanban.metadata(), flowStart);
-        String name = every + "\n" + series.name(group);
-        Windows windows = new Windows(state.value(name));
-        long start = Math.floorDiv(time, every) * every;
-        if (start < windows.closedUntil) {
-            throw new Refusal("it is late: its time is " + Times.text(time) + ", and the windows until "
-                    + Times.text(windows.closedUntil) + " are closed. A longer 'wait' keeps them open");
+        Optional<OperatorAction> action = OperatorAction.of(input, series);
+        if (action.isPresent()) {
+            return state.rewrite(
+                    (_, entry) -> action.get().forgets(Metadata.object(entry.get("by"))) ? Map.of() : entry);
         }
-        windows.group = new HashMap<>(group);
-        windows.length = every;
-        add(windows, start, kanban.metadata(), time);
-        windows.latest = Math.max(windows.latest, time);
-        List<Output> outputs = close(windows, windows.latest - wait);
-        return state.write(name, entry(windows, windows.latest, now), outputs);
+        return add(state, settings.prefix + series.name(series.group(input.metadata())), input, now);
     }
 
     @Override
     public Step wake(RuleState state, String name, long now) {
-        Windows windows = new Windows(state.value(name));
-        long end = windows.open.firstKey() + windows.length;
-        List<Output> outputs = close(windows, end);
-        // The next window counts from when this one was due, however late the caller is.
-        long due = Objects.requireNonNull(state.entries().get(name)).due();
-        return new Step(outputs, Map.of(name, entry(windows, end + wait, due)), Set.of());
+        WindowStep step = new WindowStep(settings, state, name);
+        // The next time counts from when this one was due, however late the caller is.
+        long due = state.due(name);
+        long skipped = step.isLongGap(now - due) ? now - due : 0;
+        long reached = step.windows.wakeAt + skipped;
+        step.advance(reached);
+        return new Step(step.outputs, Map.of(name, step.entry(reached, due + skipped)), Set.of());
     }
 
-    private void add(Windows windows, long start, Map<String, @Nullable Object> metadata, long time) {
-        Map<String, @Nullable Object> tallies = new HashMap<>(windows.open.getOrDefault(start, Map.of()));
-        fields.forEach((field, functions) -> {
-            Object value = Metadata.get(metadata, field);
-            // A machine sends null for a value that it could not read.
-            if (value == null) {
-                return;
+    @Override
+    public Step erase(RuleState state, Erasure erasure) {
+        return state.rewrite((_, entry) -> {
+            WindowEntry windows = new WindowEntry(entry, settings.wait);
+            if (!windows.group.isEmpty() && erasure.covers(Metadata.nested(windows.group), windows.latest)) {
+                return Map.of();
             }
-            if (!(value instanceof Number) && !OF_ANY_VALUE.containsAll(functions)) {
-                throw new Refusal(field + " is " + Metadata.describe(value) + ", but " + functions + " need a number");
-            }
-            BigDecimal increase = null;
-            // An overtaken value of a counter would look like a restart.
-            if (value instanceof Number number && functions.contains("increase") && time >= windows.latest) {
-                if (windows.counters.put(field, number) instanceof Number before) {
-                    increase = Tally.increase(before, number, bits.get(field) instanceof Number n ? n.intValue() : 0);
-                }
-            }
-            tallies.put(field, Tally.add(Metadata.object(tallies.get(field)), value, time, increase));
+            windows.erase(erasure);
+            return windows.value().equals(new WindowEntry(entry, settings.wait).value()) ? entry : windows.value();
         });
-        windows.open.put(start, tallies);
     }
 
-    /** Closes the windows that have ended by then. */
-    private List<Output> close(Windows windows, long time) {
-        List<Output> outputs = new ArrayList<>(0);
-        while (!windows.open.isEmpty() && windows.open.firstKey() + windows.length <= time) {
-            Map.Entry<Long, Map<String, @Nullable Object>> window = windows.open.pollFirstEntry();
-            windows.closedUntil = window.getKey() + windows.length;
-            outputs.add(output(windows.group, window.getKey(), windows.closedUntil, window.getValue()));
+    private Step add(RuleState state, String name, RuleInput input, long now) {
+        WindowStep step = new WindowStep(settings, state, name);
+        WindowEntry windows = step.windows;
+        SourceClock clock = new SourceClock(state.value(name));
+        long time = series.ownTime(input, windows.latest);
+        if (clock.jumpedAhead(time, windows.latest, input)) {
+            throw new Refusal(
+                    "its time, " + Times.text(time)
+                            + ", is in the future; check the clock and the time zone of its source",
+                    state.note(name, SourceClock.KEY, clock.value()));
         }
-        return outputs;
+        boolean late = time < windows.closedUntil;
+        if ((late || time + SourceClock.MAX_OVERTAKEN < windows.latest)
+                && clock.wasSetBack(time, Math.max(windows.latest, windows.closedUntil), input)) {
+            time = afterSetBack(step, time, state.due(name) - now);
+        } else if (time < windows.closedFrom
+                && !series.time().isEmpty()
+                && !name.startsWith(EARLIER.repeat(MAX_EARLIER))) {
+            return add(state, EARLIER + name, input, now);
+        } else if (late) {
+            throw new Refusal(
+                    "it is late: its time is " + Times.text(time) + ", and the windows until "
+                            + Times.text(windows.closedUntil) + " are closed. A longer 'wait' keeps them open",
+                    state.note(name, SourceClock.KEY, clock.value()));
+        }
+        windows.group = new HashMap<>(series.group(input.metadata()));
+        windows.clock = clock.value();
+        step.advance(time);
+        windows.add(input.metadata(), time, settings);
+        // The kanban may have opened a window that is already over.
+        step.advance(windows.latest);
+        return state.write(name, step.entry(windows.latest, now), step.outputs);
     }
 
-    /** Its own time is the window's last millisecond, so a longer window that follows counts it in the right span. */
-    private Output output(
-            Map<String, @Nullable Object> group, long start, long end, Map<String, @Nullable Object> tallies) {
-        Map<String, @Nullable Object> metadata = Metadata.with(Map.of(), "window.start", Times.text(start));
-        metadata = Metadata.with(metadata, "window.end", Times.text(end));
-        for (Map.Entry<String, @Nullable Object> by : group.entrySet()) {
-            metadata = Metadata.with(metadata, by.getKey(), by.getValue());
-        }
-        for (Map.Entry<String, List<String>> field : fields.entrySet()) {
-            Map<String, @Nullable Object> tally = Metadata.object(tallies.get(field.getKey()));
-            for (String function : field.getValue()) {
-                metadata = Metadata.with(metadata, field.getKey() + "." + function, Tally.result(tally, function));
+    /**
+     * The time at which a live kanban counts after its clock was set back. Where it can, this keeps a window in one piece: a second
+     * output for the same span would replace the first in a table.
+     */
+    private long afterSetBack(WindowStep step, long time, long dueIn) {
+        WindowEntry windows = step.windows;
+        if (SourceClock.isUnset(time) && !SourceClock.isUnset(windows.latest) && !windows.open.isEmpty()) {
+            long continued = Math.max(windows.latest, windows.wakeAt - dueIn);
+            if (windows.at(continued).isPresent()) {
+                return continued;
             }
         }
-        return Output.of(Kanban.empty(), Kanban.DEFAULT_KEY, metadata, end - 1);
-    }
-
-    /** @param reached the own time that the series has reached now */
-    private StateEntry entry(Windows windows, long reached, long now) {
-        return windows.open.isEmpty()
-                ? new StateEntry(windows.value(), StateEntry.NEVER, true)
-                : new StateEntry(
-                        windows.value(), now + windows.open.firstKey() + windows.length + wait - reached, false);
-    }
-
-    /** A working copy of one entry. Stored states have these names, so they must stay. */
-    private static final class Windows {
-        /** The tallies of each field, by the start of their window. */
-        final NavigableMap<Long, Map<String, @Nullable Object>> open = new TreeMap<>();
-        /** The last value of each counter. */
-        final Map<String, @Nullable Object> counters;
-
-        Map<String, @Nullable Object> group;
-        long length;
-        long latest = Long.MIN_VALUE;
-        long closedUntil = Long.MIN_VALUE;
-
-        Windows(Map<String, @Nullable Object> value) {
-            group = Metadata.object(value.get("by"));
-            counters = new HashMap<>(Metadata.object(value.get("counters")));
-            Metadata.object(value.get("open"))
-                    .forEach((start, tallies) -> open.put(Long.valueOf(start), Metadata.object(tallies)));
-            if (!value.isEmpty()) {
-                length = Metadata.whole(value, "length");
-                latest = Metadata.whole(value, "latest");
-                closedUntil = Metadata.whole(value, "closedUntil");
-            }
-        }
-
-        Map<String, @Nullable Object> value() {
-            Map<String, Object> byStart = new HashMap<>();
-            open.forEach((start, tallies) -> byStart.put(start.toString(), tallies));
-            Map<String, @Nullable Object> value = new HashMap<>();
-            value.put("by", group);
-            value.put("counters", counters);
-            value.put("open", byStart);
-            value.put("length", length);
-            value.put("latest", latest);
-            value.put("closedUntil", closedUntil);
-            return value;
-        }
+        boolean justClosed = time < windows.closedUntil
+                && settings.spans.end(time) == windows.closedUntil
+                && windows.latest < settings.spans.end(windows.closedUntil);
+        long counted = justClosed ? windows.closedUntil : time;
+        step.setBack(counted);
+        return counted;
     }
 }

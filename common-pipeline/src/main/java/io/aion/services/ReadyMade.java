@@ -1,8 +1,10 @@
 package io.aion.services;
 
+import io.aion.catalog.NullSetting;
 import io.aion.catalog.ReadyMadeCatalog;
 import io.aion.catalog.Trait;
 import java.io.StringWriter;
+import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +17,7 @@ import tools.jackson.core.json.JsonFactory;
  * The ready-made microservice that an entry of {@code services.yml} has chosen.
  *
  * @param name of its folder in {@code microservices}
- * @param settings as written, without defaults: texts, {@link Long}s, {@link Boolean}s, and lists and maps of them
+ * @param settings as written, without defaults: texts, numbers, {@link Boolean}s, {@link NullSetting}, and lists and maps of them
  */
 public record ReadyMade(String name, Map<String, Object> settings) {
 
@@ -79,6 +81,8 @@ public record ReadyMade(String name, Map<String, Object> settings) {
                 json.writeEndArray();
             }
             case Boolean bool -> json.writeBoolean(bool);
+            case NullSetting _ -> json.writeNull();
+            case BigDecimal decimal -> json.writeNumber(decimal);
             case Number number -> json.writeNumber(number.longValue());
             default -> json.writeString(texts.getOrDefault(path, value.toString()));
         }

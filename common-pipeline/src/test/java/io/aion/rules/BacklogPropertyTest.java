@@ -18,6 +18,8 @@ class BacklogPropertyTest {
         List<String> rules = List.of(
                 "window: {every: 2s, by: m, fields: {v: [min, mean, last, increase]}}",
                 "alarm: {when: v > 3, for: 1s, until: v < 2, by: m}",
+                "window: {every: 3s, soFar: 1s, by: m, fields: {v: [timeMean, seconds, list]}}",
+                "alarm: {when: v > 5, clearAfter: 1s, by: m}",
                 "alarm: {silence: 2s, by: m}");
         Seeds.forEach(30, random -> {
             for (String rule : rules) {

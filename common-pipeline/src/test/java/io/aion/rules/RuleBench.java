@@ -20,6 +20,8 @@ final class RuleBench {
     private final List<Output> outputs = new ArrayList<>();
     private Rule rule;
     private long now;
+    /** By how much the device's clock is wrong. */
+    private long clockError;
 
     RuleBench(String yaml) {
         this(yaml, 0);
@@ -61,7 +63,47 @@ final class RuleBench {
     }
 
     RuleBench old(long time, Kanban kanban) {
-        apply(rule.receive(state, new RuleInput(kanban, "", ZERO + time, ZERO + now), ZERO + now));
+        return send(kanban, "m1", time);
+    }
+
+    /** From now on, the device's clock is wrong by so much. */
+    RuleBench clock(long error) {
+        clockError = error;
+        return this;
+    }
+
+    RuleBench act(long time, OperatorAction.Kind kind, Map<String, Object> by) {
+        return act(time, new OperatorAction(kind, by, "", "ann", 60_000, "repair"));
+    }
+
+    RuleBench act(long time, OperatorAction action) {
+        return until(time).send(action.kanban(), "", time);
+    }
+
+    /** Erases what has this text in it. */
+    RuleBench erase(String text) {
+        apply(rule.erase(state, (metadata, _) -> metadata.toString().contains(text)));
+        return this;
+    }
+
+    List<ListedAlarm> listed() {
+        return rule.alarms(state);
+    }
+
+    List<KeptFields> kept() {
+        return rule.kept(state);
+    }
+
+    private RuleBench send(Kanban kanban, String sender, long time) {
+        try {
+            apply(rule.receive(
+                    state,
+                    new RuleInput(kanban, sender, ZERO + time + clockError, ZERO + now + clockError),
+                    ZERO + now));
+        } catch (Refusal e) {
+            apply(e.noted());
+            throw e;
+        }
         return this;
     }
 
@@ -80,7 +122,9 @@ final class RuleBench {
     }
 
     List<ListedAlarm> raised() {
-        return rule.alarms(state);
+        return rule.alarms(state).stream()
+                .filter(alarm -> alarm.state().equals("raised"))
+                .toList();
     }
 
     /** The outputs since the last call. */
@@ -106,6 +150,10 @@ final class RuleBench {
 
     private void apply(Step step) {
         state.apply(step);
+        // A store gives an entry back as a kanban would hold it.
+        step.written()
+                .forEach((name, entry) -> state.put(
+                        name, new StateEntry(Kanban.of(entry.value()).metadata(), entry.due(), entry.evictable())));
         outputs.addAll(step.outputs());
     }
 }

@@ -62,6 +62,29 @@ class RuleChecksTest {
                         fault -> assertThat(fault).contains("takes no kanban"));
     }
 
+    @Test
+    void whatCannotWorkAsMeantIsNamed() {
+        String next = "\n    nextService: {default: [], clear: [], seen: []}";
+        assertThat(faults("alarm: {when: bar > 180, until: bar < 185}" + next))
+                .satisfiesExactly(
+                        fault -> assertThat(fault).contains("'until' holds for values that raise"),
+                        fault -> assertThat(fault).contains("never sends the key 'clear'"));
+        assertThat(faults("alarm: {when: bar < 5, until: bar >= 6}")).isEmpty();
+        assertThat(faults("window: {every: 1d, soFar: 1m, fields: {v: [sum]}}" + next + "\ntimeZone: Asia/Tokyo")
+                        .toString())
+                .contains("midnight in UTC", "also sends open windows");
+        assertThat(faults("compute: {key: a}\ntimeZone: Europe/Berln").toString())
+                .contains("did you mean Europe/Berlin?");
+    }
+
+    @Test
+    void anUnknownKeyAfterSetIsCalledUnknown() {
+        assertThat(faults("compute:\n        set:\n          a: b\n        filter: a > 1"))
+                .singleElement()
+                .asString()
+                .contains("unknown key 'filter' in 'compute'", "where");
+    }
+
     private static List<String> faults(String readyMade) {
         return RuleBench.parse(readyMade).faults().stream()
                 .map(fault -> fault.line() + ":" + fault.column() + " " + fault.message() + "; " + fault.hint())

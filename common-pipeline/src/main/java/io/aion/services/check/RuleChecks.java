@@ -1,23 +1,31 @@
 package io.aion.services.check;
 
 import io.aion.catalog.Trait;
+import io.aion.kanban.Kanban;
 import io.aion.rules.BadSettings;
+import io.aion.rules.Rule;
 import io.aion.services.At;
 import io.aion.services.Faults;
 import io.aion.services.Microservice;
 import io.aion.services.ReadyMade;
+import io.aion.services.Spelling;
+import io.aion.services.shape.Item;
+import java.time.ZoneId;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Rules: their expressions and times, read by the code that runs them, and the keys that only a program can use. */
 public final class RuleChecks implements ServicesCheck {
 
     private static final String KEY = "readyMade";
+    private static final String SO_FAR = "soFar";
     private static final List<String> OF_PROGRAMS = List.of(
             "command", "env", "interval", "ports", "volumeMountPathList", "resources", "runtimeClass", "gpu", "traced");
 
     @Override
     public void check(ServicesDraft draft, Faults faults) {
+        timeZone(draft, faults);
         for (Microservice service : draft.file().microservices().values()) {
             if (service.isRule()) {
                 settings(draft, service, service.readyMade().orElseThrow(), faults);
@@ -38,23 +46,62 @@ public final class RuleChecks implements ServicesCheck {
 
     private static void settings(ServicesDraft draft, Microservice service, ReadyMade chosen, Faults faults) {
         try {
-            draft.file().rule(service);
-        } catch (BadSettings e) {
-            for (BadSettings.Setting fault : e.faults()) {
-                Object[] path = Stream.concat(Stream.of(KEY, chosen.name()), fault.path().stream())
-                        .toArray();
-                At value = draft.of(service, path);
-                String text = chosen.values().getOrDefault(String.join(".", fault.path()), "");
-                // The file's columns are not known for a text of several lines.
-                int offset = text.contains("\n") ? 0 : fault.offset();
-                faults.error(new At(value.line(), value.column() + offset), fault.message(), fault.hint());
+            Rule.warnings(chosen.name(), chosen.settings(), draft.file().ruleContext(service))
+                    .forEach(doubt -> faults.warning(place(draft, service, doubt), doubt.message(), doubt.hint()));
+            if (draft.sound(service, KEY) && draft.sound(service, "nextService")) {
+                connectionKeys(draft, service, faults);
             }
+        } catch (BadSettings e) {
+            e.faults().forEach(fault -> faults.error(place(draft, service, fault), fault.message(), fault.hint()));
         }
         chosen.values().forEach((path, text) -> {
             if (text.contains("${secret:")) {
                 faults.error(draft.keyOf(service, KEY), "'" + path + "' names a secret, but a rule gets none", "");
             }
         });
+    }
+
+    private static At place(ServicesDraft draft, Microservice service, BadSettings.Setting fault) {
+        ReadyMade chosen = service.readyMade().orElseThrow();
+        At value = draft.of(
+                service,
+                Stream.concat(Stream.of(KEY, chosen.name()), fault.path().stream())
+                        .toArray());
+        String text = chosen.values().getOrDefault(String.join(".", fault.path()), "");
+        // The file's columns are not known for a text of several lines.
+        return new At(value.line(), value.column() + (text.contains("\n") ? 0 : fault.offset()));
+    }
+
+    private static void connectionKeys(ServicesDraft draft, Microservice service, Faults faults) {
+        Rule rule = draft.file().rule(service);
+        ReadyMade chosen = service.readyMade().orElseThrow();
+        for (String key : service.nextService().keySet()) {
+            if (!key.equals(Kanban.DEFAULT_KEY) && !rule.sends(key)) {
+                faults.warning(
+                        draft.keyOf(service, "nextService", key),
+                        "'" + service.name() + "' never sends the key '" + key + "'",
+                        "docs/ready-made/" + chosen.name() + ".md names its keys");
+            }
+        }
+        if (chosen.settings().containsKey(SO_FAR)
+                && !service.nextService().isEmpty()
+                && !service.nextService().containsKey(SO_FAR)) {
+            faults.error(
+                    draft.keyOf(service, "nextService"),
+                    "'" + service.name() + "' also sends open windows, which must not be taken for closed ones",
+                    "give them an entry, as in: soFar: [{name: board}], or soFar: []");
+        }
+    }
+
+    private static void timeZone(ServicesDraft draft, Faults faults) {
+        if (draft.file().timeZone().isEmpty()
+                && draft.root().fields().get("timeZone") instanceof Item.Field field
+                && field.value() instanceof Item.Leaf written) {
+            String hint = Spelling.nearest(written.value().toString(), new TreeSet<>(ZoneId.getAvailableZoneIds()))
+                    .map(near -> "did you mean " + near + "?")
+                    .orElse("as in: Asia/Tokyo, Europe/Berlin or UTC");
+            faults.errorIfNew(written.at(), "'timeZone' is not the name of a time zone", hint);
+        }
     }
 
     private static void beside(ServicesDraft draft, Microservice service, Faults faults) {

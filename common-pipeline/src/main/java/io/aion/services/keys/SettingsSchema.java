@@ -86,6 +86,9 @@ public record SettingsSchema(Map<?, ?> keywords) {
         if (texts("type").equals(List.of("object", "string"))) {
             return map(title, textShape());
         }
+        if (texts("type").equals(List.of("string", "number", "boolean", "null"))) {
+            return new Shape.Scalar(true);
+        }
         return switch (text("type", "")) {
             case "string" -> textShape();
             case "boolean" -> new Bool();

@@ -149,7 +149,11 @@ public final class ServicesSchema {
                 pattern(text.rule());
             }
             case Choice choice -> choice(choice);
-            case Shape.Scalar _ -> types(List.of("string", "number", "boolean"));
+            case Shape.Scalar any ->
+                types(
+                        any.nullable()
+                                ? List.of("string", "number", "boolean", "null")
+                                : List.of("string", "number", "boolean"));
             case ListOf list -> {
                 types(List.of("array", "null"));
                 json.writeNumberProperty("maxItems", list.max());

@@ -12,6 +12,7 @@ import io.aion.services.yaml.YamlDocument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
@@ -136,7 +137,19 @@ public final class IndentationCheck {
         for (Level home : ShapeMatch.isEmpty(entry.getValueNode()) ? nearest(inner) : inner) {
             boolean fits = match.belongs(entry, home.shape()) || match.hasTakenSiblings(entry, home.shape());
             if (fits && !(isSingleValue(entry) && home.has(key(entry)))) {
-                faults.error(at(entry), misplaced(entry, here, home), "indent it further");
+                // Any name fits a map such as 'set', so the key may just as well be unknown.
+                if (here.shape() instanceof Group group
+                        && group.strict()
+                        && home.shape() instanceof MapOf
+                        && isSingleValue(entry)) {
+                    String known = group.keys().stream().map(Key::name).collect(Collectors.joining(", "));
+                    faults.error(
+                            at(entry),
+                            "unknown key " + quoted(entry) + " in " + here.called(),
+                            "its keys are " + known + ". If it belongs in " + home.called() + ", indent it further");
+                } else {
+                    faults.error(at(entry), misplaced(entry, here, home), "indent it further");
+                }
                 return true;
             }
         }

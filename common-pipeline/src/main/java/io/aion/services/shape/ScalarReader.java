@@ -1,5 +1,6 @@
 package io.aion.services.shape;
 
+import io.aion.catalog.NullSetting;
 import io.aion.services.At;
 import io.aion.services.Faults;
 import io.aion.services.Secrets;
@@ -110,10 +111,13 @@ public final class ScalarReader {
     }
 
     /** What JSON would not write as a number, such as {@code 007}, stays a text. */
-    Optional<Item> any(ScalarNode node, String label) {
+    Optional<Item> any(ScalarNode node, Shape.Scalar shape, String label) {
         String written = node.getValue();
         At at = NodeFacts.at(node);
         if (node.getTag().equals(Tag.NULL)) {
+            if (shape.nullable()) {
+                return Optional.of(new Leaf(NullSetting.NULL, at));
+            }
             faults.error(at, "'" + label + "' has no value", "write a text, a number, true or false");
             return Optional.empty();
         }

@@ -60,7 +60,7 @@ public final class ShapeReader {
             case Whole whole -> scalar(node, whole, label).flatMap(scalar -> scalars.whole(scalar, whole, label));
             case Text text -> scalar(node, text, label).flatMap(scalar -> scalars.text(scalar, text, label));
             case Choice choice -> scalar(node, choice, label).flatMap(scalar -> scalars.choice(scalar, choice, label));
-            case Shape.Scalar any -> scalar(node, any, label).flatMap(scalar -> scalars.any(scalar, label));
+            case Shape.Scalar any -> scalar(node, any, label).flatMap(scalar -> scalars.any(scalar, any, label));
             case ListOf list -> list(node, list, label);
             case MapOf map -> map(node, map, label);
             case Group group -> group(node, group, label);

@@ -1,0 +1,152 @@
+package io.aion.rules;
+
+import io.aion.kanban.Kanban;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A working copy of one entry of {@code alarm}. Stored states have these names, so they must stay.
+ *
+ * <p>A series has one entry that is normal, pending or raised. It may have a copy of an alarm that has cleared unseen, and a copy of
+ * one that is shelved. The copies are entries of their own, so readings do not store them again, and a shelf has its own time.
+ */
+final class AlarmEntry {
+
+    enum Phase {
+        NORMAL,
+        PENDING,
+        RAISED,
+        CLEARED,
+        SHELVED;
+
+        String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    Phase phase;
+    Map<String, Object> group;
+    Map<String, @Nullable Object> clock;
+    /** The own time of the last kanban. */
+    long latest;
+    /** The time of the last output that a person caused. No later output is older, or an escalation would take it for late. */
+    long acted;
+
+    long since;
+    /** When a pending alarm is raised, a raised one is cleared by {@link #clearing}, or a shelved one comes back. */
+    long deadline;
+    /** The text with which it was raised. */
+    String text;
+    /** The last kanban before it was raised. */
+    Kanban kanban;
+
+    String sender;
+    /** The last kanban, while a raised alarm waits for {@code clearAfter}. */
+    @Nullable
+    Kanban clearing;
+    /** Whether it was raised while shelved, so that no kanban has said so. */
+    boolean muted;
+    /** Who has seen it. On a shelved copy: who has shelved it. */
+    ListedAlarm.@Nullable Seen seen;
+    /** Why it is shelved. */
+    String reason;
+
+    AlarmEntry(Map<String, @Nullable Object> value) {
+        phase = value.get("phase") instanceof String word ? Phase.valueOf(word.toUpperCase(Locale.ROOT)) : Phase.NORMAL;
+        group = Map.copyOf(Metadata.object(value.get("by")));
+        clock = Metadata.object(value.get(SourceClock.KEY));
+        latest = Metadata.whole(value, "latest", Long.MIN_VALUE);
+        acted = Metadata.whole(value, "acted", Long.MIN_VALUE);
+        since = Metadata.whole(value, "since", 0);
+        deadline = Metadata.whole(value, "deadline", 0);
+        text = text(value, "text");
+        kanban = kanban(value);
+        sender = text(value, "sender");
+        clearing = value.get("clearing") == null ? null : kanban(Metadata.object(value.get("clearing")));
+        muted = value.containsKey("muted");
+        seen = value.containsKey("seenAt") ? new ListedAlarm.Seen(text(value, "user"), text(value, "seenAt")) : null;
+        reason = text(value, "reason");
+    }
+
+    /** Whether people see a stored entry. It spares a list the copies of all the others. */
+    static boolean isListed(Map<String, @Nullable Object> value) {
+        return !"normal".equals(value.get("phase")) && !"pending".equals(value.get("phase"));
+    }
+
+    /** Whether something happens at its {@link #deadline}. */
+    boolean waits() {
+        return phase == Phase.PENDING || phase == Phase.SHELVED || clearing != null;
+    }
+
+    void begin(long time, long delay) {
+        phase = Phase.PENDING;
+        since = time;
+        deadline = time + delay;
+        seen = null;
+        text = "";
+    }
+
+    /** Follows a clock that has jumped to this time. A wait keeps what is left of it. */
+    void jumpTo(long time) {
+        deadline += time - latest;
+        since += phase == Phase.PENDING ? time - latest : 0;
+        latest = time;
+        acted = Long.MIN_VALUE;
+    }
+
+    AlarmEntry copy(Phase as) {
+        AlarmEntry copy = new AlarmEntry(value());
+        copy.phase = as;
+        copy.clearing = null;
+        return copy;
+    }
+
+    /** @param due counts only while it {@link #waits} */
+    StateEntry entry(long due) {
+        return new StateEntry(
+                value(), waits() ? due : StateEntry.NEVER, phase == Phase.NORMAL || phase == Phase.CLEARED);
+    }
+
+    Map<String, @Nullable Object> value() {
+        Map<String, @Nullable Object> value = new HashMap<>();
+        value.put("phase", phase.word());
+        value.put("latest", latest);
+        value.put(SourceClock.KEY, clock.isEmpty() ? null : clock);
+        value.put("acted", acted > latest ? acted : null);
+        if (phase != Phase.NORMAL) {
+            value.put("by", group);
+            value.put("since", since);
+            value.put("deadline", deadline);
+            value.put("text", text);
+            value.putAll(stored(kanban));
+            value.put("sender", sender);
+            value.put("clearing", clearing == null ? null : stored(clearing));
+            value.put("muted", muted ? true : null);
+            value.put("user", seen == null ? null : seen.user());
+            value.put("seenAt", seen == null ? null : seen.at());
+            value.put("reason", reason.isEmpty() ? null : reason);
+        }
+        value.values().removeIf(Objects::isNull);
+        return value;
+    }
+
+    private static Map<String, Object> stored(Kanban kanban) {
+        return Map.of("metadata", kanban.metadata(), "dataPath", kanban.dataPath(), "files", kanban.fileList());
+    }
+
+    private static Kanban kanban(Map<String, @Nullable Object> value) {
+        return Kanban.of(Metadata.object(value.get("metadata")))
+                .withFiles(
+                        text(value, "dataPath"),
+                        Metadata.list(value.get("files")).stream()
+                                .map(Object::toString)
+                                .toList());
+    }
+
+    private static String text(Map<String, @Nullable Object> value, String key) {
+        return Objects.toString(value.get(key), "");
+    }
+}

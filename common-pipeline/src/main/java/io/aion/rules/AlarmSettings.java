@@ -1,0 +1,121 @@
+package io.aion.rules;
+
+import java.math.BigDecimal;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The settings of {@code alarm}. Lengths of time are milliseconds. */
+final class AlarmSettings {
+
+    /** As the ready-made programs read them. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^{}\"\\n?]+)(\\??)}");
+    /** A text goes into subjects and onto screens, and a field may have megabytes. */
+    private static final int MAX_VALUE = 200;
+
+    private static final Pattern LIMIT = Pattern.compile("\\s*([\\w.]+)\\s*([<>])=?\\s*(-?[0-9]+(?:\\.[0-9]+)?)\\s*");
+
+    final Series series;
+    final RuleContext context;
+    /** {@code for} or {@code silence}. */
+    final long delay;
+
+    final long clearAfter;
+    /** Empty if it is not given. */
+    final String priority;
+
+    private final Optional<Expression> when;
+    private final Optional<Expression> until;
+    private final String text;
+    private final boolean hasText;
+
+    AlarmSettings(RuleSettings settings) {
+        series = Series.of(settings);
+        context = settings.context;
+        when = settings.expression("when");
+        until = settings.expression("until");
+        boolean silence = settings.has("silence");
+        delay = silence ? settings.span("silence", 1) : settings.span("for", 0);
+        if (silence && delay == 0) {
+            settings.fault("'silence' must be longer than 0", "as in: 30s", "silence");
+        }
+        clearAfter = settings.span("clearAfter", 0);
+        priority = settings.text("priority");
+        hasText = settings.has("text");
+        String condition = silence ? "No kanban for " + settings.text("silence") : settings.text("when");
+        text = hasText ? settings.text("text") : condition.strip();
+        checkLimits(settings);
+    }
+
+    boolean isSilence() {
+        return when.isEmpty();
+    }
+
+    /** Stands before the name of a series in the state. */
+    String mode() {
+        return isSilence() ? "silence\n" : "when\n";
+    }
+
+    /** Whether the condition holds from this kanban on. A silence begins with each kanban. */
+    boolean holds(Map<String, @Nullable Object> metadata, Scope scope) {
+        return when.isEmpty() || when.get().holds(metadata, scope);
+    }
+
+    /** Whether this kanban ends a raised alarm. It does not while {@code when} holds, or the next one would raise it again. */
+    boolean isOver(Map<String, @Nullable Object> metadata, Scope scope) {
+        if (until.isEmpty()) {
+            return isSilence() || !holds(metadata, scope);
+        }
+        if (!until.get().holds(metadata, scope)) {
+            return false;
+        }
+        try {
+            return !holds(metadata, scope);
+        } catch (Refusal e) {
+            // A kanban that is meant for 'until', such as that of a reset button, need not have the fields of 'when'.
+            return true;
+        }
+    }
+
+    /** What people read. A placeholder without a value stays as it is written. */
+    String text(Map<String, @Nullable Object> metadata, String sender) {
+        return !hasText
+                ? text
+                : PLACEHOLDER.matcher(text).replaceAll(found -> {
+                    String path = found.group(1);
+                    Object value = Metadata.has(metadata, path) ? Metadata.get(metadata, path) : null;
+                    if (path.equals("$sender") && !sender.isEmpty()) {
+                        value = sender;
+                    }
+                    String without = found.group(2).isEmpty() ? found.group() : "";
+                    return Matcher.quoteReplacement(value == null ? without : shortened(Metadata.text(value)));
+                });
+    }
+
+    private static String shortened(String value) {
+        return value.codePointCount(0, value.length()) <= MAX_VALUE
+                ? value
+                : value.substring(0, value.offsetByCodePoints(0, MAX_VALUE)) + "...";
+    }
+
+    private static void checkLimits(RuleSettings settings) {
+        Matcher raises = LIMIT.matcher(settings.text("when"));
+        Matcher clears = LIMIT.matcher(settings.text("until"));
+        if (!raises.matches() || !clears.matches() || !raises.group(1).equals(clears.group(1))) {
+            return;
+        }
+        boolean upper = raises.group(2).equals(">");
+        int order = new BigDecimal(clears.group(3)).compareTo(new BigDecimal(raises.group(3)));
+        if (raises.group(2).equals(clears.group(2)) || (upper ? order > 0 : order < 0)) {
+            settings.warning(
+                    new BadText(
+                            0,
+                            "holds for values that raise the alarm, and those do not clear it",
+                            "write " + raises.group(1) + (upper ? " < a limit below " : " > a limit above ")
+                                    + raises.group(3)),
+                    "until");
+        }
+    }
+}

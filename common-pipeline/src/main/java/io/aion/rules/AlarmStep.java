@@ -1,0 +1,302 @@
+package io.aion.rules;
+
+import io.aion.kanban.Kanban;
+import io.aion.rules.AlarmEntry.Phase;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One step in the life of the alarm of one series: a reading, a deadline, or what a person does. The outputs are the same whether
+ * the clock or a later kanban shows that a deadline has passed.
+ */
+final class AlarmStep {
+
+    static final String RAISED = "raised";
+    static final String CLEARED = "cleared";
+    /** These are sent only where {@code nextService} names them, so that they never reach the mail behind {@code default}. */
+    static final Set<String> ON_REQUEST = Set.of("seen", "shelved", "unshelved");
+
+    // Before the name of a series, for its copies.
+    private static final String UNSEEN = "unseen\n";
+    private static final String SHELF = "shelf\n";
+
+    private final AlarmSettings settings;
+    private final RuleState state;
+    private final String name;
+    private final AlarmEntry alarm;
+    private @Nullable AlarmEntry shelf;
+
+    private final List<Output> outputs = new ArrayList<>(0);
+    private final Map<String, StateEntry> written = new HashMap<>();
+    private final Set<String> removed = new HashSet<>();
+
+    /** @param entry the name of any entry of the series */
+    AlarmStep(AlarmSettings settings, RuleState state, String entry) {
+        this.settings = settings;
+        this.state = state;
+        name = seriesOf(entry);
+        alarm = new AlarmEntry(state.value(name));
+        shelf = stored(SHELF + name);
+    }
+
+    /** The name of the series to which an entry belongs. */
+    static String seriesOf(String entry) {
+        return entry.startsWith(UNSEEN) || entry.startsWith(SHELF) ? entry.substring(entry.indexOf('\n') + 1) : entry;
+    }
+
+    Step read(RuleInput input, Map<String, Object> group, long now) {
+        long own = settings.series.ownTime(input, alarm.latest);
+        followClock(own, input);
+        long time = Math.max(own, alarm.latest);
+        passDeadlines(time, input.time());
+        alarm.group = group;
+        alarm.latest = time;
+        try {
+            judge(input, new Scope(own, input.sender(), settings.context.zone()), time);
+        } catch (Refusal e) {
+            // Nobody knows now whether the trouble is over, so the wait before clearing begins anew.
+            if (alarm.clearing == null) {
+                throw e;
+            }
+            throw new Refusal(e.reason(), state.note(name, "clearing", null));
+        }
+        return state.withRoom(step(now + alarm.deadline - time));
+    }
+
+    Step wake(String entry) {
+        if (shelf != null && entry.startsWith(SHELF)) {
+            unshelve(shelf, shelf.deadline, Map.of());
+        } else {
+            reachDeadline();
+        }
+        return step(state.due(name));
+    }
+
+    /** An action on an alarm that has gone meanwhile does nothing. */
+    Step act(OperatorAction action, long time, long now) {
+        // With 'time', the deadline is on another clock than the person's.
+        passDeadlines(settings.series.time().isEmpty() ? time : alarm.latest, time);
+        AlarmEntry shown = shown();
+        if (shown != null && action.kind() == OperatorAction.Kind.SHELVE) {
+            see(shown, action.user(), time);
+            shelve(shown, action, time, now);
+        } else if (shelf != null && action.kind() == OperatorAction.Kind.UNSHELVE) {
+            unshelve(shelf, time, Map.of("user", action.user()));
+        } else if (shown != null
+                && action.kind() == OperatorAction.Kind.SEEN
+                && (action.since().isEmpty() || action.since().equals(Times.text(shown.since)))) {
+            see(shown, action.user(), time);
+        }
+        return state.withRoom(step(state.due(name)));
+    }
+
+    /** The outputs for a series that is dropped. Those who were told of its alarm are told that it is over. */
+    List<Output> drop(long time, Map<String, String> more) {
+        if (alarm.phase == Phase.RAISED && !alarm.muted) {
+            send(alarm, alarm.kanban, CLEARED, time, more);
+        }
+        return outputs;
+    }
+
+    /** The series as people see it; empty if there is nothing to see. */
+    Optional<ListedAlarm> listed() {
+        AlarmEntry shown = shown();
+        if (shown == null) {
+            return Optional.empty();
+        }
+        ListedAlarm.Shelved shelved = shelf == null
+                ? null
+                : new ListedAlarm.Shelved(
+                        Objects.requireNonNull(shelf.seen).user(), Times.text(shelf.deadline), shelf.reason);
+        return Optional.of(new ListedAlarm(
+                (shelved == null ? shown.phase : Phase.SHELVED).word(),
+                settings.priority.isEmpty() ? "normal" : settings.priority,
+                shown.text,
+                Times.text(shown.since),
+                shown.group,
+                shown.seen,
+                shelved));
+    }
+
+    private void followClock(long own, RuleInput input) {
+        SourceClock clock = new SourceClock(state.value(name));
+        boolean ahead = clock.jumpedAhead(own, alarm.latest, input);
+        boolean wasSet =
+                alarm.latest != Long.MIN_VALUE && SourceClock.isUnset(alarm.latest) && !SourceClock.isUnset(own);
+        boolean behind = own + SourceClock.MAX_OVERTAKEN < alarm.latest;
+        if (behind && !clock.wasSetBack(own, alarm.latest, input)) {
+            throw new Refusal(
+                    "it is late: its time is " + Times.text(own) + ", and the alarm has gone on to "
+                            + Times.text(alarm.latest),
+                    state.note(name, SourceClock.KEY, clock.value()));
+        }
+        if (ahead || wasSet || behind) {
+            alarm.jumpTo(own);
+        }
+        alarm.acted = Math.min(alarm.acted, input.arrived());
+        alarm.clock = clock.value();
+    }
+
+    /** @param deviceTime counts for the shelf */
+    private void passDeadlines(long time, long deviceTime) {
+        // Before the first kanban, the deadline is on the caller's clock.
+        boolean reached = alarm.waits() && alarm.latest != Long.MIN_VALUE && time >= alarm.deadline;
+        if (shelf != null && deviceTime >= shelf.deadline) {
+            AlarmEntry ended = shelf;
+            if (reached && alarm.deadline < ended.deadline) {
+                reachDeadline();
+            }
+            unshelve(ended, ended.deadline, Map.of());
+        }
+        if (reached) {
+            reachDeadline();
+        }
+    }
+
+    private void judge(RuleInput input, Scope scope, long time) {
+        if (alarm.phase == Phase.RAISED) {
+            if (!settings.isOver(input.metadata(), scope)) {
+                alarm.clearing = null;
+                return;
+            }
+            if (alarm.clearing == null) {
+                alarm.deadline = time + settings.clearAfter;
+            }
+            alarm.clearing = input.kanban();
+            if (time >= alarm.deadline) {
+                reachDeadline();
+            }
+            if (!settings.isSilence()) {
+                return;
+            }
+        }
+        if (!settings.holds(input.metadata(), scope)) {
+            alarm.phase = Phase.NORMAL;
+            return;
+        }
+        if (settings.isSilence() || alarm.phase == Phase.NORMAL) {
+            alarm.begin(time, settings.delay);
+        }
+        alarm.kanban = input.kanban();
+        alarm.sender = input.sender();
+        if (time >= alarm.deadline) {
+            reachDeadline();
+        }
+    }
+
+    private void reachDeadline() {
+        if (alarm.phase == Phase.PENDING) {
+            alarm.phase = Phase.RAISED;
+            alarm.text = settings.text(alarm.kanban.metadata(), alarm.sender);
+            announce(alarm.deadline);
+        } else if (alarm.clearing != null) {
+            if (!alarm.muted) {
+                send(alarm, alarm.clearing, CLEARED, alarm.deadline, Map.of());
+            }
+            if (!alarm.muted && alarm.seen == null) {
+                write(UNSEEN + name, alarm.copy(Phase.CLEARED).entry(StateEntry.NEVER));
+            }
+            alarm.phase = Phase.NORMAL;
+            alarm.clearing = null;
+        }
+    }
+
+    private void announce(long time) {
+        alarm.seen = null;
+        alarm.muted = shelf != null;
+        remove(UNSEEN + name);
+        if (!alarm.muted) {
+            send(alarm, alarm.kanban, RAISED, time, Map.of());
+        }
+    }
+
+    private void see(AlarmEntry shown, String user, long time) {
+        if (shown.seen == null && !shown.muted) {
+            shown.seen = new ListedAlarm.Seen(user, Times.text(time));
+            remove(UNSEEN + name);
+            send(shown, shown.kanban, "seen", time, Map.of("user", user));
+        }
+    }
+
+    private void shelve(AlarmEntry shown, OperatorAction action, long time, long now) {
+        AlarmEntry copy = shown.copy(Phase.SHELVED);
+        copy.seen = new ListedAlarm.Seen(action.user(), Times.text(time));
+        copy.deadline = time + action.millis();
+        copy.reason = action.reason();
+        write(SHELF + name, copy.entry(now + action.millis()));
+        send(
+                copy,
+                copy.kanban,
+                "shelved",
+                time,
+                Map.of("user", action.user(), "reason", copy.reason, "until", Times.text(copy.deadline)));
+    }
+
+    private void unshelve(AlarmEntry ended, long time, Map<String, String> more) {
+        shelf = null;
+        remove(SHELF + name);
+        send(ended, ended.kanban, "unshelved", time, more);
+        if (alarm.phase == Phase.RAISED) {
+            announce(time);
+            alarm.acted = time;
+        }
+    }
+
+    /** @param more further fields below {@code alarm} */
+    private void send(AlarmEntry about, Kanban decided, String key, long time, Map<String, String> more) {
+        if (ON_REQUEST.contains(key)) {
+            if (!settings.context.namedKeys().contains(key)) {
+                return;
+            }
+            alarm.acted = time;
+        }
+        Map<String, String> fields = new LinkedHashMap<>();
+        fields.put("state", key);
+        fields.put("text", about.text);
+        fields.put("since", Times.text(about.since));
+        if (!settings.priority.isEmpty()) {
+            fields.put("priority", settings.priority);
+        }
+        fields.putAll(new TreeMap<>(more));
+        Map<String, @Nullable Object> metadata = decided.metadata();
+        for (Map.Entry<String, String> field : fields.entrySet()) {
+            metadata = Metadata.with(metadata, "alarm." + field.getKey(), field.getValue());
+        }
+        outputs.add(Output.of(decided, key, metadata, Math.max(time, alarm.acted)));
+    }
+
+    private @Nullable AlarmEntry shown() {
+        return alarm.phase == Phase.RAISED ? alarm : shelf != null ? shelf : stored(UNSEEN + name);
+    }
+
+    private @Nullable AlarmEntry stored(String entry) {
+        StateEntry found = written.getOrDefault(entry, state.entries().get(entry));
+        return found == null ? null : new AlarmEntry(found.value());
+    }
+
+    private void write(String entry, StateEntry value) {
+        removed.remove(entry);
+        written.put(entry, value);
+    }
+
+    private void remove(String entry) {
+        written.remove(entry);
+        if (state.entries().containsKey(entry)) {
+            removed.add(entry);
+        }
+    }
+
+    private Step step(long due) {
+        write(name, alarm.entry(due));
+        return new Step(outputs, written, removed);
+    }
+}

@@ -1,0 +1,138 @@
+package io.aion.rules;
+
+import io.aion.catalog.NullSetting;
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings {@code by} and {@code keep} of {@code compute}. An entry holds the fields that differ from their first values, so a
+ * kanban that changes nothing writes nothing, and a value of {@code by} whose fields are all set back takes no room.
+ */
+final class Keep {
+
+    private static final String FIELDS = "fields";
+    private static final String CHANGED = "changed";
+
+    final Series series;
+    private final Map<String, @Nullable Object> initial = new LinkedHashMap<>();
+
+    Keep(RuleSettings settings) {
+        series = Series.of(settings);
+        settings.object("keep")
+                .forEach((field, value) -> initial.put(
+                        field,
+                        value instanceof BigDecimal decimal
+                                ? Decimals.number(decimal)
+                                : value instanceof NullSetting ? null : value));
+        if (settings.has("keep") && initial.isEmpty()) {
+            settings.fault("'keep' names no field", "as in: {order: null}", "keep");
+        }
+        if (initial.containsKey(series.by())) {
+            settings.fault(
+                    "each kanban needs '" + series.by() + "' for 'by', so it can't be kept",
+                    "remove it from 'keep'",
+                    "keep",
+                    series.by());
+        }
+    }
+
+    boolean isEmpty() {
+        return initial.isEmpty();
+    }
+
+    /** Drops what these settings do not keep. */
+    Step start(RuleState state) {
+        return state.rewrite((name, entry) ->
+                retain(entry, (field, _) -> name.startsWith(series.prefix()) && initial.containsKey(field)));
+    }
+
+    /** The fields of an entry belong together, as a badge and a name do. So they all go. */
+    Step erase(RuleState state, Erasure erasure) {
+        return state.rewrite((name, entry) -> {
+            Map<String, @Nullable Object> all = new LinkedHashMap<>(Metadata.object(entry.get(FIELDS)));
+            all.putAll(series.groupOf(name));
+            return erasure.covers(Metadata.nested(all), Metadata.whole(entry, CHANGED)) ? Map.of() : entry;
+        });
+    }
+
+    Step forget(RuleState state, OperatorAction action) {
+        return state.rewrite((name, entry) -> action.forgets(series.groupOf(name)) ? Map.of() : entry);
+    }
+
+    List<KeptFields> list(RuleState state) {
+        return state.entries().keySet().stream()
+                .sorted()
+                .map(name -> new KeptFields(
+                        series.groupOf(name),
+                        fields(state.value(name)),
+                        Times.text(Metadata.whole(state.value(name), CHANGED))))
+                .toList();
+    }
+
+    private Map<String, @Nullable Object> fields(Map<String, @Nullable Object> entry) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>(initial);
+        fields.putAll(Metadata.object(entry.get(FIELDS)));
+        return fields;
+    }
+
+    /** The entry with only these fields; empty if none is left. */
+    private static Map<String, @Nullable Object> retain(
+            Map<String, @Nullable Object> entry, BiPredicate<String, @Nullable Object> stays) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>(Metadata.object(entry.get(FIELDS)));
+        fields.entrySet().removeIf(field -> !stays.test(field.getKey(), field.getValue()));
+        return fields.isEmpty() ? Map.of() : Metadata.with(entry, FIELDS, fields);
+    }
+
+    /** What one kanban changes. With {@code split}, each element sees what those before it have left. */
+    final class Changes {
+
+        private final RuleState state;
+        private final Map<String, Map<String, @Nullable Object>> byName = new HashMap<>();
+
+        Changes(RuleState state) {
+            this.state = state;
+        }
+
+        /** Remembers the kept fields that the metadata has, and returns it with those that it lacks. */
+        Map<String, @Nullable Object> join(Map<String, Object> group, Map<String, @Nullable Object> metadata) {
+            Map<String, @Nullable Object> kept =
+                    byName.computeIfAbsent(series.name(group), name -> fields(state.value(name)));
+            Map<String, @Nullable Object> joined = metadata;
+            for (String field : initial.keySet()) {
+                if (Metadata.has(metadata, field)) {
+                    kept.put(field, Metadata.get(metadata, field));
+                } else {
+                    joined = Metadata.with(joined, field, kept.get(field));
+                }
+            }
+            return joined;
+        }
+
+        Step step(List<Output> outputs, long time) {
+            Map<String, StateEntry> written = new HashMap<>();
+            Set<String> removed = new HashSet<>();
+            byName.forEach((name, kept) -> {
+                if (kept.equals(fields(state.value(name)))) {
+                    return;
+                }
+                Map<String, @Nullable Object> entry = retain(
+                        Map.of(FIELDS, kept, CHANGED, time),
+                        (field, value) -> !Objects.equals(value, initial.get(field)));
+                if (entry.isEmpty()) {
+                    removed.add(name);
+                } else {
+                    written.put(name, new StateEntry(entry, StateEntry.NEVER, false));
+                }
+            });
+            return state.withRoom(new Step(outputs, written, removed));
+        }
+    }
+}

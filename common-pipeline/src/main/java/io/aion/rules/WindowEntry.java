@@ -1,0 +1,191 @@
+package io.aion.rules;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A working copy of the windows of one series. Stored states have these names, so they must stay. An entry holds all that its
+ * outputs need, so its windows still close after {@code every}, {@code cron}, {@code by} or {@code time} have changed.
+ */
+final class WindowEntry {
+
+    private static final Set<String> OF_ANY_VALUE = Set.of("count", "first", "last", "list", "seconds");
+
+    /** An open window, with the tally of each field. */
+    record Window(long start, long end, Map<String, Tally> tallies) {
+        Tally tally(String field) {
+            return tallies.computeIfAbsent(field, _ -> new Tally(null));
+        }
+    }
+
+    /** By their starts. */
+    final NavigableMap<Long, Window> open = new TreeMap<>();
+
+    Map<String, @Nullable Object> group;
+    Map<String, @Nullable Object> clock;
+    /** The own time of the newest kanban. */
+    long latest;
+    /** The start of the first window that was sent. */
+    long closedFrom;
+
+    long closedUntil;
+    /** Up to this time, the held values are in the tallies. */
+    long heldUntil;
+    /** The own time at which the entry is due. */
+    long wakeAt;
+
+    /** The last value of each counter. */
+    private final Map<String, @Nullable Object> counters;
+
+    private final Map<String, @Nullable Object> counterNotes;
+    /** The present value of each field that is weighed by time. */
+    private final Map<String, @Nullable Object> held;
+
+    WindowEntry(Map<String, @Nullable Object> value, long wait) {
+        group = Metadata.object(value.get("by"));
+        clock = Metadata.object(value.get(SourceClock.KEY));
+        counters = new HashMap<>(Metadata.object(value.get("counters")));
+        counterNotes = new HashMap<>(Metadata.object(value.get("counterNotes")));
+        held = new HashMap<>(Metadata.object(value.get("held")));
+        Metadata.object(value.get("open")).forEach((key, tallies) -> {
+            long start = Long.parseLong(key);
+            long end = Metadata.whole(Metadata.object(value.get("ends")), key, start + Metadata.whole(value, "length"));
+            Window window = new Window(start, end, new HashMap<>());
+            Metadata.object(tallies).forEach((field, tally) -> window.tallies().put(field, new Tally(tally)));
+            open.put(start, window);
+        });
+        latest = Metadata.whole(value, "latest", Long.MIN_VALUE);
+        closedUntil = Metadata.whole(value, "closedUntil", Long.MIN_VALUE);
+        closedFrom = Metadata.whole(value, "closedFrom", Long.MIN_VALUE);
+        heldUntil = Metadata.whole(value, "heldUntil", latest);
+        wakeAt = Metadata.whole(value, "wakeAt", open.isEmpty() ? StateEntry.NEVER : first().end() + wait);
+    }
+
+    /** The oldest open window. There must be one. */
+    Window first() {
+        return open.sequencedValues().getFirst();
+    }
+
+    /** The newest open window. There must be one. */
+    Window last() {
+        return open.sequencedValues().getLast();
+    }
+
+    /** The open window that has this time. */
+    Optional<Window> at(long time) {
+        return Optional.ofNullable(open.floorEntry(time))
+                .map(Map.Entry::getValue)
+                .filter(window -> time < window.end());
+    }
+
+    /** The same, opened if need be. */
+    Window openAt(long time, Spans spans) {
+        return at(time).orElseGet(() ->
+                open.computeIfAbsent(spans.start(time), start -> new Window(start, spans.end(time), new HashMap<>())));
+    }
+
+    void add(Map<String, @Nullable Object> metadata, long time, WindowSettings settings) {
+        Window window = openAt(time, settings.spans);
+        holdUntil(time, settings);
+        // An overtaken value is not the present one, and that of a counter would look like a restart.
+        boolean newest = time >= latest;
+        if (newest) {
+            latest = time;
+            held.clear();
+        }
+        settings.fields.forEach((field, functions) -> {
+            Object value = Metadata.get(metadata, field);
+            // A machine sends null for a value that it could not read.
+            if (value == null) {
+                return;
+            }
+            if (!(value instanceof Number) && !OF_ANY_VALUE.containsAll(functions)) {
+                throw new Refusal(field + " is " + Metadata.describe(value) + ", but " + functions + " need a number");
+            }
+            Tally tally = window.tally(field);
+            tally.add(value, time);
+            if (functions.contains("list")) {
+                // Windows that end together are sent in no fixed order, but their list must be the same in each run.
+                tally.list(field, value, time, metadata.containsKey("window"));
+            }
+            if (functions.contains("seconds")) {
+                tally.requireState(field, value);
+            }
+            if (newest && (functions.contains("seconds") || functions.contains("timeMean"))) {
+                held.put(field, value);
+            }
+            if (newest && value instanceof Number number && functions.contains("increase")) {
+                count(field, number, tally, settings.bits(field));
+            }
+        });
+    }
+
+    /** Gives each open window its share of the time for which the present values have held. */
+    void holdUntil(long time, WindowSettings settings) {
+        for (Window window : open.values()) {
+            long millis = Math.min(time, window.end()) - Math.max(heldUntil, window.start());
+            settings.fields.forEach((field, functions) -> {
+                if (millis > 0 && held.get(field) instanceof Object value) {
+                    window.tally(field).hold(value, millis, functions);
+                }
+            });
+        }
+        heldUntil = Math.max(heldUntil, time);
+    }
+
+    /** Removes the single values that the erasure covers. */
+    void erase(Erasure erasure) {
+        held.keySet().removeIf(field -> erasure.covers(Metadata.with(Map.of(), field, held.get(field)), latest));
+        for (Window window : open.values()) {
+            window.tallies()
+                    .forEach((field, tally) -> tally.erase(
+                            value -> erasure.covers(Metadata.with(Map.of(), field, value), window.start())));
+        }
+    }
+
+    Map<String, @Nullable Object> value() {
+        long length = open.isEmpty() ? 0 : first().end() - first().start();
+        Map<String, Object> byStart = new HashMap<>();
+        Map<String, Object> ends = new HashMap<>();
+        open.forEach((start, window) -> {
+            Map<String, Object> tallies = new HashMap<>();
+            window.tallies().forEach((field, tally) -> tallies.put(field, tally.value()));
+            byStart.put(start.toString(), tallies);
+            if (window.end() != start + length) {
+                ends.put(start.toString(), window.end());
+            }
+        });
+        Map<String, @Nullable Object> value = new HashMap<>();
+        value.put("by", group);
+        value.put(SourceClock.KEY, clock);
+        value.put("counters", counters);
+        value.put("counterNotes", counterNotes);
+        value.put("held", held);
+        value.put("open", byStart);
+        value.put("ends", ends);
+        value.values().removeIf(Map.of()::equals);
+        value.put("length", length);
+        value.put("latest", latest);
+        value.put("closedFrom", closedFrom);
+        value.put("closedUntil", closedUntil);
+        value.put("wakeAt", wakeAt);
+        if (heldUntil != latest) {
+            value.put("heldUntil", heldUntil);
+        }
+        return value;
+    }
+
+    private void count(String field, Number value, Tally tally, int bits) {
+        if (counters.put(field, value) instanceof Number last) {
+            Counter.Change change = Counter.next(last, Metadata.object(counterNotes.get(field)), value, bits);
+            tally.increase(change);
+            counters.put(field, change.last());
+            counterNotes.put(field, change.notes());
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package io.aion.rules;
+
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The settings of {@code window}. Lengths of time are milliseconds. */
+final class WindowSettings {
+
+    /** The setting, and the connection key of its outputs. */
+    static final String SO_FAR = "soFar";
+
+    /** Each kanban rewrites all open windows of its series. */
+    private static final int MAX_OPEN = 100;
+
+    private static final long MINUTE = 60_000;
+
+    final Series series;
+    final Spans spans;
+    /** How the names of its entries begin, so that a rule with other spans does not continue them. */
+    final String prefix;
+
+    final ZoneId zone;
+    final long wait;
+    /** 0 if open windows are not sent. */
+    final long soFar;
+
+    final boolean empty;
+    /** Whether outputs have {@code window.day} and {@code window.seconds}. Without a zone, the day would often be the wrong one. */
+    final boolean dated;
+    /** The functions of each field. */
+    final Map<String, List<String>> fields = new LinkedHashMap<>();
+
+    private final Map<String, @Nullable Object> bits;
+
+    WindowSettings(RuleSettings settings) {
+        series = Series.of(settings);
+        zone = settings.context.zone();
+        long every = settings.span("every", Long.MAX_VALUE);
+        Optional<Cron> cron = settings.parsed(Cron::new, "cron");
+        spans = cron.isPresent() ? new Spans.ByCron(cron.get(), zone) : new Spans.Every(every);
+        prefix = (cron.isPresent() ? settings.text("cron") + " " + zone : every) + "\n";
+        wait = settings.span("wait", SourceClock.MAX_OVERTAKEN);
+        soFar = settings.span(SO_FAR, 0);
+        empty = Boolean.parseBoolean(settings.text("empty"));
+        dated = cron.isPresent() || soFar > 0 || settings.context.timeZone().isPresent();
+        bits = settings.object("counterBits");
+        readFields(settings);
+        checkTimes(settings, every);
+    }
+
+    /** The width of a counter; 0 if it does not wrap. */
+    int bits(String field) {
+        return (int) Metadata.whole(bits, field, 0);
+    }
+
+    private void checkTimes(RuleSettings settings, long every) {
+        if (every == 0) {
+            settings.fault("'every' must be longer than 0", "as in: 10s", "every");
+        } else if (wait / Math.min(every, MINUTE) > MAX_OPEN
+                && wait / spans.lengths().getMin() > MAX_OPEN) {
+            settings.fault(
+                    "more than " + MAX_OPEN + " windows would be open at once",
+                    "make the windows longer, or 'wait' shorter",
+                    settings.has("every") ? "every" : "cron");
+        }
+        if (settings.has(SO_FAR) && (soFar < 1_000 || soFar >= every)) {
+            settings.fault("'soFar' must be at least 1s, and shorter than a window", "as in: 10s", SO_FAR);
+        }
+        if (settings.has("every") && every > 60 * MINUTE && !zone.normalized().equals(ZoneOffset.UTC)) {
+            settings.warning(
+                    new BadText(
+                            0,
+                            "counts from midnight in UTC, not in " + zone,
+                            "for local days or shifts, write cron: \"0 0 * * *\" or the like"),
+                    "every");
+        }
+    }
+
+    private void readFields(RuleSettings settings) {
+        settings.object("fields").forEach((field, functions) -> {
+            List<?> names = functions instanceof List<?> list ? list : List.of();
+            fields.put(field, names.stream().map(Object::toString).toList());
+            if (names.isEmpty()) {
+                settings.fault("'" + field + "' has no function", "as in: [min, mean, max]", "fields", field);
+            }
+            if (field.equals(series.by()) || field.equals("window")) {
+                settings.fault("the output has '" + field + "' already", "choose another field", "fields", field);
+            }
+        });
+        if (settings.has("fields") && fields.isEmpty()) {
+            settings.fault("'fields' names no field", "as in: {bar: [min, mean, max]}", "fields");
+        }
+        for (String field : bits.keySet()) {
+            if (!fields.getOrDefault(field, List.of()).contains("increase")) {
+                settings.fault(
+                        "'counterBits' names '" + field + "', but 'fields' asks for no increase of it",
+                        "as in: fields: {" + field + ": [increase]}",
+                        "counterBits",
+                        field);
+            }
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package io.aion.rules;
+
+import io.aion.kanban.Kanban;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets time pass for one series of {@code window}, and collects its outputs. They are the same whether the clock or a later kanban
+ * shows that the time has passed.
+ */
+final class WindowStep {
+
+    /** The most empty windows for one gap: a day of minutes. A clock that jumps by years would give millions. */
+    private static final int MAX_EMPTY = 1_500;
+    /** The same for figures so far, of which only the newest matter. */
+    private static final int MAX_SO_FAR = 100;
+
+    final WindowEntry windows;
+    final List<Output> outputs = new ArrayList<>(0);
+    private final WindowSettings settings;
+    private final boolean empty;
+    private final long soFar;
+
+    WindowStep(WindowSettings settings, RuleState state, String name) {
+        this.settings = settings;
+        windows = new WindowEntry(state.value(name), settings.wait);
+        // Any other entry only closes what it has.
+        boolean current = name.startsWith(settings.prefix + settings.series.prefix());
+        empty = current && settings.empty;
+        soFar = current ? settings.soFar : 0;
+    }
+
+    /** Whether so much time would give too many outputs, if it passed step by step. */
+    boolean isLongGap(long millis) {
+        return hasTooManyEmpty(millis) || (soFar > 0 && millis / soFar > MAX_SO_FAR);
+    }
+
+    /** Does all that is due until this own time. */
+    void advance(long time) {
+        if (empty && !windows.open.isEmpty()) {
+            if (hasTooManyEmpty(time - windows.last().end())) {
+                windows.openAt(time, settings.spans);
+            }
+            while (windows.last().end() <= time) {
+                windows.openAt(windows.last().end(), settings.spans);
+            }
+        }
+        if (soFar > 0 && !windows.open.isEmpty()) {
+            windows.holdUntil(Math.min(time - MAX_SO_FAR * soFar, windows.last().end()), settings);
+        }
+        while (Math.min(nextClose(), nextSoFar()) <= time) {
+            long tick = nextSoFar();
+            if (nextClose() <= tick) {
+                closeFirst();
+            } else {
+                windows.holdUntil(tick, settings);
+                windows.at(tick).filter(window -> window.start() < tick).ifPresent(window -> send(window, tick));
+            }
+        }
+    }
+
+    /** Goes on from an earlier time. The windows after it are sent with what they have, unless they are about to come anyway. */
+    void setBack(long time) {
+        boolean sentBefore = time < windows.closedUntil;
+        long keptUntil = sentBefore ? time : settings.spans.end(time);
+        Map<Long, WindowEntry.Window> ahead = windows.open.tailMap(keptUntil, false);
+        ahead.values().forEach(window -> send(window, window.end()));
+        ahead.clear();
+        if (sentBefore) {
+            windows.closedUntil = Long.MIN_VALUE;
+            windows.closedFrom = Long.MIN_VALUE;
+        }
+        windows.latest = time;
+        windows.heldUntil = time;
+    }
+
+    /** @param reached the own time that the series has reached now */
+    StateEntry entry(long reached, long now) {
+        if (windows.open.isEmpty()) {
+            return new StateEntry(windows.value(), StateEntry.NEVER, true);
+        }
+        windows.wakeAt = Math.min(
+                Math.min(nextClose(), nextSoFar()), empty ? windows.last().end() : StateEntry.NEVER);
+        return new StateEntry(windows.value(), now + windows.wakeAt - reached, false);
+    }
+
+    private boolean hasTooManyEmpty(long millis) {
+        return empty && millis / (windows.last().end() - windows.last().start()) > MAX_EMPTY;
+    }
+
+    private long nextClose() {
+        return windows.open.isEmpty() ? StateEntry.NEVER : windows.first().end() + settings.wait;
+    }
+
+    private long nextSoFar() {
+        if (soFar == 0 || windows.open.isEmpty()) {
+            return StateEntry.NEVER;
+        }
+        long tick = (Math.floorDiv(windows.heldUntil, soFar) + 1) * soFar;
+        return tick < windows.last().end() ? tick : StateEntry.NEVER;
+    }
+
+    private void closeFirst() {
+        WindowEntry.Window window = windows.first();
+        windows.holdUntil(window.end(), settings);
+        windows.open.remove(window.start());
+        if (windows.closedUntil == Long.MIN_VALUE) {
+            windows.closedFrom = window.start();
+        }
+        windows.closedUntil = window.end();
+        send(window, window.end());
+    }
+
+    /** Its own time is the last millisecond that it covers, so a longer window that follows counts it in the right span. */
+    private void send(WindowEntry.Window window, long until) {
+        boolean open = until < window.end();
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("window.start", Times.text(window.start()));
+        fields.put("window.end", Times.text(window.end()));
+        if (settings.dated) {
+            fields.put(
+                    "window.day",
+                    LocalDate.ofInstant(Instant.ofEpochMilli(window.start()), settings.zone)
+                            .toString());
+            fields.put("window.seconds", Decimals.seconds(until - window.start()));
+        }
+        if (settings.soFar > 0) {
+            fields.put("window.open", open);
+        }
+        fields.putAll(windows.group);
+        Long sumOfNothing = settings.empty ? 0L : null;
+        settings.fields.forEach((field, functions) -> functions.forEach(function ->
+                fields.put(field + "." + function, window.tally(field).result(function, sumOfNothing))));
+        outputs.add(Output.of(
+                Kanban.empty(), open ? WindowSettings.SO_FAR : Kanban.DEFAULT_KEY, Metadata.nested(fields), until - 1));
+    }
+}

@@ -1,0 +1,130 @@
+package io.aion.rules;
+
+import static io.aion.rules.RuleBench.json;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aion.rules.OperatorAction.Kind;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class AlarmLifeTest {
+
+    private static final String WARM =
+            "alarm: {when: t > 7, by: f, priority: high, text: '{f} has {t}{unit?} at {at[0]}'}";
+    private static final String NAMED =
+            "\n    nextService: {seen: &b [{name: b}], shelved: *b, unshelved: *b, default: *b}\n  b: {always: yes}";
+    private static final Map<String, Object> A = Map.of("f", "a");
+
+    @Test
+    void aPlaceholderWithoutAValueStaysAsWritten() {
+        RuleBench bench =
+                new RuleBench(WARM).live(0, "{f: a, t: 8.5}").live(0, "{f: '$1{t}', t: 9.0, unit: K, at: [top]}");
+
+        assertThat(bench.take("alarm.text")).containsExactly("a has 8.5 at {at[0]}", "$1{t} has 9K at top");
+    }
+
+    @Test
+    void seenIsOneKanbanForOneAlarmAndOnlyWhereNamed() {
+        RuleBench bench = new RuleBench(WARM + NAMED).live(0, "{f: a, t: 8}").live(0, "{f: b, t: 8}");
+        bench.take();
+
+        assertThat(bench.act(5, Kind.SEEN, A).act(6, Kind.SEEN, A).take())
+                .<Object>extracting(Output::metadata)
+                .containsExactly(
+                        json(
+                                "{f: a, t: 8, alarm: {state: seen, text: 'a has 8 at {at[0]}', since: '2026-03-02T08:00:00.000Z', priority: high, user: ann}}"));
+        assertThat(bench.listed()).extracting(alarm -> alarm.seen() != null).containsExactly(true, false);
+        assertThat(bench.change(WARM).act(7, Kind.SEEN, Map.of("f", "b")).take())
+                .isEmpty();
+        assertThat(bench.listed()).allMatch(alarm -> alarm.seen() != null);
+    }
+
+    @Test
+    void anAlarmThatClearedUnseenStaysListed() {
+        RuleBench bench = new RuleBench(WARM)
+                .live(0, "{f: a, t: 8}")
+                .live(1, "{f: a, t: 1}")
+                .live(2, "{f: a, t: 8}");
+
+        bench.act(3, new OperatorAction(Kind.SEEN, A, "2026-03-02T08:00:00.000Z", "", 0, ""))
+                .live(4, "{f: a, t: 1}");
+        assertThat(bench.listed()).extracting(ListedAlarm::state).containsExactly("cleared");
+        assertThat(bench.act(5, Kind.SEEN, A).listed()).isEmpty();
+    }
+
+    @Test
+    void aReadingThatWaitedBehindSeenIsNotLateForAnEscalation() {
+        RuleBench bench = new RuleBench(WARM + NAMED)
+                .live(0, "{f: a, t: 8}")
+                .act(9_000, Kind.SEEN, A)
+                .old(5_000, "{f: a, t: 1}");
+
+        assertThat(bench.takeKeys()).containsExactly("raised 0", "seen 9000", "cleared 9000");
+    }
+
+    @Test
+    void aShelvedAlarmIsQuietAndComesBack() {
+        RuleBench bench = new RuleBench(WARM + NAMED).live(0, "{f: a, t: 8}").act(10, Kind.SHELVE, A);
+        for (int time = 20; time < 30; time += 2) {
+            bench.live(time, "{f: a, t: 1}").live(time + 1, "{f: a, t: 9}");
+        }
+
+        assertThat(bench.listed())
+                .extracting(ListedAlarm::shelved)
+                .containsExactly(new ListedAlarm.Shelved("ann", "2026-03-02T08:01:00.010Z", "repair"));
+        assertThat(bench.until(70_000).takeKeys())
+                .containsExactly("raised 0", "seen 10", "shelved 10", "cleared 20", "unshelved 60010", "raised 60010");
+        assertThat(bench.raised()).singleElement().matches(alarm -> alarm.seen() == null);
+    }
+
+    @Test
+    void aMicroserviceCannotActForAPerson() {
+        RuleBench bench =
+                new RuleBench(WARM).live(0, "{f: a, t: 8}").live(1, "{f: a, t: 8, aion-operator: {action: forget}}");
+
+        assertThat(bench.raised()).hasSize(1);
+    }
+
+    @Test
+    void aForgottenThingIsClearedAndNoLongerWatched() {
+        RuleBench bench =
+                new RuleBench("alarm: {silence: 1s, by: f}").live(0, "{f: a}").act(2_000, Kind.FORGET, A);
+
+        assertThat(bench.until(9_000).takeKeys()).containsExactly("raised 1000", "cleared 2000");
+        assertThat(bench.state.entries()).isEmpty();
+    }
+
+    @Test
+    void clearingWaitsAndBeginsAnewAfterARelapseOrAReadingThatCannotBeJudged() {
+        RuleBench bench = new RuleBench("alarm: {when: t > 7, clearAfter: 5s}")
+                .live(0, "{t: 8}")
+                .live(1_000, "{t: 1}")
+                .live(2_000, "{t: 8}")
+                .live(7_000, "{t: 1}");
+
+        assertThatThrownBy(() -> bench.live(8_000, "{}")).isInstanceOf(Refusal.class);
+        assertThat(bench.live(20_000, "{t: 1}").until(60_000).takeKeys()).containsExactly("raised 0", "cleared 25000");
+    }
+
+    @Test
+    void untilClearsNothingWhileWhenHolds() {
+        RuleBench bench = new RuleBench("alarm: {when: bar > 180, until: $exists(reset) or bar < 185}");
+        List.of(0, 1, 2, 3).forEach(time -> bench.live(time, "{bar: 182}"));
+
+        assertThat(bench.live(4, "{reset: true}").takeKeys()).containsExactly("raised 0", "cleared 4");
+    }
+
+    @Test
+    void anErasedPersonLeavesNoTraceAndAMachineKeepsItsAlarm() {
+        RuleBench bench = new RuleBench(WARM)
+                .live(0, "{f: B-17, t: 8}")
+                .live(1, "{f: B-17, t: 1}")
+                .live(2, "{f: a, t: 8, at: [B-17]}")
+                .act(3, Kind.SHELVE, A);
+
+        assertThat(bench.erase("B-17").state.entries().toString()).doesNotContain("B-17");
+        assertThat(bench.until(70_000).raised()).extracting(ListedAlarm::text).containsExactly("a has {t} at {at[0]}");
+    }
+}

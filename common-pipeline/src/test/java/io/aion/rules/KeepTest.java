@@ -1,0 +1,65 @@
+package io.aion.rules;
+
+import static io.aion.rules.RuleBench.json;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aion.kanban.Kanban;
+import io.aion.rules.OperatorAction.Kind;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class KeepTest {
+
+    private static final String JOIN =
+            "compute: {by: m, keep: {order: null, most: 7.5, door.open: false}, where: $exists(v)}";
+
+    @Test
+    void aReadingGetsWhatCameBeforeForItsMachine() {
+        RuleBench bench = new RuleBench(JOIN)
+                .live(0, "{m: a, order: '007'}")
+                .live(1, "{m: a, v: 1}")
+                .live(2, "{m: b, v: 2}");
+
+        assertThat(bench.take())
+                .<Object>extracting(Output::metadata)
+                .containsExactly(
+                        json("{m: a, v: 1, order: '007', most: 7.5, door: {open: false}}"),
+                        json("{m: b, v: 2, order: null, most: 7.5, door: {open: false}}"));
+        assertThat(bench.kept()).extracting(KeptFields::changed).containsExactly("2026-03-02T08:00:00.000Z");
+        assertThat(bench.live(3, "{m: a, order: null}").state.entries()).isEmpty();
+    }
+
+    @Test
+    void whatSetMakesIsKeptAlsoFromOneElementToTheNext() {
+        RuleBench bench = new RuleBench(
+                "compute: {split: v, keep: {was: 0}, where: $abs(v - was) >= 5, set: {was: v, from: $sender}}");
+
+        assertThat(bench.live(0, "{v: [4, 6, 10, 11]}").take("v")).containsExactly(6L, 11L);
+        assertThatThrownBy(() -> bench.live(1, "{v: [50, x]}")).isInstanceOf(Refusal.class);
+        assertThat(bench.live(2, "{v: [12, 16]}").take("from")).containsExactly("m1");
+    }
+
+    @Test
+    void fieldsGoWhenErasedForgottenOrNoLongerKept() {
+        RuleBench bench = new RuleBench(JOIN)
+                .live(0, "{m: a, order: B-17}")
+                .live(0, "{m: 7, most: 1}")
+                .live(0, "{m: c, most: 2, order: x}");
+
+        bench.erase("B-17").act(1, Kind.FORGET, Map.of("m", "7")).change("compute: {by: m, keep: {most: 0}}");
+        assertThat(bench.kept()).<Object>extracting(KeptFields::fields).containsExactly(json("{most: 2}"));
+        assertThat(bench.change("compute: {by: n, keep: {most: 0}}").kept()).isEmpty();
+    }
+
+    @Test
+    void aFullStateRefusesAndLosesNothing() {
+        RuleBench bench = new RuleBench(JOIN);
+        for (int m = 0; m < RuleState.MAX_ENTRIES; m++) {
+            bench.old(0, Kanban.of(Map.of("m", m, "most", 1)));
+        }
+
+        assertThatThrownBy(() -> bench.old(0, "{m: more, most: 1}")).hasMessageContaining("10000 values of 'by'");
+        assertThat(bench.old(0, "{m: 0, v: 1}").take("most")).containsExactly(1L);
+    }
+}
