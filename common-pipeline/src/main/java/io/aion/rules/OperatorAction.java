@@ -71,12 +71,15 @@ public record OperatorAction(Kind kind, Map<String, Object> by, String since, St
                 text(fields, "reason")));
     }
 
-    /** Whether it forgets that group. A person who types 7 means the number as well as the text. */
     boolean forgets(Map<String, ? extends @Nullable Object> group) {
-        return kind == Kind.FORGET
-                && by.entrySet().stream()
-                        .allMatch(own -> group.get(own.getKey()) instanceof Object value
-                                && Metadata.text(value).equals(Metadata.text(own.getValue())));
+        return kind == Kind.FORGET && means(by, group);
+    }
+
+    /** Whether a person who names this value of {@code by} means that group. One who types 7 means the number as well as the text. */
+    public static boolean means(Map<String, Object> by, Map<String, ? extends @Nullable Object> group) {
+        return by.entrySet().stream()
+                .allMatch(own -> group.get(own.getKey()) instanceof Object value
+                        && Metadata.text(value).equals(Metadata.text(own.getValue())));
     }
 
     private static String text(Map<String, @Nullable Object> fields, String key) {

@@ -44,7 +44,7 @@ class RuleChecksTest {
         assertThat(faults("alarm: {silence: 5s, for: 1s}").toString()).contains("'for' of alarm needs 'when'");
         assertThat(faults("window: {every: 0s, by: v, fields: {v: [sum]}, counterBits: {w: 16}}"))
                 .hasSize(3);
-        assertThat(faults("window: {every: 10, fields: {v: [avg]}}")).hasSize(2);
+        assertThat(faults("window: {every: 10, fields: {v: [avg], w: [sum]}}")).hasSize(2);
         assertThat(faults("window: {every: 1s, fields: {}}").toString()).contains("names no field");
     }
 

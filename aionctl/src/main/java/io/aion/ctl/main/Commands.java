@@ -6,6 +6,9 @@ import io.aion.ctl.Failure;
 import io.aion.ctl.command.CommandAliases;
 import io.aion.ctl.command.Durations;
 import io.aion.ctl.command.RootCommand;
+import io.aion.ctl.command.alarm.AlarmCommand;
+import io.aion.ctl.command.alarm.GetAlarmsCommand;
+import io.aion.ctl.command.alarm.RuleActionCommand;
 import io.aion.ctl.command.data.EraseAgainCommand;
 import io.aion.ctl.command.data.EraseCommand;
 import io.aion.ctl.command.data.ErasePersonCommand;
@@ -101,6 +104,8 @@ public final class Commands {
             "send",
             "replay",
             "dead",
+            "alarm",
+            "forget",
             "drain",
             "sweep",
             "keep",
@@ -112,37 +117,31 @@ public final class Commands {
             "new",
             "completion");
 
-    private static final Map<String, List<String>> GROUPS = Map.of(
-            "get",
-            List.of(
-                    "services",
-                    "queues",
-                    "kanban",
-                    "devices",
-                    "transfers",
-                    "file",
-                    "revisions",
-                    "sweeps",
-                    "picks",
-                    "erasures"),
-            "rollout",
-            List.of("status", "pause", "resume", "promote", "first"),
-            "dead",
-            List.of("list", "show", "resend", "drop"),
-            "sweep",
-            List.of("plan", "now"),
-            "device",
-            List.of("invite", "join", "allow", "hold", "release", "remove"),
-            "transfer",
-            List.of("pause", "resume", "cancel"),
-            "erase",
-            List.of("person", "service", "again"),
-            "web",
-            List.of("user"),
-            "web user",
-            List.of("add", "list", "remove"),
-            "new",
-            List.of("service"));
+    private static final Map<String, List<String>> GROUPS = Map.ofEntries(
+            Map.entry(
+                    "get",
+                    List.of(
+                            "services",
+                            "queues",
+                            "kanban",
+                            "alarms",
+                            "devices",
+                            "transfers",
+                            "file",
+                            "revisions",
+                            "sweeps",
+                            "picks",
+                            "erasures")),
+            Map.entry("rollout", List.of("status", "pause", "resume", "promote", "first")),
+            Map.entry("dead", List.of("list", "show", "resend", "drop")),
+            Map.entry("alarm", List.of("seen", "shelve", "unshelve")),
+            Map.entry("sweep", List.of("plan", "now")),
+            Map.entry("device", List.of("invite", "join", "allow", "hold", "release", "remove")),
+            Map.entry("transfer", List.of("pause", "resume", "cancel")),
+            Map.entry("erase", List.of("person", "service", "again")),
+            Map.entry("web", List.of("user")),
+            Map.entry("web user", List.of("add", "list", "remove")),
+            Map.entry("new", List.of("service")));
 
     private Commands() {}
 
@@ -224,6 +223,12 @@ public final class Commands {
             case "dead show" -> new DeadShowCommand(env);
             case "dead resend" -> new DeadResendCommand(env);
             case "dead drop" -> new DeadDropCommand(env);
+            case "get alarms" -> new GetAlarmsCommand(env);
+            case "alarm" -> new AlarmCommand();
+            case "alarm seen" -> new RuleActionCommand.Seen(env);
+            case "alarm shelve" -> new RuleActionCommand.Shelve(env);
+            case "alarm unshelve" -> new RuleActionCommand.Unshelve(env);
+            case "forget" -> new RuleActionCommand.Forget(env);
             case "drain" -> new DrainCommand(env);
             case "sweep" -> new SweepCommand();
             case "sweep plan" -> new SweepPlanCommand(env);

@@ -9,7 +9,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "get",
         description =
-                "Shows services, queues, kanban, devices, transfers, the file, its revisions, sweeps, picks or erasures.",
+                "Shows services, queues, kanban, alarms, devices, transfers, the file, its revisions, sweeps, picks or erasures.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "WHAT")
 final class GetCommand implements Runnable {
@@ -22,6 +22,6 @@ final class GetCommand implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "a command is missing: services, queues, kanban, devices, transfers, file, revisions, sweeps, picks or erasures");
+                "a command is missing: services, queues, kanban, alarms, devices, transfers, file, revisions, sweeps, picks or erasures");
     }
 }

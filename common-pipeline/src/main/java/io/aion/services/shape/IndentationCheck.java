@@ -146,7 +146,8 @@ public final class IndentationCheck {
                     faults.error(
                             at(entry),
                             "unknown key " + quoted(entry) + " in " + here.called(),
-                            "its keys are " + known + ". If it belongs in " + home.called() + ", indent it further");
+                            "its keys are " + known + ". If it belongs in " + home.called()
+                                    + ", it needs more indentation");
                 } else {
                     faults.error(at(entry), misplaced(entry, here, home), "indent it further");
                 }

@@ -1,27 +1,260 @@
 package io.aion.status.api;
 
+import io.aion.catalog.Trait;
+import io.aion.rules.ListedAlarm;
+import io.aion.rules.OperatorAction;
+import io.aion.rules.OperatorAction.Kind;
+import io.aion.rules.Rule;
+import io.aion.rules.RuleState;
+import io.aion.services.Microservice;
+import io.aion.services.TimeSpans;
+import io.aion.spring.CallerHeaders;
 import io.aion.spring.Problem;
+import io.aion.spring.ServicesView;
+import io.aion.status.gateway.DirectSend;
 import io.aion.status.rules.RuleHost;
+import io.aion.status.watch.LiveBoard;
+import io.aion.topology.Names.Instance;
+import jakarta.servlet.http.HttpServletRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The alarms of this device's rules. */
+/** The alarms and kept fields of this device's rules, and what people do about them. */
 @RestController
 public final class AlarmController {
 
-    private final RuleHost rules;
+    private static final int MAX_TEXT = 256;
+    private static final List<String> STATES = List.of("raised", "cleared", "shelved");
 
-    public AlarmController(RuleHost rules) {
+    private final RuleHost rules;
+    private final ServicesView file;
+    private final DirectSend sender;
+    private final LiveBoard board;
+
+    /**
+     * An alarm that people should know of.
+     *
+     * @param service the name of its rule
+     * @param state {@code raised}, {@code shelved}, or {@code cleared} before anybody saw it
+     * @param priority {@code high}, {@code normal} or {@code low}
+     * @param since as in {@code alarm.since}
+     * @param by the field of {@code by} with its value; empty for a rule without {@code by}
+     * @param seen null until somebody has seen it
+     * @param shelved null unless it is shelved
+     */
+    public record Alarm(
+            String service,
+            int number,
+            String state,
+            String priority,
+            String text,
+            String since,
+            Map<String, Object> by,
+            ListedAlarm.@Nullable Seen seen,
+            ListedAlarm.@Nullable Shelved shelved) {}
+
+    /**
+     * Which alarm a person means.
+     *
+     * @param service the name of its rule; required
+     * @param number of the rule's instance; all if left out
+     * @param by as it is listed
+     * @param value instead of {@code by}: only its value, as a text
+     * @param since as it is listed. With it, {@code seen} does not count for an alarm that was raised anew meanwhile
+     * @param user counts if the call has no header {@code Aion-User}
+     * @param duration for how long to shelve, from {@code 1s} to {@code 30d}
+     * @param reason why it is shelved; at most 256 characters
+     */
+    public record AlarmRequest(
+            @Nullable String service,
+            @Nullable Integer number,
+            @Nullable Map<String, Object> by,
+            @Nullable String value,
+            @Nullable String since,
+            @Nullable String user,
+            @Nullable String duration,
+            @Nullable String reason) {}
+
+    /** The ids of the kanban that carry an action to its rule. */
+    public record QueuedAction(List<String> ids) {}
+
+    /**
+     * What one instance of a {@code compute} keeps for one value of {@code by}.
+     *
+     * @param changed the own time of the last kanban that changed a field
+     */
+    public record KeptEntry(int number, Map<String, Object> by, Map<String, @Nullable Object> fields, String changed) {}
+
+    public AlarmController(RuleHost rules, ServicesView file, DirectSend sender, LiveBoard board) {
         this.rules = rules;
+        this.file = file;
+        this.sender = sender;
+        this.board = board;
     }
 
-    /** Those that are raised, oldest first. An empty list would say that all is well, so an unknown state gives 503. */
+    /**
+     * The alarms that are raised, oldest first. An empty list would say that all is well, so an unknown state gives 503.
+     *
+     * @param all whether those that have cleared unseen follow, and then the shelved ones
+     */
     @GetMapping("/api/board/alarms")
-    public List<RuleHost.Alarm> alarms() {
-        return rules.alarms()
-                .orElseThrow(
-                        () -> Problem.unavailable(
-                                "the state of the alarms has not been read from Redis yet; if this lasts, check that Redis runs"));
+    public List<Alarm> alarms(@RequestParam(defaultValue = "false") boolean all) {
+        return file.current().microservices().values().stream()
+                .filter(service -> service.has(Trait.RAISES_ALARMS))
+                .flatMap(this::alarmsOf)
+                .filter(alarm -> all || alarm.state().equals("raised"))
+                .sorted(Comparator.<Alarm>comparingInt(alarm -> STATES.indexOf(alarm.state()))
+                        .thenComparing(Alarm::since)
+                        .thenComparing(Alarm::service))
+                .toList();
+    }
+
+    /**
+     * Puts what a person does into the queue of a rule. Answers 404 if there is no such alarm.
+     *
+     * @param action {@code seen}, {@code shelve}, {@code unshelve} or {@code forget}. The last needs no alarm, and is also for a
+     *     {@code window} or a {@code compute}
+     */
+    @PostMapping("/api/board/alarms/{action}")
+    @ResponseStatus(HttpStatus.ACCEPTED)
+    public QueuedAction act(@PathVariable String action, @RequestBody AlarmRequest request, HttpServletRequest http)
+            throws InterruptedException {
+        Kind kind = Kind.of(action)
+                .orElseThrow(() -> Problem.notFound("the actions are seen, shelve, unshelve and forget"));
+        Microservice rule = rule(text("service", request.service()));
+        String user = text("user", CallerHeaders.user(http).isEmpty() ? request.user() : CallerHeaders.user(http));
+        long millis = kind == Kind.SHELVE ? shelvedFor(request) : 0;
+        List<String> ids = new ArrayList<>();
+        for (Map.Entry<Integer, Map<String, Object>> target : targets(rule, kind, request)) {
+            OperatorAction done = new OperatorAction(
+                    kind,
+                    target.getValue(),
+                    text("since", request.since()),
+                    user,
+                    millis,
+                    text("reason", request.reason()));
+            String id = sender.send(rule.name(), target.getKey(), done.kanban());
+            board.sentByHand(new Instance(rule.name(), target.getKey()), id, id);
+            ids.add(id);
+        }
+        return new QueuedAction(ids);
+    }
+
+    /** The fields that a {@code compute} keeps. Any other microservice has none. */
+    @GetMapping("/api/board/kept/{service}")
+    public List<KeptEntry> kept(@PathVariable String service) {
+        return file.current().microservice(service).filter(Microservice::isRule).stream()
+                .flatMap(AlarmController::numbers)
+                .flatMap(number -> read(service, number, Rule::kept)
+                        .map(one -> new KeptEntry(number, one.by(), one.fields(), one.changed())))
+                .toList();
+    }
+
+    private Microservice rule(String name) {
+        return file.current()
+                .microservice(name)
+                .filter(service -> service.isRule() && !service.has(Trait.SOURCE))
+                .orElseThrow(() -> Problem.notFound("this device has no rule '" + name + "' that takes kanban"
+                        + (file.current().microservices().containsKey(name)
+                                ? ""
+                                : file.current().meant(name))));
+    }
+
+    /** The number of each instance that is concerned, with the value of {@code by} in the type that it has there. */
+    private List<Map.Entry<Integer, Map<String, Object>>> targets(Microservice rule, Kind kind, AlarmRequest request) {
+        Map<String, Object> by = by(rule, request);
+        Stream<Map.Entry<Integer, Map<String, Object>>> all = kind == Kind.FORGET
+                ? numbers(rule).map(number -> Map.entry(number, by))
+                : alarmsOf(rule)
+                        .filter(alarm -> OperatorAction.means(by, alarm.by())
+                                && (kind != Kind.UNSHELVE || alarm.shelved() != null))
+                        .map(alarm -> Map.entry(alarm.number(), alarm.by()));
+        List<Map.Entry<Integer, Map<String, Object>>> targets = all.filter(
+                        target -> request.number() == null || target.getKey().equals(request.number()))
+                .toList();
+        if (targets.isEmpty()) {
+            throw Problem.notFound("'" + rule.name() + "' has no such " + (kind == Kind.UNSHELVE ? "shelved " : "")
+                    + "alarm on this device; 'aionctl get alarms' lists all");
+        }
+        return targets;
+    }
+
+    private static Map<String, Object> by(Microservice rule, AlarmRequest request) {
+        if (!(rule.readyMade().orElseThrow().settings().get("by") instanceof String field)) {
+            if (request.value() != null) {
+                throw Problem.badRequest("'" + rule.name() + "' has no 'by', so it takes no value");
+            }
+            return Map.of();
+        }
+        Object value = request.by() == null ? request.value() : request.by().get(field);
+        return switch (value) {
+            case String text -> Map.of(field, text(field, text));
+            case Number _, Boolean _ -> Map.of(field, value);
+            case null, default ->
+                throw Problem.badRequest(
+                        "'" + rule.name() + "' goes by '" + field + "'; say which value of it you mean");
+        };
+    }
+
+    private static long shelvedFor(AlarmRequest request) {
+        String written = text("duration", request.duration());
+        Duration length = TimeSpans.RULE.wrong(written).isEmpty() ? TimeSpans.read(written) : Duration.ZERO;
+        if (length.isZero()
+                || length.compareTo(OperatorAction.MAX_SHELVED) > 0
+                || text("reason", request.reason()).isBlank()) {
+            throw Problem.badRequest("shelving needs a 'reason', and a 'duration' such as 30m or 8h, up to "
+                    + TimeSpans.write(OperatorAction.MAX_SHELVED));
+        }
+        return length.toMillis();
+    }
+
+    private Stream<Alarm> alarmsOf(Microservice rule) {
+        return numbers(rule)
+                .flatMap(number -> read(rule.name(), number, Rule::alarms)
+                        .map(one -> new Alarm(
+                                rule.name(),
+                                number,
+                                one.state(),
+                                one.priority(),
+                                one.text(),
+                                one.since(),
+                                one.by(),
+                                one.seen(),
+                                one.shelved())));
+    }
+
+    private <T> Stream<T> read(String service, int number, BiFunction<Rule, RuleState, List<T>> look) {
+        return rules
+                .read(new Instance(service, number), look)
+                .orElseThrow(() -> Problem.unavailable("the state of '" + service
+                        + "' has not been read from Redis yet; if this lasts, check that Redis runs"))
+                .stream();
+    }
+
+    private static Stream<Integer> numbers(Microservice service) {
+        return IntStream.rangeClosed(1, service.scale()).boxed();
+    }
+
+    private static String text(String name, @Nullable String given) {
+        if (given != null && given.length() > MAX_TEXT) {
+            throw Problem.badRequest("'" + name + "' has more than " + MAX_TEXT + " characters");
+        }
+        return Objects.requireNonNullElse(given, "");
     }
 }

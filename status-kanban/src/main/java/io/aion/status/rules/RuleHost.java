@@ -5,6 +5,8 @@ import io.aion.cache.CacheSettings;
 import io.aion.catalog.Trait;
 import io.aion.messaging.BrokerAddress;
 import io.aion.rules.ListedAlarm;
+import io.aion.rules.Rule;
+import io.aion.rules.RuleState;
 import io.aion.services.ServicesFile;
 import io.aion.spring.AionHome;
 import io.aion.spring.ServicesView;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -99,6 +102,11 @@ public final class RuleHost implements AutoCloseable {
         alarms.sort(
                 Comparator.comparing(Alarm::since).thenComparing(Alarm::service).thenComparingInt(Alarm::number));
         return followed ? Optional.of(alarms) : Optional.empty();
+    }
+
+    /** Looks at the state of an instance, without keeping or changing it. Empty if it is no rule, or its state has not been read. */
+    public <T> Optional<T> read(Instance instance, BiFunction<Rule, RuleState, T> look) {
+        return Optional.ofNullable(instances.get(instance)).flatMap(rule -> rule.read(look));
     }
 
     @Override

@@ -24,6 +24,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** One instance of a rule as a microservice. It receives with the same code as a microservice in Java. */
@@ -99,6 +100,10 @@ final class RuleInstance implements AutoCloseable {
     /** The alarms that are raised; empty while its state has not been read. */
     Optional<List<ListedAlarm>> raised() {
         return stateful == null ? Optional.of(List.of()) : stateful.raised();
+    }
+
+    <T> Optional<T> read(BiFunction<Rule, RuleState, T> look) {
+        return stateful == null ? Optional.of(look.apply(rule, NO_STATE)) : stateful.look(look);
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.aion.messaging.sending.KanbanSender;
 import io.aion.rules.ListedAlarm;
 import io.aion.rules.Refusal;
 import io.aion.rules.Rule;
+import io.aion.rules.RuleState;
 import io.aion.status.rules.journal.Commit;
 import io.aion.status.rules.journal.RuleJournal;
 import io.aion.status.rules.journal.UnsentOutput;
@@ -27,6 +28,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -131,6 +133,10 @@ final class StatefulRule implements AutoCloseable {
     /** Empty until the state has been read. */
     Optional<List<ListedAlarm>> raised() {
         return Optional.ofNullable(journal).map(RuleJournal::raised);
+    }
+
+    <T> Optional<T> look(BiFunction<Rule, RuleState, T> look) {
+        return Optional.ofNullable(journal).map(current -> current.read(look));
     }
 
     /** Close the sender first. Notes which outputs are confirmed, so that the next start does not repeat them. */

@@ -8,6 +8,7 @@ import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.CommandAliases;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
+import io.aion.ctl.json.JsonWriter;
 import io.aion.ctl.output.Ages;
 import io.aion.ctl.output.CycleText;
 import io.aion.ctl.output.Edges;
@@ -30,6 +31,8 @@ public final class DescribeCommand extends ShowCommand {
     /** Columns that all about a flow needs. */
     private static final int WIDE = 125;
 
+    private static final int MAX_KEPT_LINES = 50;
+
     @Parameters(
             arity = "1..2",
             paramLabel = "[service] NAME",
@@ -50,6 +53,7 @@ public final class DescribeCommand extends ShowCommand {
         all.put("queues", queues(api, name));
         all.put("board", board(api, name));
         all.put("removedServices", removed(api, name));
+        all.put("kept", kept(api, name));
         return new Json.Obj(all);
     }
 
@@ -89,6 +93,15 @@ public final class DescribeCommand extends ShowCommand {
 
     private static boolean isRemoved(Json service) {
         return service.at("removed") instanceof Json.Bool(boolean removed) && removed;
+    }
+
+    /** Null where status-kanban can't say. */
+    private static Json kept(AionApi api, String name) {
+        try {
+            return api.get(ApiService.STATUS, "/api/board/kept/" + AionApi.escaped(name));
+        } catch (Failure e) {
+            return Json.NULL;
+        }
     }
 
     /** What flows is worth a look, but not worth a failure. */
@@ -148,7 +161,26 @@ public final class DescribeCommand extends ShowCommand {
             lines.add("What flows");
             flows(answer.at("board").items(), width, lines);
         }
+        keptFields(answer.at("kept").items(), lines);
         return lines;
+    }
+
+    private void keptFields(List<Json> kept, List<String> lines) {
+        if (!kept.isEmpty()) {
+            lines.add("");
+            lines.add("Kept fields");
+        }
+        for (Json one : kept.subList(0, Math.min(kept.size(), MAX_KEPT_LINES))) {
+            String by = one.at("by").fields().values().stream()
+                    .map(value -> value.text() + "  ")
+                    .findFirst()
+                    .orElse("");
+            lines.add("  " + Table.printable(by + JsonWriter.line(one.at("fields"))) + "  changed "
+                    + Ages.since(one.at("changed").text(), env().clock().instant()) + " ago");
+        }
+        if (kept.size() > MAX_KEPT_LINES) {
+            lines.add("  and " + (kept.size() - MAX_KEPT_LINES) + " more, which -o json shows");
+        }
     }
 
     private static String targets(Json targets) {

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
 /**
  * One instance of a rule, with all that it needs to survive a kill. Each {@link Commit} holds the changes of the state, the
@@ -200,7 +201,14 @@ public final class RuleJournal {
 
     /** The alarms that are raised, oldest first. */
     public synchronized List<ListedAlarm> raised() {
-        return rule.alarms(state);
+        return rule.alarms(state).stream()
+                .filter(alarm -> alarm.state().equals("raised"))
+                .toList();
+    }
+
+    /** Looks at the state. */
+    public synchronized <T> T read(BiFunction<Rule, RuleState, T> look) {
+        return look.apply(rule, state);
     }
 
     private void apply(Step step) {

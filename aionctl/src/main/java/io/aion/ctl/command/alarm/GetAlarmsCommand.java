@@ -1,0 +1,107 @@
+package io.aion.ctl.command.alarm;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.DeviceAnswers;
+import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.output.Ages;
+import io.aion.ctl.output.Table;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** The alarms of a device, or of a master and all its workers. */
+@Command(
+        name = "alarms",
+        description =
+                "Lists the alarms that are raised, have cleared unseen, or are shelved. On a master, also those of its workers.")
+public final class GetAlarmsCommand extends ShowCommand {
+
+    private static final String PATH = "/api/board/alarms?all=true";
+    private static final Comparator<Json> URGENT_FIRST = ranked("state", "raised", "cleared", "shelved")
+            .thenComparing(ranked("priority", "high", "normal", "low"))
+            .thenComparing(alarm -> alarm.at("since").text());
+
+    @Mixin
+    private final DeviceOption device = new DeviceOption();
+
+    private DeviceAnswers devices = DeviceAnswers.NONE;
+
+    public GetAlarmsCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected Json ask(AionApi api) {
+        devices = device.askAll(api, PATH);
+        Stream<Json> alarms = devices.isEmpty()
+                ? device.of(api).get(ApiService.STATUS, PATH).items().stream()
+                : devices.found()
+                        .flatMap(answer -> answer.at("body").items().stream()
+                                .map(alarm -> alarm.with("device", answer.at("device"))));
+        return new Json.Arr(
+                alarms.map(GetAlarmsCommand::completed).sorted(URGENT_FIRST).toList());
+    }
+
+    @Override
+    protected List<String> lines(Json answer, int width) {
+        if (answer.items().isEmpty()) {
+            return List.of("none is listed");
+        }
+        Table table = new Table(cells("DEVICE", "RULE", "VALUE", "STATE", "PRIORITY", "AGE", "SEEN", "TEXT"));
+        for (Json alarm : answer.items()) {
+            table.row(cells(
+                    alarm.at("device").text(),
+                    alarm.at("service").text(),
+                    alarm.at("by").fields().values().stream()
+                            .map(Json::text)
+                            .findFirst()
+                            .orElse("-"),
+                    alarm.at("state").text(),
+                    alarm.at("priority").text(),
+                    Ages.since(alarm.at("since").text(), env().clock().instant()),
+                    seen(alarm.at("seen")),
+                    alarm.at("text").text() + shelved(alarm.at("shelved"))));
+        }
+        return table.lines(width);
+    }
+
+    @Override
+    public String warning(AionApi api) {
+        return devices.warning();
+    }
+
+    /** Without workers, there is no column for the device. */
+    private String[] cells(String... all) {
+        return Stream.of(all).skip(devices.isEmpty() ? 1 : 0).toArray(String[]::new);
+    }
+
+    /** A worker with an earlier AION lists only raised alarms, without these fields. */
+    private static Json completed(Json alarm) {
+        return alarm.at("state").isNull()
+                ? alarm.with("state", Json.of("raised")).with("priority", Json.of("normal"))
+                : alarm;
+    }
+
+    private static String seen(Json seen) {
+        String user = seen.at("user").text();
+        return seen.isNull() ? "no" : user.isEmpty() ? "yes" : user;
+    }
+
+    private static String shelved(Json shelved) {
+        return shelved.isNull()
+                ? ""
+                : " (until " + shelved.at("until").text() + ": "
+                        + shelved.at("reason").text() + ")";
+    }
+
+    private static Comparator<Json> ranked(String field, String... order) {
+        return Comparator.comparingInt(
+                alarm -> List.of(order).indexOf(alarm.at(field).text()));
+    }
+}

@@ -1,0 +1,111 @@
+package io.aion.ctl.command.alarm;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.json.JsonWriter;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Sends what a person does to a rule. */
+@Command
+public abstract class RuleActionCommand extends AionCommand {
+
+    private final String action;
+
+    @Parameters(index = "0", paramLabel = "RULE", description = "Name of the rule.")
+    @SuppressWarnings("NullAway.Init") // required
+    private String rule;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "VALUE",
+            description = "The value of its 'by', if it has one.")
+    private @Nullable String value;
+
+    @Mixin
+    private final DeviceOption device = new DeviceOption();
+
+    private RuleActionCommand(Env env, String action) {
+        super(env);
+        this.action = action;
+    }
+
+    /** The request with what only this action has. */
+    Json completed(Json request) {
+        return request;
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        Json request = new Json.Obj(Map.of("service", Json.of(rule)))
+                .with("value", value == null ? Json.NULL : Json.of(value));
+        device.of(api)
+                .send(
+                        ApiService.STATUS,
+                        "POST",
+                        "/api/board/alarms/" + action,
+                        "application/json",
+                        JsonWriter.line(completed(request)));
+        env().out().println("sent to " + rule + ": " + action + (value == null ? "" : " " + value));
+        return ExitCode.OK;
+    }
+
+    /** {@code alarm seen}. */
+    @Command(name = "seen", description = "Notes that you have seen an alarm.")
+    public static final class Seen extends RuleActionCommand {
+        public Seen(Env env) {
+            super(env, "seen");
+        }
+    }
+
+    /** {@code alarm shelve}. */
+    @Command(
+            name = "shelve",
+            description = "Keeps an alarm quiet for a time. If it still holds then, it is raised anew.")
+    public static final class Shelve extends RuleActionCommand {
+
+        @Option(names = "--for", required = true, paramLabel = "TIME", description = "Such as 30m or 8h; at most 30d.")
+        private String length = "";
+
+        @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "Why, for the others to read.")
+        private String reason = "";
+
+        public Shelve(Env env) {
+            super(env, "shelve");
+        }
+
+        @Override
+        Json completed(Json request) {
+            return request.with("duration", Json.of(length)).with("reason", Json.of(reason));
+        }
+    }
+
+    /** {@code alarm unshelve}. */
+    @Command(name = "unshelve", description = "Ends the shelving of an alarm now.")
+    public static final class Unshelve extends RuleActionCommand {
+        public Unshelve(Env env) {
+            super(env, "unshelve");
+        }
+    }
+
+    /** {@code forget}. */
+    @Command(
+            name = "forget",
+            description =
+                    "Makes a rule forget a thing that is gone: clears its alarm, or drops its kept fields or open windows.")
+    public static final class Forget extends RuleActionCommand {
+        public Forget(Env env) {
+            super(env, "forget");
+        }
+    }
+}

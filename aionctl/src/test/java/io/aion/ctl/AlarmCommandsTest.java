@@ -1,0 +1,27 @@
+package io.aion.ctl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class AlarmCommandsTest extends CommandTest {
+
+    @Test
+    void aMasterListsAllDevicesTheMostUrgentFirstAndNamesOneThatIsAway() {
+        aion.on("GET /api/workers/*/api/board/alarms?all=true", 200, """
+                [{"device":"office","status":200,"body":[
+                  {"service":"warm","state":"shelved","priority":"high","text":"Warm","by":{"fridge":7},"seen":{"user":"ann"},
+                   "shelved":{"until":"2026-11-22T14:00:00.000Z","reason":"Repair"}}]},
+                 {"device":"older","status":200,"body":[{"service":"silent","text":"No values","by":{}}]},
+                 {"device":"shop-2","status":503,"problem":"shop-2 is away"}]""");
+
+        CommandResult result = run("get", "alarms");
+
+        assertThat(result.out().replaceAll(" +", " "))
+                .containsSubsequence(
+                        "older silent - raised normal",
+                        "office warm 7 shelved high",
+                        "ann Warm (until 2026-11-22T14:00:00.000Z: Repair)");
+        assertThat(result.err()).contains("shop-2 is away");
+    }
+}
