@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
  * @param devices other devices by name, in the file's order
  * @param microservices microservices by name, in the file's order
  * @param pages the user's web pages by name, in the file's order
+ * @param aionArchives the folder beside the master's file with the AION that workers run; empty for the one that they have installed
  * @param programs in a worker's part, the id of each folder that it has from the master ({@link ProgramPins}); else empty
  */
 public record ServicesFile(
@@ -30,6 +31,7 @@ public record ServicesFile(
         Map<String, Device> devices,
         Map<String, Microservice> microservices,
         Map<String, UserPage> pages,
+        String aionArchives,
         Map<String, String> programs) {
 
     /** The environment variable that gives programs the name of {@link #timeZone}. It is not set without one. */
@@ -48,7 +50,7 @@ public record ServicesFile(
     /** A file without time zone and pages, whose programs are installed on the device. */
     public ServicesFile(
             String deviceName, boolean debug, Map<String, Device> devices, Map<String, Microservice> microservices) {
-        this(deviceName, debug, Optional.empty(), devices, microservices, Map.of(), Map.of());
+        this(deviceName, debug, Optional.empty(), devices, microservices, Map.of(), "", Map.of());
     }
 
     /** A file that runs nothing. */
@@ -56,11 +58,24 @@ public record ServicesFile(
         return EMPTY;
     }
 
-    /** The same file with those of the pins that its microservices use. */
+    /** The same file with those of the pins that it uses. */
     public ServicesFile withPrograms(Map<String, String> pins) {
         Map<String, String> used = new TreeMap<>();
         microservices.values().forEach(service -> used.putAll(ProgramFolders.pinned(service, pins)));
-        return new ServicesFile(deviceName, debug, timeZone, devices, microservices, pages, used);
+        aionFolder()
+                .filter(folder -> !pins.getOrDefault(folder, ProgramPins.NONE).equals(ProgramPins.NONE))
+                .ifPresent(folder -> used.put(folder, pins.get(folder)));
+        return new ServicesFile(deviceName, debug, timeZone, devices, microservices, pages, aionArchives, used);
+    }
+
+    /** {@link #aionArchives} as {@link ProgramFolders} names a folder. */
+    public Optional<String> aionFolder() {
+        return aionArchives.isEmpty() ? Optional.empty() : Optional.of("./" + aionArchives);
+    }
+
+    /** In a worker's part: the id of that folder, if the master sends one. */
+    public Optional<String> aionId() {
+        return aionFolder().map(programs::get);
     }
 
     /** The microservice of that name, if the file has one. */

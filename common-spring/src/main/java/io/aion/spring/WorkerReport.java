@@ -1,8 +1,11 @@
 package io.aion.spring;
 
+import io.aion.services.ServicesFile;
 import io.aion.services.split.Worker.MasterAddress;
+import io.aion.spring.programs.UpgradeFailure;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -46,17 +49,36 @@ public record WorkerReport(
      * @param secrets names of the files in {@code AION_HOME/secrets}
      * @param edited whether somebody else than a master has written it last; null from an AION that does not say
      * @param aionVersion of the AION that runs there; null from one that does not say
+     * @param failedUpgrade the last AION from the master that it has given up; null if none
      */
     public record FileStatus(
             String version,
             boolean fromMaster,
             Set<String> secrets,
             @Nullable Boolean edited,
-            @Nullable String aionVersion) {
+            @Nullable String aionVersion,
+            @Nullable UpgradeFailure failedUpgrade) {
 
         public FileStatus {
             Objects.requireNonNull(version);
             secrets = Set.copyOf(secrets);
+        }
+
+        /** Without a failed upgrade. */
+        public FileStatus(
+                String version,
+                boolean fromMaster,
+                Set<String> secrets,
+                @Nullable Boolean edited,
+                @Nullable String aionVersion) {
+            this(version, fromMaster, secrets, edited, aionVersion, null);
+        }
+
+        /** Why it can't run the AION of this part, if it has tried. */
+        public Optional<String> upgradeFault(ServicesFile part) {
+            return Optional.ofNullable(failedUpgrade)
+                    .filter(failed -> part.aionId().equals(Optional.of(failed.id())))
+                    .map(failed -> "can't run the AION in " + part.aionArchives() + ": " + failed.reason());
         }
     }
 

@@ -13,6 +13,7 @@ import io.aion.spring.AionHome;
 import io.aion.spring.ApiGuard;
 import io.aion.spring.ApiToken;
 import io.aion.spring.programs.ProgramStore;
+import io.aion.spring.programs.UpgradeFiles;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
@@ -51,7 +52,10 @@ class WorkerLinkConfiguration {
             AionHome home,
             LocalDeviceView device,
             LinkSettings settings) {
-        return new MasterLink(sockets, broker, api, new ProgramStore(home.root()), device.view()::current, settings);
+        MasterLink link =
+                new MasterLink(sockets, broker, api, new ProgramStore(home.root()), device.view()::current, settings);
+        link.whileSteady(new UpgradeFiles(home.root())::connected);
+        return link;
     }
 
     @Bean

@@ -41,6 +41,12 @@ public final class Changes {
         Map<String, Value> facts = new LinkedHashMap<>();
         facts.put("deviceName", Value.of(file.deviceName()));
         facts.put("debug", Value.of(file.debug() ? "yes" : "no"));
+        facts.put(
+                "aionArchives",
+                Value.of(file.aionArchives()
+                        + file.aionId()
+                                .map(id -> " " + id.substring(0, SHORT_ID))
+                                .orElse("")));
         facts.put("timeZone", Value.of(file.timeZone().map(ZoneId::getId).orElse("")));
         return facts;
     }

@@ -49,6 +49,7 @@ public final class ModelBuilder {
                 named(root, "devices", ModelBuilder::device),
                 services,
                 named(root, "pages", (field, name) -> UserPageKeys.page(field, name, services.keySet())),
+                text(root, "aionArchives", ""),
                 Map.of());
     }
 

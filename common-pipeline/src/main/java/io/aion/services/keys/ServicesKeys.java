@@ -423,6 +423,11 @@ public final class ServicesKeys {
                             "tz",
                             "zone"),
                     Key.of(
+                            "aionArchives",
+                            new Text(TextRules.OTHER_NAME),
+                            "none",
+                            "on a master: a folder beside this file with [the AION that its workers run](../operating/upgrade.md)"),
+                    Key.of(
                             "devices",
                             new MapOf(TextRules.DEVICE_NAME, DEVICE, MAX_DEVICES, "device-002: {addr: 192.168.0.12}"),
                             "none",

@@ -193,7 +193,7 @@ public final class ServicesSplitter {
     /** A worker's part without its microservices. */
     private Node head(Worker worker) {
         Node head = YamlNodes.with(YamlNodes.emptyMapping(root), "deviceName", YamlNodes.text(worker.name(), root));
-        for (String key : List.of("debug", "timeZone")) {
+        for (String key : List.of("debug", "timeZone", "aionArchives")) {
             Optional<Node> value = YamlNodes.find(root, key);
             if (value.isPresent()) {
                 head = YamlNodes.with(head, key, value.get());

@@ -33,6 +33,9 @@ public final class MasterLink implements AutoCloseable {
     /** {@code aionctl} waits for 10 s, and a join takes some of them. */
     private static final Duration LISTED_WITHIN = Duration.ofSeconds(4);
 
+    /** An AION that crashes soon after each start must not pass for one that the master can take back. */
+    private static final Duration STEADY_AFTER = Duration.ofSeconds(30);
+
     private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
     private static final String NO_ANSWER = "it has not answered yet";
 
@@ -49,6 +52,7 @@ public final class MasterLink implements AutoCloseable {
     private final Semaphore wake = new Semaphore(0);
     private final Thread thread = Thread.ofVirtual().name("master-link").unstarted(this::run);
     private volatile @Nullable LinkCalls calls;
+    private volatile Runnable steady = () -> {};
     private volatile boolean closed;
     private volatile String fault = NO_ANSWER;
 
@@ -75,6 +79,11 @@ public final class MasterLink implements AutoCloseable {
     /** Returns at once. Nothing happens while this device has no master. */
     public void start() {
         thread.start();
+    }
+
+    /** Calls this about once a second while a connection to the master has lasted for 30 s. */
+    public void whileSteady(Runnable listener) {
+        steady = listener;
     }
 
     /** Why the master does not know how this device stands, for a person; empty if it does. */
@@ -177,11 +186,15 @@ public final class MasterLink implements AutoCloseable {
         try {
             WorkerReport sent = null;
             long sentAt = 0;
+            long begun = System.nanoTime();
             while (end.get() == null && choice.master().equals(Optional.of(master.name()))) {
                 if (choice.manager().equals(Optional.of(master.name()))) {
                     parts.install(master.name());
                 } else {
                     parts.forget();
+                }
+                if (fault.isEmpty() && System.nanoTime() - begun > STEADY_AFTER.toNanos()) {
+                    steady.run();
                 }
                 PartInstaller.Refusal refusal = parts.refusal();
                 WorkerReport report = new WorkerReport(

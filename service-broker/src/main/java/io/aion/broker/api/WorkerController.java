@@ -12,6 +12,7 @@ import io.aion.spring.SecretFiles;
 import io.aion.spring.WorkerReport.Assignment;
 import io.aion.spring.WorkerReport.FileStatus;
 import io.aion.spring.WorkerReport.Roster;
+import io.aion.spring.programs.UpgradeFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -36,6 +37,7 @@ public final class WorkerController {
     private final DesiredFile file;
     private final ServicesDir place;
     private final SecretFiles secrets;
+    private final UpgradeFiles upgrades;
     private final String aionVersion;
 
     public WorkerController(
@@ -46,6 +48,7 @@ public final class WorkerController {
         this.file = file;
         this.place = place;
         secrets = new SecretFiles(home.root().resolve("secrets"));
+        upgrades = new UpgradeFiles(home.root());
         aionVersion = aionVersion();
     }
 
@@ -81,11 +84,17 @@ public final class WorkerController {
         byte[] text = file.text();
         return new FileStatus(
                 // If a program was deleted here, or the disk was too full, the master has to send the part again.
-                file.isKept() && place.lacking(file.current().programs()).isEmpty() ? TextVersion.of(text) : "",
+                // Nor does a part count before the AION runs that it asks for.
+                file.isKept()
+                                && place.lacking(file.current().programs()).isEmpty()
+                                && !upgrades.isPending(file.current())
+                        ? TextVersion.of(text)
+                        : "",
                 DevicePart.masterOf(new String(text, StandardCharsets.UTF_8)).isPresent(),
                 secrets.names(),
                 !file.author().via().equals("master"),
-                aionVersion);
+                aionVersion,
+                upgrades.failure().orElse(null));
     }
 
     /** Maven writes it into each jar. */

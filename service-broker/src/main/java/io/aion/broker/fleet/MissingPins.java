@@ -6,7 +6,6 @@ import io.aion.broker.fleet.programs.Programs.PinnedText;
 import io.aion.broker.fleet.programs.Programs.Unpinned;
 import io.aion.services.DevicePart;
 import io.aion.services.Fault;
-import io.aion.services.Microservice;
 import io.aion.services.ProgramFolders;
 import io.aion.services.ProgramPins;
 import io.aion.services.ServicesFile;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Pins the programs of a file that has reached the master without {@link ProgramApply}. */
 final class MissingPins {
@@ -33,7 +33,7 @@ final class MissingPins {
             ParsedFile file, ParsedFile inEffect, Programs programs, String name, Function<byte[], SplitFile> parse) {
         byte[] text = file.text();
         SplitFile split = file.split();
-        Map<String, Microservice> folders = Programs.folders(split);
+        Map<String, Programs.FolderUser> folders = Programs.folders(split);
         Map<String, String> earlier = ProgramPins.of(inEffect.text());
         Map<String, String> pins = ProgramPins.of(text);
         if (ProgramPins.sameFile(text, inEffect.text())) {
@@ -53,8 +53,10 @@ final class MissingPins {
     }
 
     private static DevicePart held(DevicePart part, Map<String, Fault> faults) {
-        List<Fault> errors = part.file().microservices().values().stream()
-                .flatMap(service -> ProgramFolders.of(service).stream())
+        List<Fault> errors = Stream.concat(
+                        part.file().aionFolder().stream(),
+                        part.file().microservices().values().stream()
+                                .flatMap(service -> ProgramFolders.of(service).stream()))
                 .map(faults::get)
                 .filter(Objects::nonNull)
                 .filter(fault -> fault.severity() == Fault.Severity.ERROR)

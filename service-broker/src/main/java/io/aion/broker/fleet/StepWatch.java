@@ -74,7 +74,10 @@ final class StepWatch {
                     .flatMap(entry -> entry.toTry().stream())
                     .collect(Collectors.toSet()));
         }
-        Rollout next = RolloutPlan.next(now, workers, verdict, slots, (judgedAt - worseSince) / slotNanos, at);
+        Rollout next = activity.upgradeFault(changes)
+                .map(fault -> now.ended(Rollout.State.STOPPED, verdict, fault, at))
+                .orElseGet(
+                        () -> RolloutPlan.next(now, workers, verdict, slots, (judgedAt - worseSince) / slotNanos, at));
         if (next.equals(now)) {
             next = RolloutPlan.afterTrial(now, workers, verdict, trialVerdict(), at);
         }

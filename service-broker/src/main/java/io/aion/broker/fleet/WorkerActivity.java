@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -54,16 +55,19 @@ final class WorkerActivity {
         WorkerReport report = connected.get(name);
         ActivityHistory history = history(name);
         boolean changed = history.version().equals(entry.version());
+        // It has taken the part, and restarts. Were it only away,
+        // further workers would get an AION that nobody has seen run.
+        boolean upgrading = entry.change().upgrades() && history.version().isEmpty();
         return new AffectedWorker(
                 name,
-                report != null && !(changed ? history.lacksFigures(slot()) : held),
+                report != null && !upgrading && !(changed ? history.lacksFigures(slot()) : held),
                 held,
                 first,
                 report != null
                         && !held
                         && report.obeys()
                         && !report.refusedVersion().equals(entry.version()),
-                changed,
+                changed || upgrading,
                 history.troubled(),
                 history.idle(),
                 entry.change().after().microservices().keySet(),
@@ -71,6 +75,18 @@ final class WorkerActivity {
                         .collect(Collectors.toMap(
                                 service -> service,
                                 service -> changed ? history.sinceChange(service) : Activity.NONE)));
+    }
+
+    /** Why a worker has given up the AION that the change brings, if one has. */
+    Optional<String> upgradeFault(Map<String, PartChanges.Entry> changes) {
+        return changes.entrySet().stream()
+                .filter(worker -> worker.getValue().change().upgrades())
+                .flatMap(worker -> Optional.ofNullable(connected.get(worker.getKey()))
+                        .flatMap(report -> report.file()
+                                .upgradeFault(worker.getValue().change().after()))
+                        .map(fault -> worker.getKey() + " " + fault)
+                        .stream())
+                .findFirst();
     }
 
     /** Compares the workers that run the change with themselves before it, and with the others. */

@@ -124,6 +124,9 @@ public record WorkerStatus(
                     "it takes no file from here now. To allow it, run there: aionctl device allow "
                             + worker.master().name() + " --manage");
         }
+        if (report.file().upgradeFault(part.file()).orElse(null) instanceof String fault) {
+            return new Decision(State.REFUSED, "it " + fault, true);
+        }
         // It gets the part again and again: a full disk may have room later.
         return report.refusedVersion().equals(version)
                 ? new Decision(State.REFUSED, report.refusal(), true)

@@ -8,11 +8,13 @@ import io.aion.broker.desired.DesiredSettings;
 import io.aion.broker.fleet.rollout.RolloutState.Release;
 import io.aion.broker.fleet.rollout.RolloutView;
 import io.aion.broker.fleet.rollout.TrialResult;
+import io.aion.services.ProgramPins;
 import io.aion.services.split.Worker.MasterAddress;
 import io.aion.spring.WorkerHealth;
 import io.aion.spring.WorkerReport;
 import io.aion.spring.WorkerReport.FileStatus;
 import io.aion.spring.WorkerReport.Roster;
+import io.aion.spring.programs.UpgradeFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -72,6 +74,10 @@ final class SimulatedFleet implements AutoCloseable {
     Consumer<Load> surroundings = _ -> {};
     /** Seconds from a new part to its first kanban. */
     int startsIn = 3;
+    /** Whether a worker stays at its AION when a part asks for another, and what it reports as the reason. */
+    boolean upgradeHangs;
+
+    String upgradeFault = "";
 
     private final Path folder;
     private final Random random;
@@ -252,7 +258,17 @@ final class SimulatedFleet implements AutoCloseable {
         return new WorkerReport(
                 1,
                 new MasterAddress("office", "127.0.0.1", 11_012),
-                new FileStatus(press.version, !press.version.isEmpty(), Set.of(), false, "1.2"),
+                new FileStatus(
+                        upgradeHangs && press.text.contains("aionArchives") ? "" : press.version,
+                        !press.version.isEmpty(),
+                        Set.of(),
+                        false,
+                        "1.2",
+                        ProgramPins.of(press.text.getBytes(StandardCharsets.UTF_8)).values().stream()
+                                .filter(_ -> !upgradeFault.isEmpty())
+                                .map(id -> new UpgradeFailure(id, upgradeFault))
+                                .findFirst()
+                                .orElse(null)),
                 true,
                 press.refused,
                 "disk full",

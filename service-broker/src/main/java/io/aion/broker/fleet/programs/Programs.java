@@ -42,10 +42,16 @@ public final class Programs {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record PinnedText(byte[] text, Map<String, Fault> faults) {}
 
+    /** A microservice or key that names a folder, with its line. */
+    public record FolderUser(String name, int line) {
+        static final FolderUser AION = new FolderUser("aionArchives", 1);
+    }
+
     private final Path home;
     private final Path servicesDir;
     private final ProgramStore store;
     private final FolderSnapshots snapshots;
+    private final AionArchives archives = new AionArchives();
     /** One writer at a time, and no sweep beside it. */
     private final ReentrantLock writing = new ReentrantLock();
 
@@ -58,12 +64,14 @@ public final class Programs {
     }
 
     /** Each folder that a worker may need, with a microservice that uses it. */
-    public static Map<String, Microservice> folders(SplitFile split) {
-        Map<String, Microservice> users = new TreeMap<>();
+    public static Map<String, FolderUser> folders(SplitFile split) {
+        Map<String, FolderUser> users = new TreeMap<>();
         for (DevicePart part : split.workers().values()) {
             for (Microservice service : part.file().microservices().values()) {
-                ProgramFolders.of(service).forEach(folder -> users.putIfAbsent(folder, service));
+                ProgramFolders.of(service)
+                        .forEach(folder -> users.putIfAbsent(folder, new FolderUser(service.name(), service.line())));
             }
+            part.file().aionFolder().ifPresent(folder -> users.put(folder, FolderUser.AION));
         }
         return users;
     }
@@ -77,18 +85,21 @@ public final class Programs {
      */
     public PinnedText pin(
             byte[] text,
-            Map<String, Microservice> folders,
+            Map<String, FolderUser> folders,
             String fileName,
             Unpinned unpinned,
             Set<String> pinnedBefore) {
         Map<String, String> before = ProgramPins.of(text);
-        Map<String, Microservice> users = new TreeMap<>(folders);
+        Map<String, FolderUser> users = new TreeMap<>(folders);
         users.keySet().removeAll(before.keySet());
         Map<String, String> pins = new TreeMap<>(before);
         Map<String, Fault> faults = new TreeMap<>();
         users.forEach((name, service) -> {
             try {
                 Path folder = ProgramFolders.path(name, home, servicesDir);
+                if (service.equals(FolderUser.AION) && unpinned != Unpinned.LEAVE) {
+                    archives.check(folder);
+                }
                 if (pinnedBefore.contains(name)) {
                     pins.put(name, ProgramPins.NONE);
                 }
@@ -135,7 +146,7 @@ public final class Programs {
         return Optional.of(manifest.id());
     }
 
-    private static Fault singleFile(String fileName, Microservice service, Path file) {
+    private static Fault singleFile(String fileName, FolderUser service, Path file) {
         return new Fault(
                 Severity.WARNING,
                 fileName,
@@ -145,7 +156,7 @@ public final class Programs {
                 "move it into a folder there, or install it on each worker");
     }
 
-    private static Fault cannotTravel(String fileName, Microservice service, String folder, Exception e) {
+    private static Fault cannotTravel(String fileName, FolderUser service, String folder, Exception e) {
         String why = e instanceof FileSystemException ? e.toString() : e.getMessage();
         return new Fault(
                 Severity.ERROR,
@@ -153,6 +164,8 @@ public final class Programs {
                 service.line(),
                 1,
                 "the folder " + folder + " of '" + service.name() + "' can't go to workers: " + why,
-                "correct that, or leave files out in the folder's .dockerignore");
+                service.equals(FolderUser.AION)
+                        ? "copy aion-VERSION.tar.gz into it"
+                        : "correct that, or leave files out in the folder's .dockerignore");
     }
 }

@@ -27,6 +27,11 @@ public record PartChange(ServicesFile before, ServicesFile after) {
                 || !outgoing(after).containsAll(outgoing(before));
     }
 
+    /** Whether it gets another AION. */
+    public boolean upgrades() {
+        return !before.aionId().equals(after.aionId());
+    }
+
     /** Whether it gets other microservices, edges or intervals. */
     public boolean rewires() {
         return !wiring(before).equals(wiring(after));
@@ -42,6 +47,9 @@ public record PartChange(ServicesFile before, ServicesFile after) {
                 .map(Change::name)
                 .filter(after.microservices()::containsKey)
                 .collect(Collectors.toCollection(TreeSet::new));
+        if (upgrades() && !names.isEmpty()) {
+            names.add(ActivityHistory.DEVICE); // no trial of rules can prove that
+        }
         return names.isEmpty() && !after.microservices().isEmpty() ? Set.of(ActivityHistory.DEVICE) : names;
     }
 
