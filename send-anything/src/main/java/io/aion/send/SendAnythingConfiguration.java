@@ -13,6 +13,7 @@ import io.aion.send.outgoing.DeviceSenderSettings;
 import io.aion.send.outgoing.DeviceSenders;
 import io.aion.send.plan.PlainText;
 import io.aion.send.transfer.Transfers;
+import io.aion.send.trust.HttpProxy;
 import io.aion.send.trust.OwnAddress;
 import io.aion.send.trust.TrustedSockets;
 import io.aion.send.workers.MasterLink;
@@ -61,7 +62,12 @@ public class SendAnythingConfiguration {
     @Bean
     TrustedSockets deviceSockets(
             SendAnythingProperties properties, AionHome home, LocalDeviceView device, Clock clock) {
-        return new TrustedSockets(home.devices(), device::name, properties.plainText(), CERTIFICATE_RENEWAL, clock);
+        TrustedSockets sockets =
+                new TrustedSockets(home.devices(), device::name, properties.plainText(), CERTIFICATE_RENEWAL, clock);
+        if (!properties.proxy().isEmpty()) {
+            sockets.useProxy(new HttpProxy(properties.proxy()));
+        }
+        return sockets;
     }
 
     @Bean

@@ -115,7 +115,7 @@ final class SendAnythingLifecycle implements SmartLifecycle {
 
     private void follow() {
         sockets.follow(file.current());
-        if (expected.getAsBoolean()) {
+        if (expected.getAsBoolean() || sockets.admissions().isOpen()) {
             begin();
         }
         if (file.any()) {

@@ -24,6 +24,9 @@ import org.springframework.util.unit.DataSize;
  * @param brokerUrl HTTP address of this device's service-broker. Masters and workers need it; empty for neither
  * @param apiUrl HTTP address at which all calls of this device are answered: that of avis-backend. A worker asks there for its
  *     health and for its master
+ * @param proxy HTTP proxy through which this device joins others and reaches its master, such as {@code http://proxy.example:3128}
+ * @param invitation for a disk image: the code of {@code aionctl device invite --devices}. A device without a master asks with it
+ *     to become a worker
  * @param device the port for other devices
  * @param original the port for devices that run the original AION
  */
@@ -38,6 +41,8 @@ public record SendAnythingProperties(
         @DefaultValue("1s") Duration fileEvery,
         @DefaultValue("http://127.0.0.1:11080") String brokerUrl,
         @DefaultValue("http://127.0.0.1:11085") String apiUrl,
+        @DefaultValue("") String proxy,
+        @DefaultValue("") String invitation,
         @DefaultValue Device device,
         @DefaultValue Original original) {
 

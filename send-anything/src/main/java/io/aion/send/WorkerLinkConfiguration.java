@@ -5,6 +5,7 @@ import io.aion.send.incoming.RefusalDelay;
 import io.aion.send.trust.TrustedSockets;
 import io.aion.send.workers.DeviceApi;
 import io.aion.send.workers.DeviceCalls;
+import io.aion.send.workers.Enrolment;
 import io.aion.send.workers.LinkSettings;
 import io.aion.send.workers.MasterLink;
 import io.aion.send.workers.ServiceBrokerClient;
@@ -65,12 +66,24 @@ class WorkerLinkConfiguration {
         return links;
     }
 
+    @Bean
+    Enrolment enrolment(
+            SendAnythingProperties properties,
+            TrustedSockets sockets,
+            ServiceBrokerClient broker,
+            MasterLink link,
+            SendAnythingLifecycle lifecycle) {
+        return new Enrolment(properties.invitation(), sockets, broker, link, lifecycle::begin);
+    }
+
     /** In all-in-one, the service broker answers only from then on. */
     @Bean
-    ApplicationListener<ApplicationReadyEvent> workerLinkStart(MasterLink master, WorkerLinks workers) {
+    ApplicationListener<ApplicationReadyEvent> workerLinkStart(
+            MasterLink master, WorkerLinks workers, Enrolment enrolment) {
         return _ -> {
             master.start();
             workers.start();
+            enrolment.start();
         };
     }
 

@@ -27,6 +27,7 @@ import io.aion.ctl.command.file.GetRevisionsCommand;
 import io.aion.ctl.command.file.NewCommand;
 import io.aion.ctl.command.file.NewServiceCommand;
 import io.aion.ctl.command.file.RollbackCommand;
+import io.aion.ctl.command.fleet.DeviceAdmitCommand;
 import io.aion.ctl.command.fleet.DeviceAllowCommand;
 import io.aion.ctl.command.fleet.DeviceCommand;
 import io.aion.ctl.command.fleet.DeviceHoldCommand;
@@ -136,7 +137,7 @@ public final class Commands {
             Map.entry("dead", List.of("list", "show", "resend", "drop")),
             Map.entry("alarm", List.of("seen", "shelve", "unshelve")),
             Map.entry("sweep", List.of("plan", "now")),
-            Map.entry("device", List.of("invite", "join", "allow", "hold", "release", "remove")),
+            Map.entry("device", List.of("invite", "join", "admit", "allow", "hold", "release", "remove")),
             Map.entry("transfer", List.of("pause", "resume", "cancel")),
             Map.entry("erase", List.of("person", "service", "again")),
             Map.entry("web", List.of("user")),
@@ -237,6 +238,7 @@ public final class Commands {
             case "device" -> new DeviceCommand();
             case "device invite" -> new DeviceInviteCommand(env);
             case "device join" -> new DeviceJoinCommand(env);
+            case "device admit" -> new DeviceAdmitCommand(env);
             case "device allow" -> new DeviceAllowCommand(env);
             case "device hold" -> new DeviceHoldCommand(env);
             case "device release" -> new DeviceReleaseCommand(env);

@@ -1,5 +1,6 @@
 package io.aion.send.api;
 
+import io.aion.send.trust.Admissions;
 import io.aion.send.trust.TrustedDevice;
 import io.aion.send.trust.TrustedDevices;
 import io.aion.send.trust.TrustedSockets;
@@ -8,6 +9,7 @@ import io.aion.spring.Problem;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -76,10 +78,19 @@ public final class TrustController {
      *
      * @param allow microservices that it may send to
      * @param address by which it reaches this device, {@code HOST} or {@code HOST:PORT}; chosen if there is none
+     * @param devices for a disk image: how many may join with this code, each when a person admits it
+     * @param days for which such a code is valid
      */
-    record Invite(@Nullable Set<String> allow, @Nullable String address) {}
+    record Invite(
+            @Nullable Set<String> allow,
+            @Nullable String address,
+            @Nullable Integer devices,
+            @Nullable Integer days) {}
 
-    /** A code that joins once, for an hour. */
+    /** The name under which a waiting device joins. */
+    record Admit(@Nullable String name) {}
+
+    /** A code that joins once, for an hour, or one for a disk image. */
     record Invited(String code) {}
 
     /**
@@ -123,7 +134,26 @@ public final class TrustController {
             HostAndPort here = port.open();
             HostAndPort place =
                     asked.address() == null || asked.address().isBlank() ? here : place(asked.address(), here.port());
-            return new Invited(sockets.invite(place.host(), place.port(), allow));
+            return new Invited(
+                    asked.devices() instanceof Integer count
+                            ? sockets.inviteMany(
+                                    place.host(), place.port(), count, Objects.requireNonNullElse(asked.days(), 0))
+                            : sockets.invite(place.host(), place.port(), allow));
+        });
+    }
+
+    /** The devices that wait for admission. */
+    @GetMapping("/api/trust/applicants")
+    List<Admissions.Applicant> applicants() {
+        return sockets.admissions().waiting();
+    }
+
+    /** Admits a waiting device. It joins as a worker when it asks next. */
+    @PutMapping("/api/trust/applicants/{id}")
+    List<Admissions.Applicant> admit(@PathVariable String id, @RequestBody Admit asked) {
+        return change(() -> {
+            sockets.admissions().admit(id, Objects.requireNonNullElse(asked.name(), ""));
+            return applicants();
         });
     }
 

@@ -24,6 +24,8 @@ record JoinHandshake(String key, String name, TrustedDevices devices) {
 
     private static final String HMAC = "HmacSHA256";
     private static final int MAC_BYTES = 32;
+    /** Before the name of a device that asks for {@link Admissions admission}. No name begins so. */
+    private static final String APPLICANT = "?";
 
     /** What both have to agree on. */
     private record Pair(String invitingKey, String joiningKey, String invitingName, String joiningName) {
@@ -47,16 +49,26 @@ record JoinHandshake(String key, String name, TrustedDevices devices) {
     /**
      * On the device that has the code. A device that is refused is told why.
      *
-     * @return the device that has joined
+     * @return the device that has joined; empty if it waits for admission
      * @throws DeviceRefused if it may not
      */
-    TrustedDevice answer(TlsSocket other, Invitations invitations) throws IOException {
+    Optional<TrustedDevice> answer(TlsSocket other, Invitations invitations, Admissions admissions) throws IOException {
         DataInputStream in = new DataInputStream(other.getInputStream());
         DataOutputStream out = new DataOutputStream(other.getOutputStream());
         out.writeUTF(name);
         Pair pair = new Pair(key, other.device(), name, in.readUTF());
         byte[] proof = in.readNBytes(MAC_BYTES);
         try {
+            if (pair.joiningName().startsWith(APPLICANT)) {
+                Optional<TrustedDevice> admitted = admissions.ask(
+                        pair.joiningKey(),
+                        pair.joiningName().substring(1),
+                        other.getRemoteSocketAddress().toString().replaceAll("^.*/|:\\d+$", ""),
+                        letters -> pair.proves(proof, letters, "joins"));
+                out.writeUTF("");
+                out.writeUTF(admitted.map(TrustedDevice::name).orElse(""));
+                return admitted;
+            }
             Optional<Invitation> invitation = invitations.find(letters -> pair.proves(proof, letters, "joins"));
             if (invitation.isEmpty()) {
                 throw new DeviceRefused(
@@ -74,7 +86,7 @@ record JoinHandshake(String key, String name, TrustedDevices devices) {
                     invitation.get().allowed());
             out.writeUTF("");
             out.write(pair.proof(invitation.get().letters(), "invites"));
-            return joined;
+            return Optional.of(joined);
         } catch (IOException e) {
             out.writeUTF("'" + name + "' refuses: " + e.getMessage());
             throw e;
@@ -103,6 +115,33 @@ record JoinHandshake(String key, String name, TrustedDevices devices) {
                     "what answers there does not know the code: it is another device than the one that has printed it");
         }
         return devices.trust(pair.invitingName(), pair.invitingKey(), name, allowed);
+    }
+
+    /**
+     * On a device that has an invitation for many. Everybody with the disk image knows its letters, so the master is known by its key.
+     *
+     * @return the master, with the name that it gives this device
+     * @throws DeviceRefused for a person, also while this device waits
+     */
+    TrustedDevice apply(TlsSocket other, String letters, String masterId) throws IOException {
+        if (!Admissions.id(other.device()).equals(masterId)) {
+            throw new DeviceRefused("another device answers than the one that made the invitation");
+        }
+        DataInputStream in = new DataInputStream(other.getInputStream());
+        DataOutputStream out = new DataOutputStream(other.getOutputStream());
+        Pair pair = new Pair(other.device(), key, in.readUTF(), APPLICANT + name);
+        out.writeUTF(pair.joiningName());
+        out.write(pair.proof(letters, "joins"));
+        String refusal = in.readUTF();
+        if (!refusal.isEmpty()) {
+            throw new DeviceRefused(refusal);
+        }
+        String given = in.readUTF();
+        if (given.isEmpty()) {
+            throw new DeviceRefused("it waits until somebody runs on '" + pair.invitingName()
+                    + "': aionctl device admit " + Admissions.id(key) + " NAME");
+        }
+        return devices.trust(pair.invitingName(), pair.invitingKey(), given, Set.of());
     }
 
     private void refuse(String otherName, String otherKey) throws DeviceRefused {

@@ -35,8 +35,7 @@ record TlsHandshaker(DeviceTls tls, Consumer<TlsSocket> closed) {
         }
     }
 
-    TlsSocket dial(String host, int port, Duration within, EngineFactory purpose) throws IOException {
-        Socket lower = reach(host, port, within);
+    TlsSocket dial(Socket lower, Duration within, EngineFactory purpose) throws IOException {
         TlsSocket socket = over(lower, lower.getInputStream(), purpose);
         try (SocketDeadline deadline = new SocketDeadline(lower, within)) {
             try {

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +44,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     private final TlsHandshaker handshaker;
     private final TrustedDevices devices;
     private final MasterChoice masterChoice;
+    private final Admissions admissions;
     private final Invitations invitations = new Invitations(System::nanoTime);
     private final PendingHandshakes handshakes = new PendingHandshakes(MOST_HANDSHAKES);
     /** Counted apart, so that they never end the handshake of a device. */
@@ -50,6 +52,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
 
     private final Map<TlsSocket, String> open = new ConcurrentHashMap<>();
     private final PlainSockets plain = new PlainSockets();
+    private volatile @Nullable HttpProxy proxy;
     private volatile Consumer<AcceptedSocket> workers = accepted -> close(accepted.socket());
 
     /**
@@ -67,6 +70,17 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
         handshaker = new TlsHandshaker(tls, this::closed);
         devices = new TrustedDevices(folder.resolve("trusted"), clock);
         masterChoice = new MasterChoice(folder.resolve("master"), devices);
+        admissions = new Admissions(folder.resolve("invitation"), devices, name, clock);
+    }
+
+    /** Joins, and reaches the master, through this proxy from now on. Other workers are mostly neighbours, and are reached directly. */
+    public void useProxy(HttpProxy through) {
+        proxy = through;
+    }
+
+    /** The devices that wait with an invitation for many. */
+    public Admissions admissions() {
+        return admissions;
     }
 
     /** Which device may manage this one. */
@@ -106,6 +120,12 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
         return new JoinCode(host, port, invitations.add(allowed).letters()).toString();
     }
 
+    /** Replaces the invitation for many devices. Its code also names the key of this device. */
+    public String inviteMany(String host, int port, int count, int days) throws IOException {
+        return new JoinCode(host, port, admissions.invite(count, days)) + "+"
+                + Admissions.id(tls.key().id());
+    }
+
     /**
      * Joins the device that has printed the code.
      *
@@ -114,11 +134,15 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
      * @throws IOException for a person, if the devices have not joined
      */
     public TrustedDevice join(String typed, Set<String> allowed) throws IOException {
-        JoinCode code = JoinCode.read(typed);
-        try (TlsSocket socket = handshaker.dial(code.host(), code.port(), JOIN_WITHIN, DeviceTls::joining);
+        String[] parts = typed.strip().split("\\+", 2);
+        JoinCode code = JoinCode.read(parts[0]);
+        try (TlsSocket socket = handshaker.dial(
+                        byProxy(code.host(), code.port(), JOIN_WITHIN), JOIN_WITHIN, DeviceTls::joining);
                 SocketDeadline _ = new SocketDeadline(socket, JOIN_WITHIN)) {
-            TrustedDevice joined =
-                    new JoinHandshake(tls.key().id(), name.get(), devices).ask(socket, code.letters(), allowed);
+            JoinHandshake handshake = new JoinHandshake(tls.key().id(), name.get(), devices);
+            TrustedDevice joined = parts.length == 2
+                    ? handshake.apply(socket, code.letters(), parts[1])
+                    : handshake.ask(socket, code.letters(), allowed);
             plain.endAll();
             masterChoice.remember(new MasterAddress(joined.name(), code.host(), code.port()));
             LOG.info("joined device {} at {}", joined.name(), code.host());
@@ -131,6 +155,12 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
                             + DeviceSockets.describe(e),
                     e);
         }
+    }
+
+    private Socket byProxy(String host, int port, Duration within) throws IOException {
+        return proxy instanceof HttpProxy through
+                ? through.tunnel(host, port, within)
+                : TlsHandshaker.reach(host, port, within);
     }
 
     /** Trusts a device no longer, and ends its connections. @return whether it was trusted */
@@ -185,7 +215,9 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
             throws IOException {
         TlsSocket socket;
         try {
-            socket = handshaker.dial(host, port, within, purpose);
+            boolean master = masterChoice.master().equals(Optional.of(device));
+            socket = handshaker.dial(
+                    master ? byProxy(host, port, within) : TlsHandshaker.reach(host, port, within), within, purpose);
         } catch (IOException e) {
             // A refusal, so that nobody gets its kanban in the original's protocol.
             throw new DeviceRefused(DeviceSockets.describe(e));
@@ -290,10 +322,13 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
 
     private Optional<AcceptedSocket> answered(TlsSocket accepted) {
         try (accepted) {
-            TrustedDevice joined = new JoinHandshake(tls.key().id(), name.get(), devices).answer(accepted, invitations);
-            plain.endAll();
+            new JoinHandshake(tls.key().id(), name.get(), devices)
+                    .answer(accepted, invitations, admissions)
+                    .ifPresent(joined -> {
+                        plain.endAll();
+                        LOG.info("device {} has joined, from {}", joined.name(), accepted.getRemoteSocketAddress());
+                    });
             accepted.shutdownOutput();
-            LOG.info("device {} has joined, from {}", joined.name(), accepted.getRemoteSocketAddress());
         } catch (IOException e) {
             LOG.warn("a device at {} has not joined: {}", accepted.getRemoteSocketAddress(), e.getMessage());
         }

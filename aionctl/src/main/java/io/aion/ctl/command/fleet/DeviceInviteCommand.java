@@ -2,6 +2,7 @@ package io.aion.ctl.command.fleet;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
@@ -30,6 +31,16 @@ public final class DeviceInviteCommand extends AionCommand {
             description = "How the other device reaches this one. Default: an address of this machine.")
     private @Nullable String address;
 
+    @Option(
+            names = "--devices",
+            paramLabel = "N",
+            description =
+                    "For a disk image: so many clones may become workers, each when you admit it. Replaces the last such code; 0 only ends that one.")
+    private @Nullable Integer devices;
+
+    @Option(names = "--days", paramLabel = "N", description = "With --devices: the code is valid for so many days.")
+    private @Nullable Integer days;
+
     public DeviceInviteCommand(Env env) {
         super(env);
     }
@@ -40,6 +51,13 @@ public final class DeviceInviteCommand extends AionCommand {
         if (address != null) {
             body.put("address", Json.of(address));
         }
+        if (devices != null && days != null && allowed.isNone()) {
+            body.put("devices", Json.of(devices));
+            body.put("days", Json.of(days));
+        } else if (devices != null || days != null) {
+            throw new Failure(
+                    ExitCode.USAGE, "a code for a disk image needs both --devices and --days, and takes no --allow");
+        }
         String code = api.send(
                         ApiService.BROKER,
                         "POST",
@@ -49,6 +67,11 @@ public final class DeviceInviteCommand extends AionCommand {
                 .at("code")
                 .text();
         env().out().println(code);
+        if (devices != null) {
+            env().say("Put this line into /etc/aion/environment of the image: AION_SEND_ANYTHING_INVITATION=" + code);
+            env().say("'aionctl device admit' lists the clones that wait.");
+            return ExitCode.OK;
+        }
         env().say("Within an hour, run on the other device: aionctl device join " + code);
         env().say("To make that device a worker of this one, add --manage there.");
         if (allowed.isNone()) {

@@ -1,0 +1,66 @@
+package io.aion.ctl.command.fleet;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.json.JsonWriter;
+import io.aion.ctl.output.Table;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Admits a clone of a disk image. */
+@Command(
+        name = "admit",
+        description = "Makes a waiting clone of a disk image a worker. Without arguments, lists those that wait.")
+public final class DeviceAdmitCommand extends AionCommand {
+
+    private static final String PATH = "/api/trust/applicants";
+
+    @Parameters(index = "0", arity = "0..1", paramLabel = "ID", description = "Its id in that list.")
+    private String id = "";
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "The deviceName that it gets.")
+    private String name = "";
+
+    public DeviceAdmitCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected ExitCode run(AionApi api) {
+        if (id.isEmpty()) {
+            list(api.get(ApiService.BROKER, PATH).items());
+        } else if (name.isEmpty()) {
+            throw new Failure(ExitCode.USAGE, "the device needs a name: aionctl device admit " + id + " NAME");
+        } else {
+            api.send(
+                    ApiService.BROKER,
+                    "PUT",
+                    PATH + "/" + AionApi.escaped(id),
+                    "application/json",
+                    JsonWriter.line(Json.NULL.with("name", Json.of(name))));
+            env().out().println("admitted " + name + "; it joins within 10 s");
+        }
+        return ExitCode.OK;
+    }
+
+    private void list(List<Json> waiting) {
+        if (waiting.isEmpty()) {
+            env().say("No device waits.");
+            return;
+        }
+        Table table = new Table("ID", "HOST", "ADDRESS", "ASKED", "ADMITTED AS");
+        waiting.forEach(one -> table.row(
+                one.at("id").text(),
+                one.at("host").text(),
+                one.at("address").text(),
+                one.at("asked").text(),
+                one.at("name").text()));
+        table.lines(Integer.MAX_VALUE).forEach(env().out()::println);
+    }
+}

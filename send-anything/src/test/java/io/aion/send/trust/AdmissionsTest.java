@@ -1,0 +1,72 @@
+package io.aion.send.trust;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Clones of a disk image, on real sockets. */
+class AdmissionsTest {
+
+    @Test
+    void eachCloneWaitsForAPersonUntilTheInvitationIsUsedUp() throws Exception {
+        try (SocketDevice master = new SocketDevice("office");
+                SocketDevice one = new SocketDevice("image");
+                SocketDevice two = new SocketDevice("image")) {
+            String code = master.sockets.inviteMany("127.0.0.1", master.port, 1, 30);
+            Admissions admissions = master.sockets.admissions();
+            assertRefused(one, code, "waits until");
+            assertRefused(two, code, "waits until");
+            assertThat(master.sockets.devices().all()).isEmpty();
+            assertThat(admissions.waiting())
+                    .extracting(Admissions.Applicant::address)
+                    .containsExactly("127.0.0.1", "127.0.0.1");
+
+            admissions.admit(admissions.waiting().getFirst().id(), "press-1");
+            for (String name : List.of("press-1", "office", "a b", "")) {
+                assertThatThrownBy(() ->
+                                admissions.admit(admissions.waiting().getLast().id(), name))
+                        .hasMessageContaining("Choose another");
+            }
+            assertRefused(two, code, "waits until");
+            assertThat(one.sockets.join(code, Set.of()).knownAs()).isEqualTo("press-1");
+            assertThat(one.sockets.join(code, Set.of()).knownAs())
+                    .as("after a lost answer")
+                    .isEqualTo("press-1");
+            SocketDevice.talk(one.connect(master), master.accepted("press-1"));
+            assertRefused(two, code, "used up");
+        }
+    }
+
+    @Test
+    void onlyTheNewestCodeCountsAndOnlyWithItsMaster() throws Exception {
+        try (SocketDevice master = new SocketDevice("office");
+                SocketDevice other = new SocketDevice("office");
+                SocketDevice clone = new SocketDevice("image")) {
+            String replaced = master.sockets.inviteMany("127.0.0.1", master.port, 5, 2);
+            String code = master.sockets.inviteMany("127.0.0.1", master.port, 5, 2);
+            assertRefused(clone, replaced, "replaced");
+            assertRefused(clone, code.replace(":" + master.port, ":" + other.port), "another device answers");
+            assertRefused(clone, code.substring(0, code.indexOf('+')), "the code is wrong");
+            assertThat(master.sockets.admissions().waiting()).isEmpty();
+            assertThat(restarted(master, 1).isOpen()).isTrue();
+            assertThat(restarted(master, 3).isOpen()).isFalse();
+        }
+    }
+
+    private static Admissions restarted(SocketDevice master, int daysLater) {
+        return new Admissions(
+                master.folder.resolve("invitation"),
+                master.sockets.devices(),
+                () -> master.name,
+                Clock.offset(Clock.systemUTC(), Duration.ofDays(daysLater)));
+    }
+
+    private static void assertRefused(SocketDevice clone, String code, String reason) {
+        assertThatThrownBy(() -> clone.sockets.join(code, Set.of())).hasMessageContaining(reason);
+    }
+}
