@@ -59,7 +59,9 @@ final class RuleSettings {
     }
 
     Optional<Expression> expression(String... path) {
-        return parsed(text -> new Expression(String.join(".", path), text), path);
+        Optional<Expression> read = parsed(text -> new Expression(String.join(".", path), text), path);
+        read.ifPresent(expression -> expression.warnings().forEach(doubt -> warning(doubt, path)));
+        return read;
     }
 
     void fault(String message, String hint, String... path) {
