@@ -116,6 +116,35 @@ class TestCommandTest extends CommandTest {
     }
 
     @Test
+    void aReportThatComesBeforeItsLastWindowFails() throws IOException {
+        String file = """
+        microservices:
+          per-minute:
+            readyMade: {window: {every: 1m, wait: 20s, fields: {parts: [sum]}}}
+            nextService: {default: [{name: history}, {name: both}]}
+          history: {readyMade: {sql: {url: "sqlite:/a.db", table: sums}}}
+          shift-end:
+            readyMade: {schedule: {cron: "1 * * * *", wait: %s}}
+            nextService: {default: [{name: report}, {name: both}]}
+          report: {readyMade: {sql: {url: "sqlite:/a.db", query: "select * from sums where time >= {schedule.previous}"}}}
+          both: {always: yes}
+        """;
+        Files.writeString(home.resolve("services.test.yml"), """
+        the window comes first:
+          given: [{to: per-minute, metadata: {parts: 1}}, {wait: 2m}]
+          expect: {both: [{from: per-minute}, {from: shift-end}]}
+        """);
+
+        Files.writeString(Path.of(file()), file.formatted("5s"));
+        assertThat(run("test", file()).out())
+                .contains(
+                        "but not the expected ones",
+                        "report runs its query for 2026-01-01T00:01:00Z before history has the last window");
+        Files.writeString(Path.of(file()), file.formatted("30s"));
+        assertThat(run("test", file()).out()).contains("1 passed, 0 failed");
+    }
+
+    @Test
     void valuesStayWhatTheFileSays() throws IOException {
         CommandResult result = test("""
                 exact:

@@ -38,7 +38,12 @@ public final class Verdict implements Pipeline.Observer {
 
         void add(Finished kanban, String reason) {
             if (count++ < expected.size() + FURTHER) {
-                first.add(new Arrival(kanban, reason));
+                // A wave passes one sender after the other, but live their kanban arrive by time.
+                int place = first.size();
+                while (place > 0 && first.get(place - 1).kanban().at().isAfter(kanban.at())) {
+                    place--;
+                }
+                first.add(place, new Arrival(kanban, reason));
             }
         }
     }
@@ -46,6 +51,7 @@ public final class Verdict implements Pipeline.Observer {
     private final TestCase test;
     private final Wiring wiring;
     private final BlindSpots blindSpots;
+    private final LateRows lateRows;
     private final Map<String, Arrivals> received = new LinkedHashMap<>();
     private final Map<String, Arrivals> parked = new LinkedHashMap<>();
     private final Map<String, Placeholders> placeholders = new HashMap<>();
@@ -54,6 +60,7 @@ public final class Verdict implements Pipeline.Observer {
         this.test = test;
         this.wiring = wiring;
         this.blindSpots = blindSpots;
+        lateRows = new LateRows(wiring);
         test.expect().forEach((name, kanban) -> received.put(name, new Arrivals(kanban)));
         test.dead().forEach((name, kanban) -> parked.put(name, new Arrivals(kanban)));
     }
@@ -65,6 +72,7 @@ public final class Verdict implements Pipeline.Observer {
         }
         String name = receiver.service();
         blindSpots.received(name, kanban);
+        lateRows.received(name, kanban);
         placeholders
                 .computeIfAbsent(name, _ -> Placeholders.of(wiring, name))
                 .refusal(kanban.kanban())
@@ -88,6 +96,7 @@ public final class Verdict implements Pipeline.Observer {
         parked.forEach((name, its) -> lines.addAll(failures(name, "gave up", its)));
         received.forEach((name, its) -> lines.addAll(failures(name, "received", its)));
         lines.addAll(blindSpots.failures());
+        lines.addAll(lateRows.found());
         return lines;
     }
 

@@ -4,9 +4,9 @@ import io.aion.catalog.Trait;
 import io.aion.routes.Destination;
 import io.aion.routes.InstanceRoutes;
 import io.aion.routes.InstanceRoutes.Edge;
+import io.aion.rules.Rule;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
-import io.aion.services.yaml.Scalars;
 import io.aion.topology.Names.Instance;
 import io.aion.topology.Numbers;
 import java.time.Duration;
@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Where kanban go, by the {@link InstanceRoutes} that also make the topology on RabbitMQ. A receiver on a device that the file does not
@@ -34,6 +33,7 @@ public final class Wiring {
     private final InstanceRoutes routes;
     private final Map<String, Set<String>> next = new HashMap<>();
     private final Map<String, Set<String>> previous = new HashMap<>();
+    private final Map<String, Rule> rules = new HashMap<>();
 
     /** @param workers other devices whose microservices are in the file too */
     public Wiring(ServicesFile file, Set<String> workers) {
@@ -93,21 +93,21 @@ public final class Wiring {
                         .mapToLong(sender -> millis.getOrDefault(sender, 0L))
                         .max()
                         .orElse(0);
-                millis.put(each, before + (isRule(each) ? span(each) : 0));
+                millis.put(each, before + (isRule(each) ? rule(each).memory() : 0));
             }
         }
         return Duration.ofMillis(millis.getOrDefault(name, 0L));
     }
 
-    private long span(String rule) {
-        Map<String, String> settings = file.microservice(rule)
-                .flatMap(Microservice::readyMade)
-                .orElseThrow()
-                .values();
-        return Stream.of("every", "for", "silence")
-                .mapToLong(key ->
-                        Scalars.milliseconds(settings.getOrDefault(key, "")).orElse(0))
-                .sum();
+    /** The rule of that name, which must be one. */
+    public Rule rule(String name) {
+        return rules.computeIfAbsent(
+                name, _ -> file.rule(file.microservice(name).orElseThrow()));
+    }
+
+    /** Whether it is a rule whose outputs depend on earlier kanban. */
+    public boolean keepsState(String name) {
+        return isRule(name) && rule(name).keepsState();
     }
 
     /** The instances that get this kanban. */

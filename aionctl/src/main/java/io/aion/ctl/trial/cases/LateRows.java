@@ -1,0 +1,81 @@
+package io.aion.ctl.trial.cases;
+
+import io.aion.catalog.Trait;
+import io.aion.ctl.trial.engine.Finished;
+import io.aion.ctl.trial.engine.Wiring;
+import io.aion.services.Microservice;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** Finds a report whose query runs before the last window of its span is in the table. A test runs no database, so no expectation can. */
+final class LateRows {
+
+    /** Live, the clock closes a window up to this much later than in a test. */
+    private static final Duration SLACK = Duration.ofSeconds(1);
+
+    private static final int MOST_KEPT = 100_000;
+
+    private final Wiring wiring;
+    /** When each query and each table got its kanban, by the kanban's own time. */
+    private final Map<String, NavigableMap<Instant, Instant>> queries = new TreeMap<>();
+
+    private final Map<String, NavigableMap<Instant, Instant>> tables = new TreeMap<>();
+
+    LateRows(Wiring wiring) {
+        this.wiring = wiring;
+    }
+
+    void received(String receiver, Finished kanban) {
+        boolean reports = setting(receiver, "query").contains("{schedule.previous}");
+        if (reports
+                || (!setting(receiver, "table").isEmpty()
+                        && kanban.kanban().metadata().containsKey("window"))) {
+            NavigableMap<Instant, Instant> times =
+                    (reports ? queries : tables).computeIfAbsent(receiver, _ -> new TreeMap<>());
+            if (times.size() < MOST_KEPT) {
+                times.put(kanban.time(), kanban.at());
+            }
+        }
+    }
+
+    /** A sentence for each query and table. */
+    List<String> found() {
+        List<String> found = new ArrayList<>();
+        queries.forEach(
+                (query, runs) -> tables.forEach(
+                        (table, rows) -> runs.entrySet().stream()
+                                .filter(run -> rows.lowerEntry(run.getKey()) instanceof Map.Entry<Instant, Instant> last
+                                        && !last.getValue().plus(SLACK).isBefore(run.getValue()))
+                                .findFirst()
+                                .filter(_ -> reads(query, table))
+                                .ifPresent(
+                                        run -> found.add(
+                                                query + " runs its query for " + run.getKey() + " before " + table
+                                                        + " has the last window, which no report then has; give the schedule a 'wait' some seconds longer than the window's"))));
+        return found;
+    }
+
+    private boolean reads(String query, String table) {
+        return setting(query, "url").equals(setting(table, "url"))
+                && Pattern.compile("(?iU)\\b" + Pattern.quote(setting(table, "table")) + "\\b")
+                        .matcher(setting(query, "query"))
+                        .find();
+    }
+
+    /** Empty for a microservice that has no database. */
+    private String setting(String service, String key) {
+        return wiring.file()
+                .microservice(service)
+                .flatMap(Microservice::readyMade)
+                .filter(chosen -> chosen.has(Trait.WRITES_ROWS))
+                .map(chosen -> chosen.settings().get(key))
+                .map(Object::toString)
+                .orElse("");
+    }
+}
