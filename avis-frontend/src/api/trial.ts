@@ -1,3 +1,4 @@
+import type { UntriedReason } from "../model/kinds";
 import { change } from "./calls";
 
 /** Outputs that differ in the same way. `Findings` in aionctl says what each field of this file means. */
@@ -30,8 +31,6 @@ export interface TriedService {
   wouldTakeMicros: number;
   timeline: TrialMark[];
 }
-
-export type UntriedReason = "READY_MADE" | "SOURCE" | "PROGRAM" | "NO_KANBAN" | "SHORT_SPAN" | "UNKNOWN_SENDER";
 
 export interface TrialResult {
   kanban: number;

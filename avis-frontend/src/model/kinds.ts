@@ -16,3 +16,6 @@ export type WorkerTrouble = "gives-up" | "lost" | "blocked" | "down" | "crashing
 export type Figure = "givenUp" | "rate" | "time" | "restarts" | "errors";
 export type RolloutStepName = "one" | "tenth" | "all";
 export type RolloutStepState = "waiting" | "running" | "passed" | "skipped" | "stopped";
+
+/** Why a trial says nothing about a microservice. */
+export type UntriedReason = "READY_MADE" | "SOURCE" | "PROGRAM" | "NO_KANBAN" | "SHORT_SPAN" | "UNKNOWN_SENDER";

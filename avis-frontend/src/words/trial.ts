@@ -1,4 +1,4 @@
-import type { UntriedReason } from "../api/trial";
+import type { UntriedReason } from "../model/kinds";
 
 type OfDifference = (count: string, subject: string, earlier: string) => string;
 
