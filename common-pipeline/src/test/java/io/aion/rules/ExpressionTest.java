@@ -133,6 +133,9 @@ class ExpressionTest {
         gives("$encodeUrl('http://a/b c') & $decodeUrl('+%20%2F')", "http://a/b%20c+ %2F");
         gives("$fromMillis($toMillis('2027-01-01'), '[X0001]-W[W01], [w] of [xNn]')", "2026-W53, 5 of December");
         gives("$fromMillis($toMillis('10:20:30.5', '[H]:[m]:[s].[f]'))", "2026-03-02T10:20:30.500Z");
+        gives("$contains('STÖRUNG', /störung/i)", "true");
+        refuses("$toMillis('1.3.26', '[D].[M].[Y]')", "a year of four digits");
+        refuses("$toMillis('20260301')", "needs a picture");
         refuses("$number('72F')", "no number");
         refuses("$formatNumber(1, '#,##,##0')", "does not take this picture");
         refuses("$now('[Q]')", "$now can't work with these arguments");

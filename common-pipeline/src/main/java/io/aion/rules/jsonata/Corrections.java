@@ -70,7 +70,10 @@ public final class Corrections {
     /** Changes one node, unless that has been done. {@code $eval} makes nodes during an evaluation. */
     public static void apply(Symbol node, boolean optional) {
         if (SyntaxTree.read(node, "value") instanceof Pattern pattern) {
-            SyntaxTree.write(node, "value", new BoundedPattern(pattern));
+            SyntaxTree.write(
+                    node,
+                    "value",
+                    new BoundedPattern(Pattern.compile(pattern.pattern(), pattern.flags() | Pattern.UNICODE_CASE)));
         } else if (SyntaxTree.type(node).equals("binary") && Comparison.SIGNS.contains(SyntaxTree.value(node))) {
             // The library has no hook for operators, so the node becomes the call of a literal function.
             List<Symbol> sides = SyntaxTree.children(node, "lhs", "rhs");

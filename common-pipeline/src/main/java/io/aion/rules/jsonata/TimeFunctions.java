@@ -28,6 +28,8 @@ public final class TimeFunctions {
     /** No time has more numbers behind a dot, a comma or a colon. */
     private static final int MAX_CANDIDATES = 10;
 
+    private static final long YEAR_100 = Instant.parse("0100-01-01T00:00:00Z").toEpochMilli();
+
     private TimeFunctions() {}
 
     /** {@code $millis}. */
@@ -63,7 +65,14 @@ public final class TimeFunctions {
         if (picture != null) {
             String lacking = lackingDate(picture);
             Long read = read(now(lacking, null) + text, lacking + picture);
+            if (picture.contains("[Y01][") || (read != null && read < YEAR_100)) {
+                throw new Uncomputable(
+                        "$toMillis needs a year of four digits; add the century to the text, as in: '20' & day");
+            }
             return picture.contains("[Z") || picture.contains("[z") ? read : local(read);
+        }
+        if (text.matches("[0-9]{5,}")) {
+            throw new Uncomputable("$toMillis needs a picture for a text of digits, such as '[Y0001][M01][D01]'");
         }
         try {
             return CallContext.current().zone.equals(ZoneOffset.UTC)
