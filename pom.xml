@@ -54,8 +54,10 @@
     <!-- The same as Spring Boot manages; the compiler and the stub generator must match the run time. -->
     <protobuf-java.version>4.36.2</protobuf-java.version>
     <grpc-java.version>1.84.1</grpc-java.version>
-    <!-- The one that Spring Cloud Kubernetes 5.0.0 stands on. -->
+    <!-- The minor version that Spring Cloud Kubernetes stands on. -->
     <kubernetes-client.version>7.4.0</kubernetes-client.version>
+    <!-- Kubernetes and Commons of the train 2025.1.5. -->
+    <spring-cloud.version>5.0.5</spring-cloud.version>
     <jsonata.version>0.9.10</jsonata.version>
     <picocli.version>4.7.7</picocli.version>
     <json-schema-validator.version>3.0.3</json-schema-validator.version>

@@ -13,6 +13,7 @@ resources:
   - rabbitmq
   - redis
   - mongo
+  - pods-service.yaml
   - network-policies.yaml
   - disruption-budgets.yaml
 components:

@@ -33,6 +33,14 @@ spec:
       ports:
         - port: device
           protocol: TCP
+    # The service broker asks each pod for its health.
+    - from:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: aion-servicebroker
+      ports:
+        - port: actuator
+          protocol: TCP
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -79,6 +79,15 @@ rules:
   - patch
 - apiGroups:
   - ""
+  resourceNames:
+  - aion-pods
+  resources:
+  - endpoints
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - ""
   resources:
   - pods/log
   verbs:
@@ -287,6 +296,20 @@ apiVersion: v1
 kind: Service
 metadata:
   labels:
+    app.kubernetes.io/part-of: aion
+  name: aion-pods
+  namespace: prj
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: service
+    app.kubernetes.io/part-of: aion
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
     app.kubernetes.io/component: service
     app.kubernetes.io/name: aion-sendanything
     app.kubernetes.io/part-of: aion
@@ -461,6 +484,14 @@ spec:
           value: http://aion-datasweeper:11084
         - name: AION_AVIS_BACKEND_GATEWAY_SEND_ANYTHING
           value: http://aion-sendanything:11083
+        - name: INFO_POD
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: INFO_NODE
+          valueFrom:
+            fieldRef:
+              fieldPath: spec.nodeName
         envFrom:
         - configMapRef:
             name: aion-settings
@@ -616,6 +647,14 @@ spec:
           value: http://aion-kanban-replicator:11082
         - name: AION_DATA_SWEEPER_ERASE_AVIS_BACKEND
           value: http://aion-avis:11085
+        - name: INFO_POD
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: INFO_NODE
+          valueFrom:
+            fieldRef:
+              fieldPath: spec.nodeName
         envFrom:
         - configMapRef:
             name: aion-settings
@@ -757,6 +796,14 @@ spec:
           value: mongodb://mongo:27017/aion
         - name: AION_API_ALLOWED_HOSTS
           value: aion-kanban-replicator
+        - name: INFO_POD
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: INFO_NODE
+          valueFrom:
+            fieldRef:
+              fieldPath: spec.nodeName
         envFrom:
         - configMapRef:
             name: aion-settings
@@ -884,6 +931,14 @@ spec:
           value: http://aion-servicebroker:11080
         - name: AION_SEND_ANYTHING_API_URL
           value: http://aion-avis:11085
+        - name: INFO_POD
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: INFO_NODE
+          valueFrom:
+            fieldRef:
+              fieldPath: spec.nodeName
         envFrom:
         - configMapRef:
             name: aion-settings
@@ -1045,6 +1100,14 @@ spec:
               fieldPath: metadata.name
         - name: REGISTRY_SECRET
           value: dockerhub
+        - name: INFO_POD
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: INFO_NODE
+          valueFrom:
+            fieldRef:
+              fieldPath: spec.nodeName
         envFrom:
         - configMapRef:
             name: aion-settings
@@ -1174,6 +1237,14 @@ spec:
               name: aion-redis
         - name: AION_API_ALLOWED_HOSTS
           value: aion-statuskanban
+        - name: INFO_POD
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.name
+        - name: INFO_NODE
+          valueFrom:
+            fieldRef:
+              fieldPath: spec.nodeName
         envFrom:
         - configMapRef:
             name: aion-settings
@@ -1705,6 +1776,13 @@ spec:
           app.kubernetes.io/part-of: aion
     ports:
     - port: device
+      protocol: TCP
+  - from:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/name: aion-servicebroker
+    ports:
+    - port: actuator
       protocol: TCP
   podSelector:
     matchLabels:

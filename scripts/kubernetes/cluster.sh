@@ -62,7 +62,7 @@ end_cluster_wide() { "$kubectl" delete clusterrolebinding,clusterrole "aion-serv
 # the pods of a node must find one another while it is away.
 with_addresses() {
   local folder=$generated/$name/addressed aliases
-  aliases=$("$kubectl" -n "$namespace" get services -l "$aion" -o 'jsonpath={range .items[*]}{"{ip: "}{.spec.clusterIP}{", hostnames: ["}{.metadata.name}{"]}, "}{end}')
+  aliases=$("$kubectl" -n "$namespace" get services -l "$aion" -o 'jsonpath={range .items[?(@.spec.clusterIP!="None")]}{"{ip: "}{.spec.clusterIP}{", hostnames: ["}{.metadata.name}{"]}, "}{end}')
   mkdir -p "$folder"
   cat >"$folder/kustomization.yaml" <<T
 resources: [$(realpath --relative-to="$folder" "$manifest")]

@@ -32,6 +32,11 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, patch]
+  # Where AION's own pods are, for `aionctl get pods`.
+  - apiGroups: [""]
+    resources: [endpoints]
+    resourceNames: [aion-pods]
+    verbs: [list, watch]
   # What they print, for `aionctl logs`.
   - apiGroups: [""]
     resources: [pods/log]

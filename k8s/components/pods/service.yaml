@@ -34,3 +34,10 @@
 - op: add
   path: /spec/template/spec/containers/0/env/1
   value: {name: AION_RABBITMQ_MANAGEMENT_URL, valueFrom: {secretKeyRef: {name: aion-rabbitmq, key: management-url}}}
+# For /actuator/info.
+- op: add
+  path: /spec/template/spec/containers/0/env/-
+  value: {name: INFO_POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+- op: add
+  path: /spec/template/spec/containers/0/env/-
+  value: {name: INFO_NODE, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}

@@ -1,4 +1,4 @@
-# Of pods: the port of the meters is for Prometheus and the kubelet alone, so that no Service has it.
+# Of pods: no Service has the port of the meters.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:

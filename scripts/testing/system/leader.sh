@@ -33,6 +33,27 @@ instances() { k get pods -l "$managed" --field-selector status.phase=Running -o 
 topology_owners() { k exec rabbitmq-0 -- sh -c 'PATH=/usr/lib/rabbitmq/bin:/opt/rabbitmq/sbin:$PATH rabbitmqctl -n rabbit@localhost -q list_connections client_properties' | grep -c 'service-broker topology'; }
 one_owner() { [ "$(topology_owners)" = 1 ]; }
 
+# The answer passes the gateway of the web page, as that of the page Device does.
+each_pod_tells_its_health_and_version() {
+  local pod
+  quietly k scale deployment/aion-servicebroker --replicas=2
+  until_true 180 two_are_ready || bad "$(k get pods -l "$brokers" --show-labels)"
+  forward aion-avis 11085
+  for pod in $(k get pods -l app.kubernetes.io/component=service -o 'jsonpath={.items[*].metadata.name}'); do
+    until_true 30 pods_have "UP(, standby)? +$pod +master +[0-9]+\." || bad "$pod:" "$(cat "$work/pods")"
+  done
+  pod=$(standing_by)
+  has "$(grep standby "$work/pods")" "$pod"
+  sed 's/^/    /' "$work/pods"
+  has "$(k get --raw "/api/v1/namespaces/prj/pods/$pod:11090/proxy/actuator/info")" "\"pod\":\"$pod\""
+  on master sh -c "kill -STOP $(java_of "$pod")"
+  pods_have "NO_ANSWER, standby +$pod +master" || bad "$(cat "$work/pods")"
+  on master sh -c "kill -CONT $(java_of "$pod")"
+  quietly k scale deployment/aion-servicebroker --replicas=1
+  no_forwards
+}
+pods_have() { "$here/aionctl" get pods --url "http://127.0.0.1:$forwarded" -o wide >"$work/pods" 2>&1 && grep -Eq "$1" "$work/pods"; }
+
 of_two_brokers_one_acts() {
   local leader other before token
   before=$(instances)

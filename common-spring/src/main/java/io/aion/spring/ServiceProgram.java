@@ -37,6 +37,9 @@ public final class ServiceProgram {
                         "management.server.address=127.0.0.1",
                         "management.server.port=" + service.actuator(),
                         "management.endpoints.web.exposure.include=health,info,prometheus",
+                        // On Kubernetes, the manifests add INFO_POD and INFO_NODE.
+                        "management.info.env.enabled=true",
+                        "info.version=" + AionVersion.current(),
                         "management.endpoint.health.probes.enabled=true",
                         "management.endpoint.health.group.startup.include=readinessState",
                         readiness(List.of(service)));

@@ -3,6 +3,7 @@ package io.aion.broker;
 import io.aion.broker.desired.ServicesSource;
 import io.aion.broker.explain.CauseSource;
 import io.aion.broker.leadership.Leadership;
+import io.aion.broker.pods.PodFinder;
 import io.aion.broker.runtime.InstanceRuntime;
 import io.aion.broker.runtime.LaunchResolver;
 import io.aion.broker.runtime.LaunchSettings;
@@ -41,6 +42,9 @@ public interface KubernetesSupport extends AutoCloseable {
 
     /** Asks the cluster why a pod of {@link #runtime} does not run. */
     CauseSource causes(InstanceRuntime runtime);
+
+    /** Finds the pods of AION's own services. It asks the cluster nothing before its first use. */
+    PodFinder ownPods();
 
     /** Elects the active service broker by a Lease. */
     Leadership leadership();

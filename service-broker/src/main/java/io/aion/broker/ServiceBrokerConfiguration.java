@@ -8,6 +8,7 @@ import io.aion.broker.api.FileController;
 import io.aion.broker.api.LeadershipController;
 import io.aion.broker.api.OutputController;
 import io.aion.broker.api.ParkedErasureController;
+import io.aion.broker.api.PodController;
 import io.aion.broker.api.ProgramController;
 import io.aion.broker.api.QueueController;
 import io.aion.broker.api.RolloutController;
@@ -110,6 +111,13 @@ public class ServiceBrokerConfiguration {
     @Bean
     Leadership leadership(ServiceBrokerProperties properties, ObjectProvider<KubernetesSupport> kubernetes) {
         return properties.leaderElection().enabled() ? kubernetes.getObject().leadership() : Leadership.always();
+    }
+
+    @Bean
+    PodController podController(
+            ServiceBrokerProperties properties, ObjectProvider<KubernetesSupport> kubernetes, Leadership leadership) {
+        boolean inCluster = properties.runtime() == ServiceBrokerProperties.Runtime.KUBERNETES;
+        return new PodController(inCluster ? kubernetes.getObject().ownPods() : null, leadership);
     }
 
     @Bean

@@ -1,5 +1,6 @@
 package io.aion.ctl.main;
 
+import io.aion.ctl.command.service.GetPodsCommand;
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
@@ -132,6 +133,7 @@ public final class Commands {
                             "revisions",
                             "sweeps",
                             "picks",
+                            "pods",
                             "erasures")),
             Map.entry("rollout", List.of("status", "pause", "resume", "promote", "first")),
             Map.entry("dead", List.of("list", "show", "resend", "drop")),
@@ -212,6 +214,7 @@ public final class Commands {
             case "get revisions" -> new GetRevisionsCommand(env);
             case "get sweeps" -> new GetSweepsCommand(env);
             case "get picks" -> new GetPicksCommand(env);
+case "get pods" -> new GetPodsCommand(env);
             case "get erasures" -> new GetErasuresCommand(env);
             case "describe" -> new DescribeCommand(env);
             case "explain" -> new ExplainCommand(env);

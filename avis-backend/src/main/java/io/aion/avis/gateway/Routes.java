@@ -23,6 +23,7 @@ final class Routes {
             new Route("/api/file", BROKER),
             new Route("/api/leadership", BROKER),
             new Route("/api/output", BROKER),
+            new Route("/api/pods", BROKER),
             new Route("/api/programs", BROKER),
             new Route("/api/queues", BROKER),
             new Route("/api/rollout", BROKER),

@@ -7,6 +7,7 @@ import io.aion.broker.explain.CauseSource;
 import io.aion.broker.kubernetes.explain.PodExplainer;
 import io.aion.broker.kubernetes.objects.PodSettings;
 import io.aion.broker.leadership.Leadership;
+import io.aion.broker.pods.PodFinder;
 import io.aion.broker.runtime.InstanceRuntime;
 import io.aion.broker.runtime.LaunchResolver;
 import io.aion.broker.runtime.LaunchSettings;
@@ -63,6 +64,11 @@ public final class KubernetesModule implements KubernetesSupport {
                 : EXPLAINED_WITHIN;
         return new PodExplainer(
                 access.client(timeout), access.namespace(), settings.page(), pods::front, pods::masked, clock);
+    }
+
+    @Override
+    public PodFinder ownPods() {
+        return new PodDiscovery(access, EXPLAINED_WITHIN);
     }
 
     @Override

@@ -83,7 +83,7 @@ final class FakeKubernetes implements AutoCloseable {
             default -> {
                 if (String.valueOf(exchange.getRequestURI().getQuery()).contains("watch=true")) {
                     rest(exchange);
-                } else if (path.matches(".*/(deployments|jobs|pods|services)")) {
+                } else if (path.matches(".*/(deployments|jobs|pods|services|endpoints)")) {
                     say(exchange, 200, list(path));
                 } else {
                     String there = objects.get(path);

@@ -1,0 +1,117 @@
+package io.aion.broker.kubernetes;
+
+import io.aion.broker.pods.PodFinder;
+import io.fabric8.kubernetes.api.model.EndpointAddress;
+import io.fabric8.kubernetes.api.model.Endpoints;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.informers.cache.Lister;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.kubernetes.commons.discovery.KubernetesDiscoveryProperties;
+import org.springframework.cloud.kubernetes.fabric8.discovery.Fabric8DiscoveryClient;
+
+/**
+ * Finds AION's pods with Spring Cloud's {@link DiscoveryClient}, as the instances of one headless Service. The other Services would not
+ * do: they leave out a standby, and pods that are not ready. The informers begin with the first question, so a start needs no API server,
+ * and end with the client of Kubernetes.
+ */
+final class PodDiscovery implements PodFinder {
+
+    /** See {@code k8s/base/pods-service.yaml}. */
+    static final String SERVICE = "aion-pods";
+
+    private final KubernetesAccess access;
+    private final Duration within;
+    private @Nullable Informers informers;
+
+    private record Informers(SharedIndexInformer<Service> services, SharedIndexInformer<Endpoints> endpoints) {}
+
+    /** @param within longest wait for the API server's first answer */
+    PodDiscovery(KubernetesAccess access, Duration within) {
+        this.access = access;
+        this.within = within;
+    }
+
+    @Override
+    public List<FoundPod> find() throws IOException, InterruptedException {
+        Informers known = informers();
+        Lister<Endpoints> endpoints = new Lister<>(known.endpoints().getIndexer(), access.namespace());
+        DiscoveryClient discovery = new Fabric8DiscoveryClient(
+                access.client(),
+                List.of(new Lister<>(known.services().getIndexer(), access.namespace())),
+                List.of(endpoints),
+                List.of(known.services()),
+                List.of(known.endpoints()),
+                KubernetesDiscoveryProperties.DEFAULT,
+                _ -> true);
+        if (!discovery.getServices().contains(SERVICE)) {
+            throw new IOException("the namespace has no Service " + SERVICE + "; apply the manifests of this version");
+        }
+        List<EndpointAddress> addresses = endpoints.list().stream()
+                .flatMap(one -> one.getSubsets().stream())
+                .flatMap(subset -> subset.getAddresses().stream())
+                .toList();
+        return discovery.getInstances(SERVICE).stream()
+                .flatMap(instance -> named(instance, addresses))
+                .toList();
+    }
+
+    /** An instance has only its pod's uid, and a pod that hangs can't say its name. */
+    private static Stream<FoundPod> named(ServiceInstance instance, List<EndpointAddress> addresses) {
+        return addresses.stream()
+                .filter(address -> address.getTargetRef().getUid().equals(instance.getInstanceId()))
+                .map(address ->
+                        new FoundPod(address.getTargetRef().getName(), address.getNodeName(), instance.getHost()));
+    }
+
+    private synchronized Informers informers() throws IOException, InterruptedException {
+        if (informers != null) {
+            return informers;
+        }
+        Informers fresh = new Informers(
+                access.client()
+                        .services()
+                        .inNamespace(access.namespace())
+                        .withName(SERVICE)
+                        .runnableInformer(0),
+                access.client()
+                        .endpoints()
+                        .inNamespace(access.namespace())
+                        .withName(SERVICE)
+                        .runnableInformer(0));
+        try {
+            CompletableFuture.allOf(start(fresh.services()), start(fresh.endpoints()))
+                    .get(within.toMillis(), TimeUnit.MILLISECONDS);
+            informers = fresh;
+            return fresh;
+        } catch (ExecutionException e) {
+            throw new IOException(
+                    "Kubernetes does not list them: "
+                            + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
+                    e);
+        } catch (TimeoutException e) {
+            throw new IOException("Kubernetes has not answered within " + within.toSeconds() + " s", e);
+        } finally {
+            if (informers == null) {
+                fresh.services().close();
+                fresh.endpoints().close();
+            }
+        }
+    }
+
+    /** Once it has started, it tries again after any failure. */
+    private static CompletableFuture<Void> start(SharedIndexInformer<?> informer) {
+        return informer.exceptionHandler((started, _) -> started).start().toCompletableFuture();
+    }
+}

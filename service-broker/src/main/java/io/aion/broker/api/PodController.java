@@ -1,0 +1,38 @@
+package io.aion.broker.api;
+
+import io.aion.broker.leadership.Leadership;
+import io.aion.broker.pods.PodFinder;
+import io.aion.broker.pods.PodHealth;
+import io.aion.broker.pods.PodSurvey;
+import io.aion.spring.AionService;
+import io.aion.spring.Problem;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** AION's own pods. */
+@RestController
+public final class PodController {
+
+    private final @Nullable PodFinder finder;
+    private final Leadership leadership;
+
+    /** @param finder null outside Kubernetes */
+    public PodController(@Nullable PodFinder finder, Leadership leadership) {
+        this.finder = finder;
+        this.leadership = leadership;
+    }
+
+    /** Health and version of each pod of AION's services; empty outside Kubernetes. */
+    @AlsoStandingBy
+    @GetMapping("/api/pods")
+    public List<PodHealth> pods() throws InterruptedException {
+        try {
+            return finder == null ? List.of() : PodSurvey.of(AionService.all(), finder.find(), leadership.leader());
+        } catch (IOException e) {
+            throw Problem.unavailable("AION's pods are not known: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.aion.broker.pods;
+
+import io.aion.spring.AionService;
+import io.aion.spring.ServiceAnswer;
+import io.aion.spring.ServiceRequest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Gatherers;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+
+/** Asks the Actuator of each pod, all at the same time. */
+public final class PodSurvey {
+
+    /** For each of two calls. aionctl gives up after 10 s. */
+    private static final Duration WITHIN = Duration.ofSeconds(3);
+
+    private static final int AT_ONCE = 16;
+
+    private PodSurvey() {}
+
+    /**
+     * In the order of the services. A service without a pod has an entry too.
+     *
+     * @param leader the pod of the service broker that acts
+     */
+    public static List<PodHealth> of(List<AionService> services, List<PodFinder.FoundPod> pods, String leader) {
+        boolean elected = pods.stream().anyMatch(pod -> pod.name().equals(leader));
+        List<Supplier<PodHealth>> questions = new ArrayList<>();
+        for (AionService service : services) {
+            List<PodFinder.FoundPod> own = pods.stream()
+                    .filter(pod -> pod.name().startsWith(service.image() + "-"))
+                    .sorted(Comparator.comparing(PodFinder.FoundPod::name))
+                    .toList();
+            if (own.isEmpty()) {
+                questions.add(() -> new PodHealth(service.name(), "", "", "NO_POD", "", "", false));
+            }
+            boolean hasLeader = elected && leader.startsWith(service.image() + "-");
+            own.forEach(pod -> questions.add(
+                    () -> ask(service, pod, hasLeader && !pod.name().equals(leader))));
+        }
+        return questions.stream()
+                .gather(Gatherers.mapConcurrent(AT_ONCE, Supplier::get))
+                .toList();
+    }
+
+    private static PodHealth ask(AionService service, PodFinder.FoundPod pod, boolean standby) {
+        String host = pod.address().contains(":") ? "[" + pod.address() + "]" : pod.address();
+        String actuator = "http://" + host + ":" + service.actuator() + "/actuator/";
+        JsonNode info = get(actuator + "info");
+        JsonNode health = info.isMissingNode() ? info : get(actuator + "health");
+        return new PodHealth(
+                service.name(),
+                pod.name(),
+                pod.node(),
+                health.path("status").asString("NO_ANSWER"),
+                info.path("version").asString(""),
+                info.at("/git/commit/id").asString(""),
+                standby);
+    }
+
+    /** Whatever the status: a service that is down answers 503. */
+    private static JsonNode get(String url) {
+        try (ServiceAnswer answer = new ServiceRequest("GET", url, WITHIN).send()) {
+            return answer.json(JsonNode.class);
+        } catch (IOException e) {
+            return MissingNode.getInstance();
+        }
+    }
+}

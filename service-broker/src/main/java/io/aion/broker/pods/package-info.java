@@ -1,0 +1,5 @@
+/** The health of AION's own pods on Kubernetes. */
+@NullMarked
+package io.aion.broker.pods;
+
+import org.jspecify.annotations.NullMarked;
