@@ -7,7 +7,8 @@
 
 # What was made once, or by a person. aion-microservices the service broker makes again from services.yml and the folder.
 kept_objects=(secret/aion-rabbitmq secret/aion-redis secret/aion-mysql secret/aion-mongo-express secret/aion-rabbitmq-tls secret/aion-authority
-  secret/dockerhub configmap/fluentd-outputs configmap/aion-settings secret/aion-settings configmap/aion-services secret/aion-avis secret/aion-datasweeper)
+  secret/dockerhub configmap/fluentd-outputs configmap/aion-settings secret/aion-settings configmap/aion-services secret/aion-avis secret/aion-datasweeper
+  secret/aion-sendanything)
 faults=() partial='' stopped=no
 
 fault() { faults+=("$@"); }

@@ -26,6 +26,11 @@ spec:
             - {name: home, mountPath: /var/lib/aion/Data, subPath: Data}
             # The key of this device, and whom it trusts.
             - {name: home, mountPath: /var/lib/aion/devices, subPath: devices}
+            # What a person is to be told, and the URL of the heartbeat.
+            - {name: home, mountPath: /var/lib/aion/notices, subPath: notices}
+            - {name: secrets, mountPath: /var/lib/aion/secrets, readOnly: true}
       volumes:
         - name: home
           hostPath: {path: /var/lib/aion/NAMESPACE, type: Directory}
+        - name: secrets
+          secret: {secretName: aion-sendanything, optional: true}

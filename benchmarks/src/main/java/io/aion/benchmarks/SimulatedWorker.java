@@ -1,5 +1,7 @@
 package io.aion.benchmarks;
 
+import io.aion.send.health.HealthWatch;
+import java.util.stream.Stream;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.aion.broker.desired.TextVersion;
@@ -75,7 +77,7 @@ final class SimulatedWorker {
     }
 
     void connect() {
-        link = new MasterLink(sockets, broker, api, programs, () -> file, SETTINGS);
+        link = new MasterLink(sockets, broker, api, new HealthWatch(api, _ -> Stream.empty()), programs, () -> file, SETTINGS);
         link.start();
     }
 

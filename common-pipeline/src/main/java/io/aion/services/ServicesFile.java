@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
  * @param microservices microservices by name, in the file's order
  * @param pages the user's web pages by name, in the file's order
  * @param aionArchives the folder beside the master's file with the AION that workers run; empty for the one that they have installed
+ * @param trouble whom AION tells of its own trouble
  * @param programs in a worker's part, the id of each folder that it has from the master ({@link ProgramPins}); else empty
  */
 public record ServicesFile(
@@ -31,7 +32,7 @@ public record ServicesFile(
         Map<String, Device> devices,
         Map<String, Microservice> microservices,
         Map<String, UserPage> pages,
-        String aionArchives,
+        String aionArchives, TroubleTargets trouble,
         Map<String, String> programs) {
 
     /** The environment variable that gives programs the name of {@link #timeZone}. It is not set without one. */
@@ -50,7 +51,7 @@ public record ServicesFile(
     /** A file without time zone and pages, whose programs are installed on the device. */
     public ServicesFile(
             String deviceName, boolean debug, Map<String, Device> devices, Map<String, Microservice> microservices) {
-        this(deviceName, debug, Optional.empty(), devices, microservices, Map.of(), "", Map.of());
+        this(deviceName, debug, Optional.empty(), devices, microservices, Map.of(), "", TroubleTargets.NONE, Map.of());
     }
 
     /** A file that runs nothing. */
@@ -65,7 +66,7 @@ public record ServicesFile(
         aionFolder()
                 .filter(folder -> !pins.getOrDefault(folder, ProgramPins.NONE).equals(ProgramPins.NONE))
                 .ifPresent(folder -> used.put(folder, pins.get(folder)));
-        return new ServicesFile(deviceName, debug, timeZone, devices, microservices, pages, aionArchives, used);
+        return new ServicesFile(deviceName, debug, timeZone, devices, microservices, pages, aionArchives, trouble, used);
     }
 
     /** {@link #aionArchives} as {@link ProgramFolders} names a folder. */

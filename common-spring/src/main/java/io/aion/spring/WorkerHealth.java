@@ -1,6 +1,7 @@
 package io.aion.spring;
 
 import java.util.List;
+import java.util.Objects;
 
 /**
  * How a worker's pipeline does. The worker makes a new one about every 2 s while it is connected. A counter only grows while
@@ -9,7 +10,7 @@ import java.util.List;
  * @param uptimeMs when it was made, on a steady clock of the worker. Smaller than before: all counters have begun anew
  * @param complete false if a service of AION did not answer, so that some figures are those from before
  * @param severity {@code bad}, {@code warn} or {@code ok}
- * @param trouble the worst one, or empty: {@code gives-up}, {@code lost}, {@code blocked} and {@code down} are bad;
+ * @param trouble the worst one, or empty: {@code gives-up}, {@code lost}, {@code blocked}, {@code read-only}, {@code down} and {@code cant-judge} are bad;
  *     {@code crashing}, {@code stuck}, {@code disk}, {@code behind} and {@code unknown} are warnings
  * @param service the microservice that has the trouble; may be empty
  * @param headline the trouble in a few English words, or {@code well}
@@ -20,6 +21,7 @@ import java.util.List;
  * @param lost kanban that should have arrived and are nowhere
  * @param givenUp counter: by how much {@code dead} has grown
  * @param services its microservices, at most 200, those in trouble first
+ * @param troubles all that is wrong, at most 100: its own before its workers', and the worst first; empty from a worker of an older version
  */
 public record WorkerHealth(
         long uptimeMs,
@@ -34,10 +36,12 @@ public record WorkerHealth(
         long dead,
         long lost,
         long givenUp,
-        List<Service> services) {
+        List<Service> services,
+        List<DeviceTrouble> troubles) {
 
     public WorkerHealth {
         services = List.copyOf(services);
+        troubles = List.copyOf(Objects.requireNonNullElse(troubles, List.of()));
     }
 
     /**

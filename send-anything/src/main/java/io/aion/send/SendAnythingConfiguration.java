@@ -46,7 +46,7 @@ import org.springframework.context.annotation.Import;
 /** Everything of send-anything; what composes it imports this class. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(SendAnythingProperties.class)
-@Import({CommonConfiguration.class, WorkerLinkConfiguration.class})
+@Import({CommonConfiguration.class, WorkerLinkConfiguration.class, HealthConfiguration.class})
 public class SendAnythingConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(SendAnythingConfiguration.class);

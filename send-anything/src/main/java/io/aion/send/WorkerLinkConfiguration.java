@@ -1,6 +1,7 @@
 package io.aion.send;
 
 import io.aion.send.api.WorkerCallController;
+import io.aion.send.health.HealthWatch;
 import io.aion.send.incoming.RefusalDelay;
 import io.aion.send.trust.TrustedSockets;
 import io.aion.send.workers.DeviceApi;
@@ -51,10 +52,11 @@ class WorkerLinkConfiguration {
             ServiceBrokerClient broker,
             DeviceApi api,
             AionHome home,
+            HealthWatch health,
             LocalDeviceView device,
             LinkSettings settings) {
         MasterLink link =
-                new MasterLink(sockets, broker, api, new ProgramStore(home.root()), device.view()::current, settings);
+                new MasterLink(sockets, broker, api, health, new ProgramStore(home.root()), device.view()::current, settings);
         link.whileSteady(new UpgradeFiles(home.root())::connected);
         return link;
     }

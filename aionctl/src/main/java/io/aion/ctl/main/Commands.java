@@ -1,5 +1,6 @@
 package io.aion.ctl.main;
 
+import io.aion.ctl.command.service.GetHealthCommand;
 import io.aion.ctl.command.service.GetPodsCommand;
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
@@ -133,6 +134,7 @@ public final class Commands {
                             "revisions",
                             "sweeps",
                             "picks",
+                            "health",
                             "pods",
                             "erasures")),
             Map.entry("rollout", List.of("status", "pause", "resume", "promote", "first")),
@@ -215,6 +217,7 @@ public final class Commands {
             case "get sweeps" -> new GetSweepsCommand(env);
             case "get picks" -> new GetPicksCommand(env);
 case "get pods" -> new GetPodsCommand(env);
+case "get health" -> new GetHealthCommand(env);
             case "get erasures" -> new GetErasuresCommand(env);
             case "describe" -> new DescribeCommand(env);
             case "explain" -> new ExplainCommand(env);

@@ -36,6 +36,7 @@ final class Routes {
             new Route("/api/kanban", REPLICATOR),
             new Route("/api/trace", REPLICATOR),
             new Route("/api/sweeps", SWEEPER),
+            new Route("/api/health", SENDER),
             new Route("/api/trust", SENDER),
             new Route("/api/transfers", SENDER),
             new Route("/api/erasures/log", REPLICATOR),

@@ -74,7 +74,7 @@ public final class Addition {
                         after.get().devices(),
                         others,
                         after.get().pages(),
-                        after.get().aionArchives(),
+                        after.get().aionArchives(), after.get().trouble(),
                         after.get().programs()));
     }
 

@@ -48,6 +48,10 @@ public final class Changes {
                                 .map(id -> " " + id.substring(0, SHORT_ID))
                                 .orElse("")));
         facts.put("timeZone", Value.of(file.timeZone().map(ZoneId::getId).orElse("")));
+        facts.put("trouble.to", Value.of(file.trouble().to()));
+        facts.put(
+                "trouble.heartbeat",
+                Value.of(Secrets.mask("heartbeat", file.trouble().heartbeat())));
         return facts;
     }
 

@@ -16,6 +16,7 @@ import io.aion.services.PersonalData;
 import io.aion.services.ReadyMade;
 import io.aion.services.ServicesFile;
 import io.aion.services.TimeSpans;
+import io.aion.services.TroubleTargets;
 import io.aion.services.Volumes;
 import io.aion.services.shape.Item;
 import io.aion.services.shape.Item.Field;
@@ -49,8 +50,15 @@ public final class ModelBuilder {
                 named(root, "devices", ModelBuilder::device),
                 services,
                 named(root, "pages", (field, name) -> UserPageKeys.page(field, name, services.keySet())),
-                text(root, "aionArchives", ""),
+                text(root, "aionArchives", ""), trouble(root),
                 Map.of());
+    }
+
+    private static TroubleTargets trouble(Fields root) {
+        return Optional.ofNullable(root.fields().get("trouble"))
+                .map(field -> fields(field.value()))
+                .map(keys -> new TroubleTargets(text(keys, "to", ""), text(keys, "heartbeat", "")))
+                .orElse(TroubleTargets.NONE);
     }
 
     private static Device device(Field field, String name) {

@@ -440,7 +440,8 @@ public final class ServicesKeys {
                             "none",
                             "the microservices by name",
                             "services"),
-                    Key.of("pages", UserPageKeys.PAGES, "none", "web pages of your own by name")));
+                    Key.of("pages", UserPageKeys.PAGES, "none", "web pages of your own by name"),
+                    Key.of("trouble", TroubleKeys.TROUBLE, "none", "whom AION tells of its own trouble")));
 
     /** The tables of the manual, in its order. */
     public static final List<Group> GROUPS = List.of(
@@ -452,6 +453,7 @@ public final class ServicesKeys {
             RESOURCES,
             AMOUNTS,
             PERSONAL_DATA,
+            TroubleKeys.TROUBLE,
             UserPageKeys.PAGE,
             ShowKeys.ITEM);
 

@@ -20,6 +20,7 @@ import io.aion.services.check.ResourceChecks;
 import io.aion.services.check.RuleChecks;
 import io.aion.services.check.ServicesCheck;
 import io.aion.services.check.ServicesDraft;
+import io.aion.services.check.TroubleCheck;
 import io.aion.services.check.UserPageChecks;
 import io.aion.services.keys.ModelBuilder;
 import io.aion.services.keys.ServicesKeys;
@@ -47,6 +48,7 @@ public final class ServicesParser {
             new OptionChecks(),
             new PortChecks(),
             new UserPageChecks(),
+            new TroubleCheck(),
             new ResourceChecks(),
             new EnvChecks(),
             new ReadyMadeChecks(),

@@ -1,5 +1,6 @@
 package io.aion.send.workers;
 
+import io.aion.send.health.HealthSource;
 import io.aion.spring.ApiGuard;
 import io.aion.spring.ApiToken;
 import io.aion.spring.CallerHeaders;
@@ -13,9 +14,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /** The HTTP interface of all services of this device. */
-public final class DeviceApi {
+public final class DeviceApi implements HealthSource {
 
     /** The headers of a call that cross to another device. */
     public static final List<String> ASKED =
@@ -35,6 +37,25 @@ public final class DeviceApi {
     public DeviceApi(String url, ApiToken token) {
         this.url = url.replaceFirst("/+$", "");
         this.token = token;
+    }
+
+    @Override
+    public JsonNode get(String path, Duration within) throws IOException {
+        LinkAnswer answer = call(LinkCall.get(path), within);
+        if (answer.status() != 200) {
+            throw new IOException(answer.problem());
+        }
+        return answer.json();
+    }
+
+    /** Sends a kanban to the first instance of a microservice, and returns when RabbitMQ has it. */
+    public void send(String service, Map<String, Object> kanban) throws IOException {
+        try (ServiceAnswer answer = new ServiceRequest("POST", url + "/api/services/" + service + "/1/kanban", WITHIN)
+                .token(token)
+                .json(kanban)
+                .send()) {
+            answer.accepted();
+        }
     }
 
     /** Makes the call here. Each failure is an answer. */

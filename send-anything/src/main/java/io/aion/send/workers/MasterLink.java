@@ -1,6 +1,7 @@
 package io.aion.send.workers;
 
 import io.aion.messaging.connection.Backoff;
+import io.aion.send.health.HealthWatch;
 import io.aion.send.protocol.DeviceSockets;
 import io.aion.send.trust.MasterChoice;
 import io.aion.send.trust.TrustedSockets;
@@ -61,6 +62,7 @@ public final class MasterLink implements AutoCloseable {
             TrustedSockets sockets,
             ServiceBrokerClient broker,
             DeviceApi api,
+            HealthWatch health,
             ProgramStore programs,
             Supplier<ServicesFile> file,
             LinkSettings settings) {
@@ -68,7 +70,7 @@ public final class MasterLink implements AutoCloseable {
         choice = sockets.masterChoice();
         this.broker = broker;
         this.api = api;
-        health = new HealthWatch(api, wake::release);
+        this.health = health;
         parts = new PartInstaller(
                 broker, programs, path -> call(LinkCall.get(path), DeviceApi.WITHIN), file, wake::release);
         this.file = file;
@@ -204,7 +206,7 @@ public final class MasterLink implements AutoCloseable {
                         choice.manager().isPresent(),
                         refusal.version(),
                         refusal.reason(),
-                        health.latest());
+                        health.latest(wake::release));
                 if (!report.equals(sent)
                         || System.nanoTime() - sentAt > settings.heartbeat().toNanos()) {
                     socket.send(LinkMessage.reporting(report));

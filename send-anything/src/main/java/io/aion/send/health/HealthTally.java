@@ -1,5 +1,6 @@
-package io.aion.send.workers;
+package io.aion.send.health;
 
+import io.aion.spring.DeviceTrouble;
 import io.aion.spring.WorkerHealth;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,6 +9,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -18,7 +21,7 @@ final class HealthTally {
     private static final long LATELY_MS = Duration.ofMinutes(5).toMillis();
 
     private static final int MOST_SERVICES = 200;
-    private static final int LONGEST_REASON = 300;
+    private static final int MOST_TROUBLES = 100;
 
     private Map<String, Tally> services = new LinkedHashMap<>();
     private final Growth dead = new Growth();
@@ -29,8 +32,7 @@ final class HealthTally {
     private JsonNode lastParked = MissingNode.getInstance();
 
     private String givesUp = "";
-    private String alarm = "";
-    private boolean diskFull;
+    private final Map<String, List<DeviceTrouble>> bySource = new TreeMap<>();
     private String missed = "";
     private Finding shown = new Finding(PipelineTrouble.NONE, "", "");
     private long shownSince;
@@ -83,6 +85,10 @@ final class HealthTally {
         private long givenUp;
         private long waiting;
         private boolean behind;
+
+        private PipelineTrouble lasting() {
+            return behind && trouble == PipelineTrouble.NONE ? PipelineTrouble.BEHIND : trouble;
+        }
     }
 
     /** Takes the answer to {@code GET /api/services}. The other answers count only for microservices that it has. */
@@ -121,6 +127,7 @@ final class HealthTally {
                 tally.behind |= line.hasNonNull("growingSince");
             }
         }
+        found("cycles", DeviceFindings.cycles(answer));
         JsonNode totals = answer.path("totals");
         if (!totals.hasNonNull("dead")) {
             missed("RabbitMQ has not counted its queues");
@@ -166,18 +173,12 @@ final class HealthTally {
         }
         parkedOf = dead.value;
         lastParked = answer;
+        found("parked", DeviceFindings.parked(answer));
     }
 
-    /** Takes the answer to {@code GET /api/topology}. */
-    void topology(JsonNode answer) {
-        alarm = answer.path("alarm").asString("");
-    }
-
-    /** Takes the answer to {@code GET /api/sweeps/disk}. */
-    void disks(JsonNode answer) {
-        diskFull = answer.path("disks")
-                .valueStream()
-                .anyMatch(disk -> disk.path("staysFull").asBoolean(false));
+    /** Replaces what this source has found before. While a source does not answer, its last findings stand. */
+    void found(String source, Stream<DeviceTrouble> troubles) {
+        bySource.put(source, troubles.toList());
     }
 
     /** Notes that an answer is missing from the next health. */
@@ -192,7 +193,8 @@ final class HealthTally {
                 .sorted(Comparator.comparing(Finding::trouble))
                 .limit(MOST_SERVICES)
                 .toList();
-        Finding worst = worst(ofServices, now);
+        List<DeviceTrouble> troubles = troubles(now);
+        Finding worst = worst(ofServices, troubles, now);
         if (worst.trouble() != shown.trouble() || !worst.service().equals(shown.service())) {
             shownSince = now;
         }
@@ -206,41 +208,56 @@ final class HealthTally {
                 worst.trouble().code(),
                 worst.service(),
                 worst.trouble().headline(worst.service()),
-                shortened(worst.reason()),
+                PipelineTrouble.shortened(worst.reason()),
                 now - shownSince,
                 waiting,
                 Math.max(0, dead.value),
                 Math.max(0, lost.value),
                 dead.total,
-                ofServices.stream().map(this::service).toList());
+                ofServices.stream().map(this::service).toList(),
+                troubles);
     }
 
     private Finding finding(String name, Tally tally, long now) {
         if (dead.lately(now) && name.equals(givesUp)) {
             return new Finding(PipelineTrouble.GIVES_UP, name, tally.parkedReason);
         }
-        boolean behind = tally.behind && tally.trouble == PipelineTrouble.NONE;
-        return new Finding(behind ? PipelineTrouble.BEHIND : tally.trouble, name, tally.reason);
+        return new Finding(tally.lasting(), name, tally.reason);
     }
 
-    private Finding worst(List<Finding> ofServices, long now) {
+    private List<DeviceTrouble> troubles(long now) {
+        List<DeviceTrouble> all = new ArrayList<>();
+        services.forEach((name, tally) -> {
+            if (tally.lasting() != PipelineTrouble.NONE) {
+                all.add(tally.lasting().about(name, tally.reason));
+            }
+        });
+        bySource.values().forEach(all::addAll);
+        if (lost.lately(now)) {
+            all.add(PipelineTrouble.LOST.about("", ""));
+        }
+        if (!missed.isEmpty()) {
+            all.add(PipelineTrouble.UNKNOWN.about("", missed));
+        }
+        return all.stream()
+                .distinct()
+                .sorted(Comparator.comparing(
+                                (DeviceTrouble one) -> !one.worker().isEmpty())
+                        .thenComparing(one -> PipelineTrouble.ofCode(one.code())))
+                .limit(MOST_TROUBLES)
+                .toList();
+    }
+
+    private Finding worst(List<Finding> ofServices, List<DeviceTrouble> troubles, long now) {
         List<Finding> found = new ArrayList<>(ofServices);
-        found.removeIf(finding -> finding.trouble() == PipelineTrouble.NONE);
         if (dead.lately(now)) {
             found.add(new Finding(PipelineTrouble.GIVES_UP, "", ""));
         }
-        if (lost.lately(now)) {
-            found.add(new Finding(PipelineTrouble.LOST, "", ""));
-        }
-        if (!alarm.isEmpty()) {
-            found.add(new Finding(PipelineTrouble.BLOCKED, "", alarm));
-        }
-        if (diskFull) {
-            found.add(new Finding(PipelineTrouble.DISK, "", "the rules of the data-sweeper let too few files go"));
-        }
-        if (!missed.isEmpty()) {
-            found.add(new Finding(PipelineTrouble.UNKNOWN, "", missed));
-        }
+        troubles.stream()
+                .filter(one -> one.worker().isEmpty())
+                .forEach(
+                        one -> found.add(new Finding(PipelineTrouble.ofCode(one.code()), one.subject(), one.reason())));
+        found.removeIf(finding -> !finding.trouble().harmsPipeline());
         return found.stream()
                 .min(Comparator.comparing(Finding::trouble))
                 .orElse(new Finding(PipelineTrouble.NONE, "", ""));
@@ -252,7 +269,7 @@ final class HealthTally {
                 finding.service(),
                 tally.state,
                 finding.trouble().code(),
-                shortened(finding.reason()),
+                PipelineTrouble.shortened(finding.reason()),
                 tally.waiting,
                 tally.handled.total,
                 tally.sent.total,
@@ -260,11 +277,5 @@ final class HealthTally {
                 tally.work.total,
                 tally.restarts.total,
                 tally.errors.total);
-    }
-
-    private static String shortened(String reason) {
-        return reason.codePointCount(0, reason.length()) <= LONGEST_REASON
-                ? reason
-                : reason.substring(0, reason.offsetByCodePoints(0, LONGEST_REASON - 1)) + "…";
     }
 }

@@ -1,8 +1,11 @@
-package io.aion.send.workers;
+package io.aion.send.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aion.spring.Notices;
 import io.aion.spring.WorkerHealth;
+import java.time.Instant;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -43,7 +46,7 @@ class HealthTallyTest {
         tally.missed("status-kanban does not answer");
         WorkerHealth crashing = round(0, "'state':'backing-off','failures':2,'reason':'exit 1'", 0, 0);
         WorkerHealth down = round(2_000, "'state':'backing-off','failures':3,'reason':'" + "x".repeat(999) + "'", 0, 0);
-        tally.topology(json("{'alarm':'the disk is full'}"));
+        tally.found("topology", DeviceFindings.topology(json("{'alarm':'the disk is full'}")));
         WorkerHealth blocked = round(4_000, "'state':'failed'", 0, 0);
 
         assertThat(crashing.headline()).isEqualTo("press keeps ending");
@@ -52,6 +55,29 @@ class HealthTallyTest {
         assertThat(down.reason()).hasSize(300);
         assertThat(down.complete()).isTrue();
         assertThat(blocked.reason()).isEqualTo("the disk is full");
+    }
+
+    @Test
+    void listsEveryTroubleAndANoteLeavesThePipelineWell() {
+        tally.found(
+                "notices",
+                Stream.of(DeviceFindings.notice(new Notices.Notice("backup-failed", "no room", Instant.EPOCH))));
+        tally.found(
+                "workers",
+                Stream.of(
+                                "{'name':'a','state':'away'}",
+                                "{'name':'old','state':'current','health':{'trouble':'down','service':'plc'}}",
+                                "{'name':'well','state':'current','health':{'trouble':'','troubles':[]}}")
+                        .map(HealthTallyTest::json)
+                        .flatMap(DeviceFindings::worker));
+
+        WorkerHealth health = round(0, RUNNING, 0, 2);
+
+        assertThat(health.severity()).isEqualTo("ok");
+        assertThat(health.troubles())
+                .extracting(one -> one.worker() + ":" + one.text())
+                .containsExactly(
+                        ":press has dead or unrouted kanban", ":the backup has failed", "old:plc is down", "a:is away");
     }
 
     /** @param second the fields of the second of two instances */

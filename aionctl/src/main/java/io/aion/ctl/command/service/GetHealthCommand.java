@@ -1,0 +1,63 @@
+package io.aion.ctl.command.service;
+
+import io.aion.ctl.api.AionApi;
+import io.aion.ctl.api.ApiService;
+import java.util.ArrayList;
+import picocli.CommandLine.Command;
+import io.aion.ctl.command.DeviceOption;
+import io.aion.ctl.Env;
+import io.aion.ctl.json.Json;
+import java.util.List;
+import java.util.Locale;
+import picocli.CommandLine.Mixin;
+import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.output.Table;
+/** All trouble of a device. */
+@Command(name = "health", description = "Lists all that is wrong with the device and its workers, and says how much its disk is written a day.")
+public final class GetHealthCommand extends ShowCommand {
+
+    @Mixin
+    private final DeviceOption device = new DeviceOption();
+
+    public GetHealthCommand(Env env) {
+        super(env);
+    }
+
+    @Override
+    protected Json ask(AionApi api) {
+        return device.of(api).get(ApiService.BROKER, "/api/health");
+    }
+
+    /** No table, which would cut off the cure. */
+    @Override
+    protected List<String> lines(Json answer, int width) {
+        List<String> lines = new ArrayList<>();
+        for (Json trouble : answer.at("troubles").items()) {
+            String worker = trouble.at("worker").text();
+            lines.add((worker.isEmpty() ? "this device" : worker) + ": " + trouble.at("text").text());
+            if (!trouble.at("reason").text().isEmpty()) {
+                lines.add("  " + trouble.at("reason").text());
+            }
+        }
+        if (lines.isEmpty()) {
+            lines.add("no trouble");
+        }
+        lines.add("disk writes: " + writes(answer.at("writes")));
+        return lines.stream().map(Table::printable).toList();
+    }
+
+    @Override
+    public String note(Json answer) {
+        return answer.at("callFailure").text();
+    }
+
+    private static String writes(Json writes) {
+        if (writes.isNull()) {
+            return "not known, because Linux names no disk for AION_HOME";
+        }
+        if (writes.at("bytesPerDay").isNull()) {
+            return "known a minute after the start";
+        }
+        return String.format(Locale.ROOT, "%.1f GB a day to %s%s", writes.at("bytesPerDay").number(0) / 1e9, writes.at("disk").text(), writes.at("card").isTrue() ? " (SD card or eMMC)" : "");
+    }
+}

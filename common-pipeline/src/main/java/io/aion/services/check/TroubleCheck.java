@@ -1,0 +1,31 @@
+package io.aion.services.check;
+
+import io.aion.catalog.Trait;
+import io.aion.services.Faults;
+import io.aion.services.Spelling;
+import io.aion.services.shape.ScalarReader;
+import java.util.Set;
+
+/** A call for help that could never arrive. */
+public final class TroubleCheck implements ServicesCheck {
+
+    @Override
+    public void check(ServicesDraft draft, Faults faults) {
+        String name = draft.file().trouble().to();
+        Set<String> known = draft.names("microservices");
+        String said = "'trouble' goes to '" + name + "', which ";
+        if (!name.isEmpty() && !known.contains(name)) {
+            faults.error(
+                    draft.at("trouble", "to"),
+                    said + "is no microservice of this device",
+                    Spelling.nearest(name, known)
+                            .map(ScalarReader::didYouMean)
+                            .orElse("name one without 'targetNode'; a master also reports its workers' trouble"));
+        } else if (draft.file()
+                .microservice(name)
+                .filter(to -> !to.hasQueue() || (to.isRule() && to.has(Trait.SOURCE)))
+                .isPresent()) {
+            faults.error(draft.at("trouble", "to"), said + "takes no kanban", "name another one");
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package io.aion.services.keys;
+
+import io.aion.services.TextRule;
+import io.aion.services.shape.Key;
+import io.aion.services.shape.Shape.Group;
+import io.aion.services.shape.Shape.Text;
+import io.aion.services.shape.TextRules;
+import java.net.URL;
+import java.util.List;
+
+/** The keys of {@code trouble}. */
+final class TroubleKeys {
+
+    private static final TextRule URL = TextRule.of(
+            "(https?://\\S|\\$\\{secret:[A-Za-z0-9._-]+\\})\\S*", 2_048, "a URL or a secret", "${secret:heartbeat}");
+
+    static final Group TROUBLE = new Group(
+            "trouble",
+            List.of(
+                    Key.of(
+                            "to",
+                            new Text(TextRules.SERVICE_NAME),
+                            "none",
+                            "the microservice that gets one kanban when a trouble begins, and one when it ends",
+                            "nextService",
+                            "service",
+                            "name"),
+                    Key.of(
+                            "heartbeat",
+                            new Text(URL),
+                            "none",
+                            "AION calls this URL every 2 minutes while the device is well",
+                            "url",
+                            "ping")));
+
+    private TroubleKeys() {}
+}

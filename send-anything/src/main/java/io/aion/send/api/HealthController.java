@@ -1,0 +1,40 @@
+package io.aion.send.api;
+
+import io.aion.send.health.DiskWrites;
+import io.aion.send.health.HealthWatch;
+import io.aion.send.health.HomeWatch;
+import io.aion.send.help.HelpCaller;
+import io.aion.spring.DeviceTrouble;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** How this device does. */
+@RestController
+public final class HealthController {
+
+    private final HealthWatch health;
+    private final HomeWatch home;
+    private final HelpCaller caller;
+
+    public HealthController(HealthWatch health, HomeWatch home, HelpCaller caller) {
+        this.health = health;
+        this.home = home;
+        this.caller = caller;
+    }
+
+    /**
+     * @param troubles of this device, then of its workers; the worst first
+     * @param writes null if Linux names no disk for {@code AION_HOME}
+     * @param callFailure why a call for help or the heartbeat does not get out; else empty
+     */
+    public record DeviceHealth(
+            List<DeviceTrouble> troubles, @Nullable DiskWrites writes, String callFailure) {}
+
+    /** All that is wrong now, and what is written to the disk. */
+    @GetMapping("/api/health")
+    public DeviceHealth health() {
+        return new DeviceHealth(health.current().troubles(), home.writes().orElse(null), caller.failure());
+    }
+}
