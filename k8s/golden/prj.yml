@@ -553,6 +553,9 @@ spec:
           name: home
           readOnly: true
           subPath: token
+        - mountPath: /var/lib/aion/audit
+          name: home
+          subPath: audit
         - mountPath: /var/lib/aion/avis
           name: home
           subPath: avis
@@ -713,6 +716,9 @@ spec:
           name: home
           readOnly: true
           subPath: token
+        - mountPath: /var/lib/aion/audit
+          name: home
+          subPath: audit
         - mountPath: /var/lib/aion/Data
           name: home
           subPath: Data
@@ -999,12 +1005,21 @@ spec:
           name: home
           readOnly: true
           subPath: token
+        - mountPath: /var/lib/aion/audit
+          name: home
+          subPath: audit
         - mountPath: /var/lib/aion/Data
           name: home
           subPath: Data
         - mountPath: /var/lib/aion/devices
           name: home
           subPath: devices
+        - mountPath: /var/lib/aion/notices
+          name: home
+          subPath: notices
+        - mountPath: /var/lib/aion/secrets
+          name: secrets
+          readOnly: true
         - mountPath: /tmp
           name: tmp
       enableServiceLinks: false
@@ -1030,6 +1045,10 @@ spec:
           path: /var/lib/aion/prj
           type: Directory
         name: home
+      - name: secrets
+        secret:
+          optional: true
+          secretName: aion-sendanything
       - emptyDir:
           sizeLimit: 64Mi
         name: tmp
@@ -1303,6 +1322,9 @@ spec:
           name: home
           readOnly: true
           subPath: token
+        - mountPath: /var/lib/aion/audit
+          name: home
+          subPath: audit
         - mountPath: /tmp
           name: tmp
       enableServiceLinks: false

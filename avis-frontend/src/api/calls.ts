@@ -64,7 +64,7 @@ export async function change(
     call(path, {
       method,
       ...(more.signal && { signal: more.signal }),
-      headers: { ...more.headers, ...proof(), ...(body !== undefined && { "Content-Type": type }) },
+      headers: { "Aion-Client": "page", ...more.headers, ...proof(), ...(body !== undefined && { "Content-Type": type }) },
       ...(body !== undefined && { body }),
     });
   try {

@@ -87,7 +87,7 @@ export const changedMeanwhile = (failure: unknown) => failure instanceof CallFai
 
 /** Replaces this version and no other. */
 export const apply = (text: string, version: string, rollback = false) =>
-  differenceOf(change(`api/file${query(rollback)}`, "PUT", text, YAML, { headers: { "If-Match": version, "Aion-Client": "page" } }));
+  differenceOf(change(`api/file${query(rollback)}`, "PUT", text, YAML, { headers: { "If-Match": version } }));
 
 /** Newest first; the first is the valid file of today. */
 export const revisions = async () => (await (await call("api/file/revisions")).json()) as Revision[];

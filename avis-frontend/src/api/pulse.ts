@@ -4,6 +4,7 @@ import { liveOf, type Live } from "../model/live";
 import { shownWorker } from "./address";
 import * as calls from "./calls";
 import { disks } from "./disk";
+import { health, type DeviceTrouble } from "./health";
 import { alarms, pages as askedPages, type RaisedAlarm, type UserPage } from "./pages";
 import type { Board, Service } from "./records";
 import { pollBoard, watchBoard } from "./watch";
@@ -30,6 +31,7 @@ const SHOWN_EVERY = 1_000;
 const DISK_EVERY = 60_000;
 /** While there are none. */
 const WORKERS_EVERY = 10_000;
+const HEALTH_EVERY = 15_000;
 const LAG_EVERY = 5_000;
 /** A single late answer is no lost connection. */
 const PATIENCE = 8_000;
@@ -55,6 +57,8 @@ let shown = -Infinity;
 let timer = 0;
 let disk: DiskAlert | null = null;
 let diskTimer = 0;
+let troubles: readonly DeviceTrouble[] = [];
+let healthTimer = 0;
 let logLag = 0;
 let lagTimer = 0;
 /** Which start of the asking is the present one: answers to an earlier one come too late. */
@@ -71,7 +75,7 @@ function publish(next: Pulse) {
 function show() {
   if (!services || !board) return;
   const live = liveOf(graph, services, board, pulse.live);
-  publish({ phase: "live", heard: Date.now(), failure: "", services, workers, graph, live: { ...live, facts: { ...live.facts, disk, logLag, raised, pages } } });
+  publish({ phase: "live", heard: Date.now(), failure: "", services, workers, graph, live: { ...live, facts: { ...live.facts, disk, logLag, raised, pages, troubles } } });
   expectNews(PATIENCE);
 }
 
@@ -142,6 +146,14 @@ async function askLag(own: number) {
   lagTimer = window.setTimeout(() => void askLag(own), LAG_EVERY);
 }
 
+/** Without an answer the last one stands. A worker of an older version lacks the call. */
+async function askHealth(own: number) {
+  const found = await health().catch(() => null);
+  if (own !== round) return;
+  troubles = found?.troubles ?? troubles;
+  healthTimer = window.setTimeout(() => void askHealth(own), HEALTH_EVERY);
+}
+
 function watch() {
   unwatch?.();
   unwatch = (streams ? watchBoard : pollBoard)({
@@ -167,6 +179,7 @@ function start() {
   void askServices(++round);
   void askDisk(round);
   void askLag(round);
+  void askHealth(round);
 }
 
 function stop() {
@@ -178,6 +191,7 @@ function stop() {
   window.clearTimeout(timer);
   window.clearTimeout(diskTimer);
   window.clearTimeout(lagTimer);
+  window.clearTimeout(healthTimer);
 }
 
 /**

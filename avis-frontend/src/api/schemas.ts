@@ -1,6 +1,7 @@
 // Generated from docs/reference/openapi.json by OpenApiTest. Do not edit.
 export interface Applied { changed: boolean; changes: Change[]; endsEverything: boolean; faults: Fault[]; pipelineAfter: PipelineEntry[]; pipelineBefore: PipelineEntry[]; servicesDir: ServicesDirUse; workers: AppliedWorkerChanges[] }
 export interface AppliedWorkerChanges { changes: Change[]; endsEverything: boolean; name: string }
+export interface AuditEntry { action: string; at: string; person: string; result: string; source: string; subject: string }
 export interface Author { name: string; via: string }
 export interface BoardState { at: string; cycles: CycleState[]; services: BoardStateLine[]; totals: BoardStateTotals }
 export interface BoardStateLastIn { at: string; flow: string; id: string }
@@ -19,8 +20,10 @@ export interface DeadParkedCount { count: number; reason: string }
 export interface DeadResent { id: string; to: string }
 export interface DeviceCallsDeviceAnswer { ageMs: number | null; body: unknown; device: string; health: unknown; problem: string; status: number }
 export interface DeviceDeviceView { addr: string; aionHome: string; name: string; sshPort: number; username: string }
+export interface DeviceTrouble { at: string; code: string; reason: string; subject: string; text: string; worker: string }
 export interface DiskWatchDisk { bytes: number; folders: string[]; freeBytes: number; freeInodes: number; hoursUntilFull: number | null; inodes: number; staysFull: boolean }
 export interface DiskWatchDisks { disks: DiskWatchDisk[]; enoughPercent: number; fullPercent: number }
+export interface DiskWrites { bytesPerDay: number | null; card: boolean; disk: string }
 export interface DrainAnswer { queues: DrainDrained[]; stopping: string[] }
 export interface DrainDrained { moved: number; queue: string; to: string; trouble: string }
 export interface Erased { files: string[]; gone: number; left: string }
@@ -36,6 +39,7 @@ export interface ExplanationShown { code: string; todo: string; what: string }
 export interface Fault { column: number; file: string; hint: string; line: number; message: string; severity: "ERROR" | "WARNING" }
 export interface FileLinksKanbanFile { link: string; name: string }
 export interface FlowAcrossDevices { complete: boolean; flow: string; hops: unknown[]; missing: DeviceCallsDeviceAnswer[]; parked: unknown[] }
+export interface HealthDeviceHealth { callFailure: string; troubles: DeviceTrouble[]; writes: DiskWrites | null }
 export interface InstanceView { copy: number; failures: number; lastExit: InstanceViewLastExit | null; mode: string; name: string; nextTry: string | null; number: number; pid: number | null; reason: string; restarts: number; since: string | null; skipped: number; state: string; stuck: InstanceViewStuckView | null; up: boolean; waiting: number | null }
 export interface InstanceViewLastExit { at: string; code: number | null; failed: boolean; how: string }
 export interface InstanceViewStuckView { flow: string; kanban: string; outage: string; since: string }
@@ -72,6 +76,7 @@ export interface PickViewPage { lines: number; other: number; picks: PickView[];
 export interface PickViewSplit { group: string; pattern: string; position: number }
 export interface PickViewWhy { code: string; values: Record<string, unknown> }
 export interface PipelineEntry { name: string; nextService: Record<string, string[]> }
+export interface PodHealth { commit: string; health: string; node: string; pod: string; service: string; standby: boolean; version: string }
 export interface ProvidersProvider { id: string; name: string }
 export interface QueueEmptierEmptying { count: number; running: boolean; trouble: string }
 export interface QueueState { consumers: number; draining: boolean; emptySince: string | null; messages: number; name: string }
@@ -112,7 +117,7 @@ export interface UsersUserView { name: string; role: string }
 export interface WaitingSearchQueued { kanban: KanbanView; since: string | null }
 export interface WaitingSearchWaitingKanban { arrivalsPerMinute: number | null; behind: number; headFound: boolean; kanban: WaitingSearchQueued[]; missing: number; workMs: number | null }
 export interface Wanted { ahead: string | null; dryRun: boolean; kanban: string[]; person: Person | null; span: Span | null; until: string }
-export interface WorkerHealth { complete: boolean; dead: number; givenUp: number; headline: string; lost: number; reason: string; service: string; services: WorkerHealthService[]; severity: string; trouble: string; troubleMs: number; uptimeMs: number; waiting: number }
+export interface WorkerHealth { complete: boolean; dead: number; givenUp: number; headline: string; lost: number; reason: string; service: string; services: WorkerHealthService[]; severity: string; trouble: string; troubleMs: number; troubles: DeviceTrouble[]; uptimeMs: number; waiting: number }
 export interface WorkerHealthService { errorLines: number; givenUp: number; handled: number; name: string; reason: string; restarts: number; sent: number; state: string; trouble: string; waiting: number; workMicros: number }
 export interface WorkerMasterAddress { host: string; name: string; port: number }
 export interface WorkerReport { file: WorkerReportFileStatus; health: WorkerHealth | null; master: WorkerMasterAddress; obeys: boolean; processId: number; refusal: string; refusedVersion: string }

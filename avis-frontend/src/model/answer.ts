@@ -1,3 +1,4 @@
+import type { DeviceTrouble } from "../api/health";
 import type { RaisedAlarm, UserPage } from "../api/pages";
 import type { Cycle } from "../api/records";
 import type { Words } from "../words/words";
@@ -43,6 +44,8 @@ export interface Facts {
   /** The alarms that rules have raised. */
   raised?: readonly RaisedAlarm[];
   pages?: readonly UserPage[];
+  /** All that the device finds wrong with itself, the worst first. */
+  troubles?: readonly DeviceTrouble[];
 }
 
 /** `note`: nothing is down, but something wants to be read. */
@@ -53,8 +56,8 @@ export interface Answer {
   /** Answers "is all well?" */
   strong: string;
   quiet: string;
-  /** The service that it names first, `parked` where it is about lost, dead or unrouted kanban, `disk` or `fleet`: the sentence leads there. */
-  about: { service: string; cycle?: true } | "parked" | "disk" | "fleet" | null;
+  /** The service that it names first, `parked` where it is about lost, dead or unrouted kanban, `disk`, `health` or `fleet`: the sentence leads there. */
+  about: { service: string; cycle?: true } | "parked" | "disk" | "health" | "fleet" | null;
   /** It tells of something else every few seconds, so that a screen reader says it only once. */
   changing?: boolean | undefined;
 }
@@ -64,13 +67,23 @@ export const gistOf = ({ strong, changing }: Answer) => (changing ? "" : strong.
 
 /** The answer to "is all well?": the worst that there is, in one sentence. An alarm of the plant comes before any trouble of AION. */
 export function answerOf(facts: Facts, words: Words): Answer {
-  const own = withPages(answerOfPipeline(facts, words), facts.pages ?? [], words);
+  const own = withDevice(withPages(answerOfPipeline(facts, words), facts.pages ?? [], words), facts.troubles ?? [], words);
   const raised = facts.raised ?? [];
   const [newest] = [...raised].sort((one, other) => Date.parse(other.since) - Date.parse(one.since));
   if (!newest) return own;
   const by = Object.values(newest.by).map(String).join(", ");
   const strong = words.screen.alarm(visible(by ? `${newest.text} (${by})` : newest.text), raised.length - 1);
   return { tone: "bad", strong, quiet: own.tone === "ok" && own.about ? own.quiet : own.tone === "ok" ? words.allRun : own.strong, about: { service: newest.service } };
+}
+
+/** Trouble that the board does not show. A read-only disk is the cause of all else; the others yield to the pipeline's. */
+function withDevice(pipeline: Answer, troubles: readonly DeviceTrouble[], words: Words): Answer {
+  const first = troubles.find(({ code, worker }) => !worker && words.health.headlines[code]);
+  const strong = first && words.health.headlines[first.code]?.(visible(first.subject));
+  if (!first || !strong) return pipeline;
+  if (first.code === "read-only") return { tone: "bad", strong, quiet: words.seeWhatToDo, about: "health" };
+  if (pipeline.tone !== "ok" && pipeline.tone !== "rest") return pipeline;
+  return { tone: "note", strong, quiet: pipeline.about ? pipeline.quiet : pipeline.tone === "ok" ? words.allRun : pipeline.strong, about: "health" };
 }
 
 function withPages(pipeline: Answer, pages: readonly UserPage[], words: Words): Answer {
@@ -97,10 +110,11 @@ function answerOfPipeline(facts: Facts, words: Words): Answer {
   const crashing = those(({ trouble }) => trouble === "crashing");
   const stuck = those(({ trouble }) => trouble === "stuck");
   const outages = those(({ trouble }) => trouble === "outage");
+  const blind = those(({ trouble }) => trouble === "cant-judge");
   const removed = those(({ trouble }) => trouble === "removed");
   const behind = those(({ fallsBehind }) => fallsBehind);
   const offCycle = those(({ cycle }) => cycle?.belowGoal ?? false);
-  const troubled = new Set([...down, ...again, ...crashing, ...stuck, ...outages, ...removed, ...behind, ...offCycle]).size;
+  const troubled = new Set([...down, ...again, ...crashing, ...stuck, ...outages, ...blind, ...removed, ...behind, ...offCycle]).size;
   const well = services.length - troubled;
   const disk = facts.disk && sayAlert(facts.disk, words);
   const late = facts.logLag > 0 ? words.logBehind(words.format.span(facts.logLag)) : "";
@@ -132,6 +146,8 @@ function answerOfPipeline(facts: Facts, words: Words): Answer {
       { service: worst.name },
     );
   }
+  const [rule] = blind;
+  if (rule) return answer("bad", words.health.cantJudge(rule.name), others(1), { service: rule.name });
   const [loops] = crashing;
   if (loops) {
     const strong = words.keepsEnding(loops.name, crashing.length - 1, loops.waiting > 0 ? count(loops.waiting) : null);

@@ -121,8 +121,21 @@ describe("the sentence at the top", () => {
     const outage = { stuck: { since: ago(300), flow: "", outage: "the PLC can't be reached" } };
     expect(said([service("a", "", outage)], [line("a", { waiting: 0 })])).toBe("a waits for its counterpart.");
     expect(said([service("a", "", outage)], [line("a", { waiting: 2 })])).toBe("a waits for its counterpart, 2 kanban wait.");
+    const blind = { stuck: { ...outage.stuck, outage: "can't judge: it gives up each kanban" } };
+    expect(said([service("a", "", blind)], [line("a")])).toBe("a can't judge.");
     expect(said([service("a", "", { failures: 4 })], [])).toBe("a keeps ending.");
     expect(said([service("a")], [], { dead: null, uncountedSince: ago(300) })).toContain("RabbitMQ does not answer");
+  });
+  it("names trouble that the board does not show", () => {
+    const headline = (code: string, failures: number, worker = "") => {
+      const all = [service("a", "", { failures })];
+      const { facts } = liveOf(graphOf(all), all, board([line("a")]), null);
+      return answerOf({ ...facts, troubles: [{ code, worker, subject: "", text: "", reason: "", at: "" }] }, en).strong;
+    };
+    expect(headline("wear", 0)).toBe("The flash wears out fast.");
+    expect(headline("wear", 0, "press-1")).toBe(en.well);
+    expect(headline("backup-failed", 4)).toBe("a keeps ending.");
+    expect(headline("read-only", 4)).toBe("The disk is read-only.");
   });
   it("counts the kanban of what was removed", () => {
     const left = { state: "draining", since: null, waiting: 245 } as const;

@@ -57,7 +57,7 @@ export function liveOf(graph: Graph, services: readonly Service[], board: Board,
     // The board has no line for what waits for a removed microservice of another device.
     const left = service.removed ? service.instances.reduce((sum, one) => sum + (one.waiting ?? 0), 0) : 0;
     const waiting = Math.max(left, own.waiting ?? former?.nodes.get(service.name)?.waiting ?? 0);
-    const stuck = state.trouble === "stuck" || state.trouble === "outage";
+    const stuck = state.trouble === "stuck" || state.trouble === "outage" || state.trouble === "cant-judge";
     const grows = own.lines.some(({ growingSince }) => growingSince);
     const queue = queueLevel(waiting, own.inRate, stuck || !inTrouble(state.kind), grows, stuck);
     nodes.set(service.name, {

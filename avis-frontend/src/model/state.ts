@@ -3,8 +3,8 @@ import type { Instance, Service } from "../api/records";
 /** The states that have a mark of their own. `away` is a service of another device, of which this one knows nothing. */
 export type StateKind = "running" | "starting" | "waiting" | "asleep" | "retry" | "failed" | "draining" | "ended" | "away" | "stale";
 
-/** What is wrong with an instance that is not simply down: it keeps ending, handles nothing, waits for its counterpart, or was removed and has left kanban. */
-export type Trouble = "crashing" | "stuck" | "outage" | "removed";
+/** What is wrong with an instance that is not simply down: it keeps ending, handles nothing, waits for its counterpart, is a rule that can't judge, or was removed and has left kanban. */
+export type Trouble = "crashing" | "stuck" | "outage" | "cant-judge" | "removed";
 
 /** What is said beside the mark. */
 export interface State {
@@ -58,7 +58,7 @@ export function stateOf(instance: Instance, now: number): State {
     case "running": {
       const onProbation = instance.restarts > 0 && since !== null && ended !== null && ended <= since && now - since < PROBATION;
       if (onProbation && since - ended >= AGAIN_AND_AGAIN) return told("failed", since);
-      if (stuck) return { ...told("retry", time(stuck.since)), trouble: stuck.outage ? "outage" : "stuck" };
+      if (stuck) return { ...told("retry", time(stuck.since)), trouble: stuck.outage?.startsWith("can't judge") ? "cant-judge" : stuck.outage ? "outage" : "stuck" };
       return failures > 1 ? crashing() : told(state);
     }
   }

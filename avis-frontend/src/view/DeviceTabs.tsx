@@ -1,11 +1,12 @@
 import { useWords } from "../words";
-import { toDevices, toDisk, toFile, type Route } from "./route";
+import { toDevices, toDisk, toFile, toHealth, type Route } from "./route";
 
 /** The pages about this device. */
 export function DeviceTabs({ page }: { page: Route["page"] }) {
   const words = useWords();
   const tabs = [
     { to: toDevices, at: "devices", title: words.devices.title },
+    { to: toHealth, at: "health", title: words.health.title },
     { to: toDisk, at: "disk", title: words.disk.title },
     { to: toFile(), at: "file", title: words.file.title },
   ];

@@ -3,7 +3,7 @@ import { shownWorker } from "../api/address";
 import type { Answer } from "../model/answer";
 import { useWords } from "../words";
 import { Icon, markOf } from "./Icon";
-import { open, toCycle, toDevices, toDisk, toFleet, toHistory, toKanban, toLogs, toParked, toPicks, toPipeline, toRollout, toService, toWorker, type Route } from "./route";
+import { open, toCycle, toDevices, toDisk, toFleet, toHealth, toHistory, toKanban, toLogs, toParked, toPicks, toPipeline, toRollout, toService, toWorker, type Route } from "./route";
 import { LOG_TEXT } from "./Fields";
 import { useSpoken } from "./tell";
 
@@ -33,7 +33,7 @@ function fit(heading: HTMLElement | null) {
 }
 
 const addressAbout = (about: NonNullable<Answer["about"]>) =>
-  typeof about === "string" ? { parked: toParked, disk: toDisk, fleet: toFleet }[about] : (about.cycle ? toCycle : toService)(about.service);
+  typeof about === "string" ? { parked: toParked, disk: toDisk, health: toHealth, fleet: toFleet }[about] : (about.cycle ? toCycle : toService)(about.service);
 
 /** The answer to "is all well?", and the ways to everything else. */
 export function Header({ answer, page, master, onlyManages, parked, search, setSearch, hits, children }: HeaderProps) {
@@ -117,7 +117,7 @@ export function Header({ answer, page, master, onlyManages, parked, search, setS
           {words.parked}
           {parked > 0 && <span className="number">{words.format.count(parked)}</span>}
         </a>
-        <a href={toDevices} aria-current={page === "devices" || page === "disk" || page === "file" ? "page" : undefined}>
+        <a href={toDevices} aria-current={page === "devices" || page === "disk" || page === "health" || page === "file" ? "page" : undefined}>
           {words.device}
         </a>
         <form

@@ -6,6 +6,7 @@ import { DevicesPage } from "./DevicesPage";
 import { DiskPage } from "./DiskPage";
 import { FleetPage } from "./FleetPage";
 import { FlowPage } from "./FlowPage";
+import { HealthPage } from "./HealthPage";
 import { HistoryPage } from "./HistoryPage";
 import { KanbanPage } from "./KanbanPage";
 import { LinePage } from "./LinePage";
@@ -78,6 +79,8 @@ export default function OtherPage({ route, pulse, searched, hits, changes }: Oth
       return <DevicesPage changes={changes} />;
     case "disk":
       return <DiskPage changes={changes} />;
+    case "health":
+      return <HealthPage />;
     case "file":
       return (
         <Suspense fallback={<main />}>

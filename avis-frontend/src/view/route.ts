@@ -25,6 +25,7 @@ export type Route =
   /** This device: those that it exchanges kanban with, its disk, and what it runs. */
   | { page: "devices" }
   | { page: "disk" }
+  | { page: "health" }
   /** `part`: the microservice that somebody wants to change; `revision`: an earlier file to look at. */
   | { page: "file"; part: string | null; revision: string | null };
 
@@ -56,6 +57,7 @@ export const toPickedLine = (id: string, pick: string) => `#logs/${part(id)}?pic
 export const toFlow = (flow: string, kanban?: string) => `#flow/${part(flow)}${kanban ? `/${part(kanban)}` : ""}`;
 export const toSend = (service?: string) => `#send${service ? `/${part(service)}` : ""}`;
 export const toDevices = "#devices";
+export const toHealth = "#health";
 export const toDisk = "#disk";
 export const toFile = (service?: string) => `#file${service ? `/${part(service)}` : ""}`;
 export const toRevision = (id: string) => `#file//${part(id)}`;
@@ -85,7 +87,7 @@ export function routeOf(hash: string): Route {
   if (page === "flow" && one) return { page, flow: one, kanban: other };
   if ((page === "queue" || page === "cycle") && one) return { page, service: one };
   if (page === "send") return { page, service: one };
-  if (page === "devices" || page === "disk") return { page };
+  if (page === "devices" || page === "disk" || page === "health") return { page };
   if (page === "file") return { page, part: one, revision: other };
   return {
     page: "pipeline",

@@ -4,6 +4,7 @@ import { devicesInEnglish } from "./devices";
 import { diskInEnglish } from "./disk";
 import { fileInEnglish } from "./file";
 import { fleetInEnglish } from "./fleet";
+import { healthInEnglish } from "./health";
 import { historyInEnglish } from "./history";
 import { trialInEnglish } from "./trial";
 import { picksInEnglish } from "./picks";
@@ -81,7 +82,7 @@ export const en: Words = {
   endedAt: (clock) => `ended ${clock}`,
   failedAt: (clock) => `down since ${clock}`,
   left: (count) => `${count} to go`,
-  trouble: { crashing: "keeps ending", stuck: "handles nothing", outage: "counterpart away", removed: "removed" },
+  trouble: { "cant-judge": "can't judge", crashing: "keeps ending", stuck: "handles nothing", outage: "counterpart away", removed: "removed" },
   tryNow: "Try now",
   restart: "Restart",
   restartAsked: "AION starts it again.",
@@ -212,6 +213,7 @@ export const en: Words = {
   device: "Device",
   devices: devicesInEnglish,
   disk: diskInEnglish,
+  health: healthInEnglish,
   file: fileInEnglish,
   signIn: signInInEnglish,
 

@@ -4,6 +4,7 @@ import { devicesInJapanese } from "./devices";
 import { diskInJapanese } from "./disk";
 import { fileInJapanese } from "./file";
 import { fleetInJapanese } from "./fleet";
+import { healthInJapanese } from "./health";
 import { historyInJapanese } from "./history";
 import { trialInJapanese } from "./trial";
 import { picksInJapanese } from "./picks";
@@ -81,7 +82,7 @@ export const ja: Words = {
   endedAt: (clock) => `${clock} に終了`,
   failedAt: (clock) => `${clock} から停止`,
   left: (count) => `残り ${count} 件`,
-  trouble: { crashing: "終了を繰り返し中", stuck: "処理が停止", outage: "接続先を待機中", removed: "削除済み" },
+  trouble: { "cant-judge": "判定不能", crashing: "終了を繰り返し中", stuck: "処理が停止", outage: "接続先を待機中", removed: "削除済み" },
   tryNow: "今すぐ再試行",
   restart: "再起動",
   restartAsked: "再起動しています。",
@@ -212,6 +213,7 @@ export const ja: Words = {
   device: "デバイス",
   devices: devicesInJapanese,
   disk: diskInJapanese,
+  health: healthInJapanese,
   file: fileInJapanese,
   signIn: signInInJapanese,
 

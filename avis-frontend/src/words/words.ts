@@ -5,6 +5,7 @@ import type { DeviceWords } from "./devices";
 import type { DiskWords } from "./disk";
 import type { FileWords } from "./file";
 import type { FleetWords } from "./fleet";
+import type { HealthWords } from "./health";
 import type { HistoryWords } from "./history";
 import type { TrialWords } from "./trial";
 import type { PickWords } from "./picks";
@@ -217,6 +218,7 @@ export interface Words {
   device: string;
   devices: DeviceWords;
   disk: DiskWords;
+  health: HealthWords;
   file: FileWords;
   signIn: SignInWords;
 

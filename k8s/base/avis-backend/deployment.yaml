@@ -28,6 +28,7 @@ spec:
             - {name: home, mountPath: /var/lib/aion/config, subPath: config, readOnly: true}
             - {name: secrets, mountPath: /var/lib/aion/secrets, readOnly: true}
             - {name: home, mountPath: /var/lib/aion/token, subPath: token, readOnly: true}
+            - {name: home, mountPath: /var/lib/aion/audit, subPath: audit}
             # The last valid rules, which hold while the file has an error.
             - {name: home, mountPath: /var/lib/aion/avis, subPath: avis}
             # Who may sign in.

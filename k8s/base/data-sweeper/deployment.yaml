@@ -26,6 +26,7 @@ spec:
           volumeMounts:
             - {name: home, mountPath: /var/lib/aion/config, subPath: config, readOnly: true}
             - {name: home, mountPath: /var/lib/aion/token, subPath: token, readOnly: true}
+            - {name: home, mountPath: /var/lib/aion/audit, subPath: audit}
             # Nothing else of the node can be deleted from here.
             - {name: home, mountPath: /var/lib/aion/Data, subPath: Data}
             - {name: secrets, mountPath: /var/lib/aion/secrets, readOnly: true}

@@ -23,6 +23,7 @@ spec:
           volumeMounts:
             - {name: home, mountPath: /var/lib/aion/config, subPath: config, readOnly: true}
             - {name: home, mountPath: /var/lib/aion/token, subPath: token, readOnly: true}
+            - {name: home, mountPath: /var/lib/aion/audit, subPath: audit}
             - {name: home, mountPath: /var/lib/aion/Data, subPath: Data}
             # The key of this device, and whom it trusts.
             - {name: home, mountPath: /var/lib/aion/devices, subPath: devices}

@@ -22,6 +22,7 @@ spec:
           volumeMounts:
             - {name: home, mountPath: /var/lib/aion/config, subPath: config, readOnly: true}
             - {name: home, mountPath: /var/lib/aion/token, subPath: token, readOnly: true}
+            - {name: home, mountPath: /var/lib/aion/audit, subPath: audit}
       volumes:
         - name: home
           hostPath: {path: /var/lib/aion/NAMESPACE, type: Directory}

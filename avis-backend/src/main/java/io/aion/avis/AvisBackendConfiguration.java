@@ -22,6 +22,7 @@ import io.aion.avis.signin.SignInConfiguration;
 import io.aion.avis.userpages.UserPages;
 import io.aion.avis.userpages.UserPagesConfiguration;
 import io.aion.spring.CommonConfiguration;
+import io.aion.spring.audit.AuditConfiguration;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,7 @@ import org.springframework.core.env.Environment;
 @EnableConfigurationProperties(AvisBackendProperties.class)
 @Import({
     CommonConfiguration.class,
+    AuditConfiguration.class,
     OpenApiController.class,
     SignInConfiguration.class,
     LogsConfiguration.class,

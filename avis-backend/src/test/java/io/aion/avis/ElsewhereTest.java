@@ -5,6 +5,8 @@ import static io.aion.avis.Service.header;
 import static io.aion.avis.Service.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aion.spring.AionHome;
+import io.aion.spring.audit.AuditLog;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
 import java.io.IOException;
@@ -17,6 +19,9 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -214,6 +219,14 @@ class ElsewhereTest {
         assertThat(signIn("anna", "198.51.100.6").csrf())
                 .as("from another address")
                 .isNotEmpty();
+        List<String> recorded = new ArrayList<>();
+        new AuditLog(new AionHome(home), Clock.systemUTC())
+                .read(Instant.EPOCH, one -> recorded.add(one.person() + ", " + one.source() + ", " + one.result()));
+        assertThat(recorded)
+                .contains(
+                        "anna, page 198.51.100.5, refused: name or password is wrong",
+                        ", page 198.51.100.5, refused: name or password is wrong",
+                        "anna, page 198.51.100.6, done");
         assertProblem(
                 send(manage("PUT", "/api/users/anna", "{\"role\":\"viewer\",\"password\":\"short\"}")), 400, "10");
         assertProblem(

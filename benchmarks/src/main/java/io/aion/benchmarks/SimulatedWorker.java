@@ -1,10 +1,9 @@
 package io.aion.benchmarks;
 
-import io.aion.send.health.HealthWatch;
-import java.util.stream.Stream;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.aion.broker.desired.TextVersion;
+import io.aion.send.health.HealthWatch;
 import io.aion.send.trust.TrustedSockets;
 import io.aion.send.workers.DeviceApi;
 import io.aion.send.workers.LinkSettings;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,7 +77,8 @@ final class SimulatedWorker {
     }
 
     void connect() {
-        link = new MasterLink(sockets, broker, api, new HealthWatch(api, _ -> Stream.empty()), programs, () -> file, SETTINGS);
+        link = new MasterLink(
+                sockets, broker, api, new HealthWatch(api, _ -> Stream.empty()), programs, () -> file, SETTINGS);
         link.start();
     }
 
@@ -121,9 +122,11 @@ final class SimulatedWorker {
         return switch (path) {
             case "/api/file/status" ->
                 "{\"version\":\"%s\",\"fromMaster\":%b,\"secrets\":[]}".formatted(version, !version.isEmpty());
-            case "/api/services" -> "[{\"name\":\"press\",\"instances\":[{\"number\":1,\"state\":\"running\"}]}]";
+            case "/api/services" ->
+                "[{\"name\":\"press\",\"instances\":[{\"number\":1,\"state\":\"running\",\"restarts\":0,\"failures\":0}]}]";
             case "/api/board/glance" -> """
-                    {"services":[{"service":"press","number":1,"in":%d,"out":%1$d,"workMicros":%d}],"totals":{"dead":%d}}\
+                    {"services":[{"service":"press","number":1,"in":%d,"out":%1$d,"workMicros":%d,"waiting":0}],\
+                    "totals":{"waiting":0,"unrouted":0,"lost":0,"dead":%d}}\
                     """.formatted(handled, handled * 20_000, givenUp);
             case "/api/dead/by/service" -> "{\"press\":{\"count\":%d,\"reason\":\"wrong size\"}}".formatted(givenUp);
             default -> "{}";

@@ -32,7 +32,8 @@ public record ServicesFile(
         Map<String, Device> devices,
         Map<String, Microservice> microservices,
         Map<String, UserPage> pages,
-        String aionArchives, TroubleTargets trouble,
+        String aionArchives,
+        TroubleTargets trouble,
         Map<String, String> programs) {
 
     /** The environment variable that gives programs the name of {@link #timeZone}. It is not set without one. */
@@ -66,7 +67,8 @@ public record ServicesFile(
         aionFolder()
                 .filter(folder -> !pins.getOrDefault(folder, ProgramPins.NONE).equals(ProgramPins.NONE))
                 .ifPresent(folder -> used.put(folder, pins.get(folder)));
-        return new ServicesFile(deviceName, debug, timeZone, devices, microservices, pages, aionArchives, trouble, used);
+        return new ServicesFile(
+                deviceName, debug, timeZone, devices, microservices, pages, aionArchives, trouble, used);
     }
 
     /** {@link #aionArchives} as {@link ProgramFolders} names a folder. */

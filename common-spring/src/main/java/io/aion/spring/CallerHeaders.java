@@ -17,6 +17,12 @@ public final class CallerHeaders {
     /** {@code page} or {@code aionctl}. */
     public static final String CLIENT = "Aion-Client";
 
+    /** The value of {@link #CLIENT} when a service of AION calls on its own behalf. */
+    public static final String AION = "aion";
+
+    /** The address that a call came from before avis-backend handed it on. */
+    public static final String ADDRESS = "Aion-Address";
+
     private CallerHeaders() {}
 
     /** A name as the value of {@link #USER}. */
@@ -37,5 +43,10 @@ public final class CallerHeaders {
     /** The value of {@link #CLIENT}; empty without the header. */
     public static String client(HttpServletRequest request) {
         return Objects.requireNonNullElse(request.getHeader(CLIENT), "");
+    }
+
+    /** The value of {@link #ADDRESS}, or else the other end of the connection. */
+    public static String address(HttpServletRequest request) {
+        return Objects.requireNonNullElse(request.getHeader(ADDRESS), request.getRemoteAddr());
     }
 }

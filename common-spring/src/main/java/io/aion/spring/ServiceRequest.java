@@ -53,6 +53,7 @@ public final class ServiceRequest {
 
     /** Shows the token, which a call needs to change something. */
     public ServiceRequest token(ApiToken token) {
+        headers.putIfAbsent(CallerHeaders.CLIENT, CallerHeaders.AION);
         return header("Authorization", token.authorization());
     }
 

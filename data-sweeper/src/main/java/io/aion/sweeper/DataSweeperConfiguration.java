@@ -9,6 +9,7 @@ import io.aion.spring.ApiToken;
 import io.aion.spring.CommonConfiguration;
 import io.aion.spring.OwnFile;
 import io.aion.spring.ServicesView;
+import io.aion.spring.audit.AuditConfiguration;
 import io.aion.sweeper.api.ErasureController;
 import io.aion.sweeper.api.OriginalController;
 import io.aion.sweeper.api.SweepController;
@@ -49,7 +50,7 @@ import org.springframework.core.env.Environment;
 /** Everything of data-sweeper; what composes it imports this class. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(DataSweeperProperties.class)
-@Import({CommonConfiguration.class, OriginalPort.class})
+@Import({CommonConfiguration.class, AuditConfiguration.class, OriginalPort.class})
 public class DataSweeperConfiguration {
 
     @Bean

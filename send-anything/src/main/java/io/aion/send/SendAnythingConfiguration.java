@@ -24,6 +24,7 @@ import io.aion.spring.CommonConfiguration;
 import io.aion.spring.ManagementQueues;
 import io.aion.spring.MeterSource;
 import io.aion.spring.ServicesView;
+import io.aion.spring.audit.AuditConfiguration;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -46,7 +47,7 @@ import org.springframework.context.annotation.Import;
 /** Everything of send-anything; what composes it imports this class. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(SendAnythingProperties.class)
-@Import({CommonConfiguration.class, WorkerLinkConfiguration.class, HealthConfiguration.class})
+@Import({CommonConfiguration.class, AuditConfiguration.class, WorkerLinkConfiguration.class, HealthConfiguration.class})
 public class SendAnythingConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(SendAnythingConfiguration.class);

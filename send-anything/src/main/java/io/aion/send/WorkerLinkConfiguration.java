@@ -55,8 +55,8 @@ class WorkerLinkConfiguration {
             HealthWatch health,
             LocalDeviceView device,
             LinkSettings settings) {
-        MasterLink link =
-                new MasterLink(sockets, broker, api, health, new ProgramStore(home.root()), device.view()::current, settings);
+        MasterLink link = new MasterLink(
+                sockets, broker, api, health, new ProgramStore(home.root()), device.view()::current, settings);
         link.whileSteady(new UpgradeFiles(home.root())::connected);
         return link;
     }

@@ -1,5 +1,6 @@
 package io.aion.broker;
 
+import io.aion.broker.api.AuditController;
 import io.aion.broker.api.BrokerProblems;
 import io.aion.broker.api.DeadController;
 import io.aion.broker.api.DeviceController;
@@ -47,10 +48,13 @@ import io.aion.services.Fault;
 import io.aion.services.ServicesFile;
 import io.aion.spring.AionHome;
 import io.aion.spring.AionProperties;
+import io.aion.spring.AionVersion;
 import io.aion.spring.ApiToken;
 import io.aion.spring.CommonConfiguration;
 import io.aion.spring.MeterSource;
 import io.aion.spring.OpenPath;
+import io.aion.spring.audit.AuditConfiguration;
+import io.aion.spring.audit.AuditLog;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -74,11 +78,13 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 @EnableConfigurationProperties(ServiceBrokerProperties.class)
 @Import({
     CommonConfiguration.class,
+    AuditConfiguration.class,
     InstanceConfiguration.class,
     OriginalToolsConfiguration.class,
     ServiceController.class,
     OutputController.class,
     FileController.class,
+    AuditController.class,
     DeadController.class,
     ParkedErasureController.class,
     DrainController.class,
@@ -193,6 +199,14 @@ public class ServiceBrokerConfiguration {
             topology.desireCommon();
         }
         return file;
+    }
+
+    @Bean
+    OutsideChanges outsideChanges(AuditLog log, AionHome home, DesiredFile file) {
+        OutsideChanges changes = new OutsideChanges(log, home);
+        changes.version(AionVersion.current());
+        file.onRevision(changes::revision);
+        return changes;
     }
 
     @Bean

@@ -10,6 +10,7 @@ import io.aion.spring.CommonConfiguration;
 import io.aion.spring.MeterSource;
 import io.aion.spring.OpenPath;
 import io.aion.spring.ServicesView;
+import io.aion.spring.audit.AuditConfiguration;
 import io.aion.status.api.AlarmController;
 import io.aion.status.api.ApiFaults;
 import io.aion.status.api.BoardController;
@@ -61,6 +62,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 @EnableConfigurationProperties(StatusKanbanProperties.class)
 @Import({
     CommonConfiguration.class,
+    AuditConfiguration.class,
     AlarmController.class,
     BoardController.class,
     HistoryController.class,

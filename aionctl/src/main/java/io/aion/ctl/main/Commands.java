@@ -1,7 +1,5 @@
 package io.aion.ctl.main;
 
-import io.aion.ctl.command.service.GetHealthCommand;
-import io.aion.ctl.command.service.GetPodsCommand;
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
@@ -15,6 +13,7 @@ import io.aion.ctl.command.data.EraseAgainCommand;
 import io.aion.ctl.command.data.EraseCommand;
 import io.aion.ctl.command.data.ErasePersonCommand;
 import io.aion.ctl.command.data.EraseServiceCommand;
+import io.aion.ctl.command.data.GetAuditCommand;
 import io.aion.ctl.command.data.GetErasuresCommand;
 import io.aion.ctl.command.data.GetSweepsCommand;
 import io.aion.ctl.command.data.KeepCommand;
@@ -62,6 +61,8 @@ import io.aion.ctl.command.rollout.RolloutStatusCommand;
 import io.aion.ctl.command.service.DescribeCommand;
 import io.aion.ctl.command.service.DrainCommand;
 import io.aion.ctl.command.service.ExplainCommand;
+import io.aion.ctl.command.service.GetHealthCommand;
+import io.aion.ctl.command.service.GetPodsCommand;
 import io.aion.ctl.command.service.GetQueuesCommand;
 import io.aion.ctl.command.service.GetServicesCommand;
 import io.aion.ctl.command.service.RestartCommand;
@@ -134,6 +135,7 @@ public final class Commands {
                             "revisions",
                             "sweeps",
                             "picks",
+                            "audit",
                             "health",
                             "pods",
                             "erasures")),
@@ -216,8 +218,9 @@ public final class Commands {
             case "get revisions" -> new GetRevisionsCommand(env);
             case "get sweeps" -> new GetSweepsCommand(env);
             case "get picks" -> new GetPicksCommand(env);
-case "get pods" -> new GetPodsCommand(env);
-case "get health" -> new GetHealthCommand(env);
+            case "get pods" -> new GetPodsCommand(env);
+            case "get health" -> new GetHealthCommand(env);
+            case "get audit" -> new GetAuditCommand(env);
             case "get erasures" -> new GetErasuresCommand(env);
             case "describe" -> new DescribeCommand(env);
             case "explain" -> new ExplainCommand(env);

@@ -5,6 +5,7 @@ import io.aion.spring.CallerHeaders;
 import io.aion.spring.Problem;
 import io.aion.spring.ServiceAnswer;
 import io.aion.spring.ServiceRequest;
+import io.aion.spring.audit.AuditFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -76,6 +77,7 @@ public final class GatewayController {
                 call(request, Objects.requireNonNull(settings.addresses().get(service)), path);
         calls.enter();
         try (ServiceAnswer answer = answer(call, service, ApiGuard.isReading(request))) {
+            AuditFilter.skip(request);
             response.setStatus(answer.status());
             ANSWERED.forEach(name -> answer.header(name).ifPresent(value -> response.setHeader(name, value)));
             copy(answer.body(), response, service);
@@ -97,7 +99,7 @@ public final class GatewayController {
                 call.header(name, value);
             }
         }
-        return call;
+        return call.header(CallerHeaders.ADDRESS, CallerHeaders.address(request));
     }
 
     private ServiceAnswer answer(ServiceRequest call, String service, boolean reads) {

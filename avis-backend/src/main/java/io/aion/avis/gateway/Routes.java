@@ -17,6 +17,7 @@ final class Routes {
     private static final List<Route> TABLE = List.of(
             new Route("/api/services/*/*/kanban", STATUS),
             new Route("/api/services", BROKER),
+            new Route("/api/audit", BROKER),
             new Route("/api/data", BROKER),
             new Route("/api/dead", BROKER),
             new Route("/api/devices", BROKER),

@@ -38,8 +38,15 @@ class OpenIdConfiguration {
             SignInSettings settings,
             Callers callers,
             Sessions sessions,
+            SignInAudit audit,
             Clock clock) {
         return new OpenIdLogin(
-                registrations, providers, settings, callers, sessions, new OpenIdRequests(new SteadyClock(clock)::now));
+                registrations,
+                providers,
+                settings,
+                callers,
+                sessions,
+                new OpenIdRequests(new SteadyClock(clock)::now),
+                audit);
     }
 }

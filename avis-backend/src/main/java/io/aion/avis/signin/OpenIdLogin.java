@@ -4,6 +4,7 @@ import io.aion.avis.signin.access.Caller;
 import io.aion.avis.signin.access.Role;
 import io.aion.avis.signin.access.Sessions;
 import io.aion.avis.signin.access.SignedInPerson;
+import io.aion.spring.audit.AuditEntry;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Objects;
@@ -41,6 +42,7 @@ final class OpenIdLogin {
     private final Callers callers;
     private final Sessions sessions;
     private final OpenIdRequests requests;
+    private final SignInAudit audit;
 
     OpenIdLogin(
             ClientRegistrationRepository registrations,
@@ -48,13 +50,15 @@ final class OpenIdLogin {
             SignInSettings settings,
             Callers callers,
             Sessions sessions,
-            OpenIdRequests requests) {
+            OpenIdRequests requests,
+            SignInAudit audit) {
         this.registrations = registrations;
         this.providers = providers;
         this.settings = settings;
         this.callers = callers;
         this.sessions = sessions;
         this.requests = requests;
+        this.audit = audit;
     }
 
     void addTo(HttpSecurity http) {
@@ -67,6 +71,7 @@ final class OpenIdLogin {
                 .successHandler(this::signIn)
                 .failureHandler((request, response, reason) -> {
                     LOG.warn("a provider of OpenID Connect did not sign somebody in: {}", reason.getMessage());
+                    audit.add("", callers.of(request), "OpenID Connect", "refused: the provider signed nobody in");
                     refuse(response);
                 }));
     }
@@ -82,12 +87,18 @@ final class OpenIdLogin {
                     role.isEmpty()
                             ? settings.roles().refusal(user.getAttributes())
                             : "the connection is not encrypted");
+            audit.add(
+                    name(user),
+                    caller,
+                    "OpenID Connect",
+                    role.isEmpty() ? "refused: no role" : "refused: not encrypted");
             refuse(response);
             return;
         }
         Sessions.Opened opened =
                 sessions.open(new SignedInPerson(name(user), role.get(), SignedInPerson.Source.PROVIDER));
         SessionCookie.SESSION.set(response, opened.id(), caller.encrypted());
+        audit.add(name(user), caller, "OpenID Connect", AuditEntry.DONE);
         redirect(response, PAGE);
     }
 

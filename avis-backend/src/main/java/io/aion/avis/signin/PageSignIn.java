@@ -24,13 +24,19 @@ public final class PageSignIn {
     private final PasswordCheck passwords;
     private final Function<String, Sessions> newSessions;
     private final Map<String, Sessions> sessions = new ConcurrentHashMap<>();
+    private final SignInAudit audit;
 
     PageSignIn(
-            SignInSettings settings, Callers callers, PasswordCheck passwords, Function<String, Sessions> newSessions) {
+            SignInSettings settings,
+            Callers callers,
+            PasswordCheck passwords,
+            Function<String, Sessions> newSessions,
+            SignInAudit audit) {
         this.settings = settings;
         this.callers = callers;
         this.passwords = passwords;
         this.newSessions = newSessions;
+        this.audit = audit;
     }
 
     /**
@@ -41,6 +47,10 @@ public final class PageSignIn {
     public String signIn(UserPage page, String name, String password, HttpServletRequest request) {
         // The form is in a sandbox, so its origin says nothing about where the browser is.
         Caller caller = callers.of(request, null);
+        return audit.attempt(name, caller, "page " + page.name(), () -> open(page, name, password, caller));
+    }
+
+    private String open(UserPage page, String name, String password, Caller caller) {
         if (caller.elsewhere() && !caller.encrypted() && !settings.plainText()) {
             throw Refusal.of(
                     HttpStatus.FORBIDDEN,

@@ -36,6 +36,7 @@ public final class SessionController {
     private final PasswordCheck passwords;
     private final Codes codes;
     private final Sessions sessions;
+    private final SignInAudit audit;
 
     SessionController(
             SignInSettings settings,
@@ -44,7 +45,8 @@ public final class SessionController {
             Providers providers,
             PasswordCheck passwords,
             Codes codes,
-            Sessions sessions) {
+            Sessions sessions,
+            SignInAudit audit) {
         this.settings = settings;
         this.callers = callers;
         this.users = users;
@@ -52,6 +54,7 @@ public final class SessionController {
         this.passwords = passwords;
         this.codes = codes;
         this.sessions = sessions;
+        this.audit = audit;
     }
 
     /**
@@ -102,8 +105,12 @@ public final class SessionController {
         }
         refusePlainText(caller, settings);
         SignedInPerson person = shown.code().isEmpty()
-                ? passwords.person(shown.name(), shown.password(), caller)
-                : byCode(shown.code());
+                ? audit.attempt(
+                        shown.name(),
+                        caller,
+                        "password",
+                        () -> passwords.person(shown.name(), shown.password(), caller))
+                : audit.attempt("", caller, "code", () -> byCode(shown.code()));
         SignedIn.session().ifPresent(sessions::end);
         Sessions.Opened opened = sessions.open(person);
         SessionCookie.SESSION.set(response, opened.id(), caller.encrypted());

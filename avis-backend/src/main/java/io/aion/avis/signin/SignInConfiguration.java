@@ -9,6 +9,7 @@ import io.aion.spring.AionHome;
 import io.aion.spring.ApiGuard;
 import io.aion.spring.ApiToken;
 import io.aion.spring.OpenPath;
+import io.aion.spring.audit.AuditLog;
 import io.aion.time.SteadyClock;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -77,15 +78,25 @@ public class SignInConfiguration {
     }
 
     @Bean
+    SignInAudit signInAudit(AuditLog log, Users users) {
+        return new SignInAudit(log, users);
+    }
+
+    @Bean
     SessionFile sessionFile(AionHome home, Users users, Clock clock) {
         return new SessionFile(home.web(), users, clock);
     }
 
     @Bean
     PageSignIn pageSignIn(
-            SignInSettings settings, Callers callers, PasswordCheck passwords, SessionFile file, Clock clock) {
+            SignInSettings settings,
+            Callers callers,
+            PasswordCheck passwords,
+            SignInAudit audit,
+            SessionFile file,
+            Clock clock) {
         return new PageSignIn(
-                settings, callers, passwords, page -> newSessions(settings, file.of(page, _ -> true), clock));
+                settings, callers, passwords, page -> newSessions(settings, file.of(page, _ -> true), clock), audit);
     }
 
     /** A wall screen needs only the role viewer. An operator can change the whole device, and signs in again. */

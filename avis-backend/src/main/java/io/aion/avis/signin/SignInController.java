@@ -32,13 +32,16 @@ public final class SignInController {
     private final PageFiles page;
     private final Callers callers;
     private final SignInSettings settings;
+    private final SignInAudit audit;
 
-    SignInController(Codes codes, ApiToken token, PageFiles page, Callers callers, SignInSettings settings) {
+    SignInController(
+            Codes codes, ApiToken token, PageFiles page, Callers callers, SignInSettings settings, SignInAudit audit) {
         this.codes = codes;
         this.token = token;
         this.page = page;
         this.callers = callers;
         this.settings = settings;
+        this.audit = audit;
     }
 
     /** A code as it is sent, in both directions; never shown in a log. */
@@ -81,7 +84,7 @@ public final class SignInController {
     @PostMapping("/sign-in")
     public ResponseEntity<Token> signIn(@RequestBody Code code, HttpServletRequest request) {
         SessionController.refusePlainText(callers.of(request), settings);
-        return unkept(new Token(exchange(codes, code.code())));
+        return unkept(new Token(audit.attempt("", callers.of(request), "code", () -> exchange(codes, code.code()))));
     }
 
     static String exchange(Codes codes, String code) {

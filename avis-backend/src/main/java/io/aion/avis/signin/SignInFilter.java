@@ -113,7 +113,10 @@ public final class SignInFilter extends OncePerRequestFilter {
             LOG.info("{}: {} {}", session.get().person(), request.getMethod(), request.getRequestURI());
         }
         chain.doFilter(
-                operator ? new WithToken(request, token, session.get().person().name()) : request,
+                operator
+                        ? new WithToken(
+                                request, token, session.get().person().name(), SignInAudit.address(callers.of(request)))
+                        : request,
                 new UntilSignedOut(request, response, session.get()));
     }
 }

@@ -12,15 +12,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** An operator's request as if it had shown the token. It has the operator's name, whatever name it came with. */
+/** An operator's request as if it had shown the token. It has the operator's name and address, whatever it came with. */
 final class WithToken extends HttpServletRequestWrapper {
 
     private final Map<String, String> own = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
-    WithToken(HttpServletRequest request, ApiToken token, String operator) {
+    WithToken(HttpServletRequest request, ApiToken token, String operator, String address) {
         super(request);
         own.put("Authorization", token.authorization());
         own.put(CallerHeaders.USER, CallerHeaders.encode(operator));
+        own.put(CallerHeaders.CLIENT, "page");
+        own.put(CallerHeaders.ADDRESS, address);
     }
 
     @Override

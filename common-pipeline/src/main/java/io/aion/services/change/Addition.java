@@ -74,7 +74,8 @@ public final class Addition {
                         after.get().devices(),
                         others,
                         after.get().pages(),
-                        after.get().aionArchives(), after.get().trouble(),
+                        after.get().aionArchives(),
+                        after.get().trouble(),
                         after.get().programs()));
     }
 

@@ -50,7 +50,8 @@ public final class ModelBuilder {
                 named(root, "devices", ModelBuilder::device),
                 services,
                 named(root, "pages", (field, name) -> UserPageKeys.page(field, name, services.keySet())),
-                text(root, "aionArchives", ""), trouble(root),
+                text(root, "aionArchives", ""),
+                trouble(root),
                 Map.of());
     }
 

@@ -37,6 +37,14 @@ public record SplitFile(
         Map<String, Microservice> all = new LinkedHashMap<>(master.microservices());
         workers.values().forEach(part -> part.file().microservices().forEach(all::putIfAbsent));
         return new ServicesFile(
-                master.deviceName(), master.debug(), master.timeZone(), master.devices(), all, Map.of(), "", master.trouble(), Map.of());
+                master.deviceName(),
+                master.debug(),
+                master.timeZone(),
+                master.devices(),
+                all,
+                Map.of(),
+                "",
+                master.trouble(),
+                Map.of());
     }
 }

@@ -10,7 +10,7 @@ import java.util.Objects;
  * @param person the signed-in user, or the account that ran aionctl; empty if AION does not know it
  * @param source the program and its address, such as {@code page 192.0.2.7}
  * @param subject what the action was about; may be empty
- * @param result {@code done}, or else {@code refused} or {@code failed} with the cause
+ * @param result {@code done} or {@code sent}, or else {@code refused} or {@code failed} with the cause
  */
 public record AuditEntry(Instant at, String action, String person, String source, String subject, String result) {
 

@@ -15,7 +15,9 @@ import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -37,6 +39,11 @@ public final class AuditLog {
     /** A year and the current month, and two for a wrong clock. Files are counted, so that a clock far ahead can't empty the log. */
     private static final int FILES_KEPT = 15;
 
+    /** Of one kind. A program in a loop must neither fill the disk nor crowd out what people do. */
+    static final int MOST_A_DAY = 5_000;
+
+    private final Map<List<Object>, Integer> today = new HashMap<>();
+    private Instant day = Instant.EPOCH;
     private final Path folder;
     private final Clock clock;
 
@@ -48,9 +55,26 @@ public final class AuditLog {
     /** Appends an {@link AuditEntry}. If it can't, AION's log gets the entry: a full disk must not lock the operator out. */
     public void add(String action, String person, String source, String subject, String result) {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-        String line =
-                JsonMapper.shared().writeValueAsString(new AuditEntry(now, action, person, source, subject, result));
-        Path file = fileOf(now);
+        int count = count(now, List.of(action, person.isEmpty(), result.startsWith("refused")));
+        if (count <= MOST_A_DAY) {
+            append(new AuditEntry(now, action, person, source, subject, result));
+        }
+        if (count == MOST_A_DAY) {
+            append(new AuditEntry(now, action, "", "AION", "", "further entries like the last one are left out today"));
+        }
+    }
+
+    private synchronized int count(Instant now, List<Object> kind) {
+        if (!now.truncatedTo(ChronoUnit.DAYS).equals(day)) {
+            day = now.truncatedTo(ChronoUnit.DAYS);
+            today.clear();
+        }
+        return today.merge(kind, 1, Integer::sum);
+    }
+
+    private void append(AuditEntry entry) {
+        String line = JsonMapper.shared().writeValueAsString(entry);
+        Path file = fileOf(entry.at());
         try {
             if (Files.notExists(file)) {
                 Files.createDirectories(

@@ -45,6 +45,17 @@ class AuditLogTest {
         assertThat(persons(MARCH.plusSeconds(1))).hasSize(1);
     }
 
+    @Test
+    void aProgramInALoopCrowdsOutNoPerson() throws IOException {
+        AuditLog log = new AuditLog(new AionHome(home), Clock.fixed(MARCH, ZoneOffset.UTC));
+        for (int i = 0; i < 2 * AuditLog.MOST_A_DAY; i++) {
+            log.add("send", "", "api", "", "sent");
+        }
+        log.add("send", "sato", "aionctl", "", "sent");
+
+        assertThat(persons(MARCH)).hasSize(AuditLog.MOST_A_DAY + 2).endsWith("sato");
+    }
+
     private void add(Instant at, String person) {
         new AuditLog(new AionHome(home), Clock.fixed(at, ZoneOffset.UTC)).add("apply", person, "page", "", "done");
     }

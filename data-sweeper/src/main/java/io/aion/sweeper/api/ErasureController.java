@@ -3,12 +3,15 @@ package io.aion.sweeper.api;
 import io.aion.spring.Answers;
 import io.aion.spring.Problem;
 import io.aion.spring.TimeParameter;
+import io.aion.spring.audit.AuditEntry;
+import io.aion.spring.audit.AuditFilter;
 import io.aion.spring.erase.Person;
 import io.aion.spring.erase.Span;
 import io.aion.sweeper.erase.ErasedCounts;
 import io.aion.sweeper.erase.Eraser;
 import io.aion.sweeper.erase.Erasure;
 import io.aion.sweeper.erase.Term;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Clock;
@@ -93,13 +96,21 @@ public final class ErasureController {
     /** Erases, or counts, and answers after the first attempt. */
     @PostMapping("/api/erasures")
     @Answers(View.class)
-    void erase(@RequestBody Request request, HttpServletResponse response) throws IOException {
+    void erase(@RequestBody Request request, HttpServletRequest call, HttpServletResponse response) throws IOException {
         Eraser.Request checked = checked(request);
         if (!request.dryRun() && eraser.full()) {
             throw Problem.conflict("more erasures are open than AION can note; 'aionctl get erasures' says why");
         }
         Future<Erasure> answer = request.dryRun() ? eraser.plan(checked) : eraser.erase(checked);
         SlowAnswer.write(answer, View::of, response);
+        if (request.dryRun()) {
+            AuditFilter.skip(call);
+        } else if (answer.state() == Future.State.SUCCESS) {
+            View erasure = View.of(answer.resultNow());
+            AuditFilter.describe(call, erasure.what(), erasure.done() == null ? "begun" : AuditEntry.DONE);
+        } else {
+            AuditFilter.describe(call, "", answer.isDone() ? "failed" : "begun");
+        }
     }
 
     /** How many erasures begin again. */

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
-/** Makes a {@link WorkerHealth} of the services' answers. Times are milliseconds of a steady clock, and come from outside. */
+/** Makes a {@link WorkerHealth} of the services' answers. Times are milliseconds of a steady clock, and come from outside. A missing field throws, so that it does not read as 0. */
 final class HealthTally {
 
     /** So long after the last one, given up or lost kanban are a trouble. */
@@ -95,16 +95,16 @@ final class HealthTally {
     void services(JsonNode answer) {
         Map<String, Tally> next = new LinkedHashMap<>();
         for (JsonNode service : answer) {
-            String name = service.path("name").asString("");
+            String name = service.required("name").asString("");
             Tally tally = services.getOrDefault(name, new Tally());
             next.put(name, tally);
-            JsonNode instances = service.path("instances");
-            instances.forEach(one -> tally.restarts.read(one.path("number").asInt(0), one.path("restarts")));
+            JsonNode instances = service.required("instances");
+            instances.forEach(one -> tally.restarts.read(one.required("number").asInt(0), one.required("restarts")));
             JsonNode worst = instances
                     .valueStream()
                     .min(Comparator.comparing(PipelineTrouble::of))
                     .orElse(instances);
-            tally.trouble = PipelineTrouble.of(worst);
+            tally.trouble = instances.isEmpty() ? PipelineTrouble.NONE : PipelineTrouble.of(worst);
             tally.state = worst.path("state").asString("");
             tally.reason = worst.path("reason").asString("");
         }
@@ -117,25 +117,25 @@ final class HealthTally {
             tally.waiting = 0;
             tally.behind = false;
         }
-        for (JsonNode line : answer.path("services")) {
-            if (services.get(line.path("service").asString("")) instanceof Tally tally) {
-                int number = line.path("number").asInt(0);
-                tally.handled.read(number, line.path("in"));
-                tally.sent.read(number, line.path("out"));
-                tally.work.read(number, line.path("workMicros"));
-                tally.waiting += line.path("waiting").asLong(0);
+        for (JsonNode line : answer.required("services")) {
+            if (services.get(line.required("service").asString("")) instanceof Tally tally) {
+                int number = line.required("number").asInt(0);
+                tally.handled.read(number, line.required("in"));
+                tally.sent.read(number, line.required("out"));
+                tally.work.read(number, line.required("workMicros"));
+                tally.waiting += line.required("waiting").asLong(0);
                 tally.behind |= line.hasNonNull("growingSince");
             }
         }
         found("cycles", DeviceFindings.cycles(answer));
-        JsonNode totals = answer.path("totals");
+        JsonNode totals = answer.required("totals");
         if (!totals.hasNonNull("dead")) {
             missed("RabbitMQ has not counted its queues");
             return;
         }
-        waiting = totals.path("waiting").asLong(0);
-        dead.read(totals.path("dead").asLong(0) + totals.path("unrouted").asLong(0), now);
-        lost.read(totals.path("lost").asLong(0), now);
+        waiting = totals.required("waiting").asLong(0);
+        dead.read(totals.path("dead").asLong(0) + totals.required("unrouted").asLong(0), now);
+        lost.read(totals.required("lost").asLong(0), now);
         if (parkedOf < 0 && dead.value == 0) {
             parkedOf = 0;
         }

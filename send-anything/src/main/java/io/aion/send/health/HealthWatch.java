@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -71,9 +73,9 @@ public final class HealthWatch {
     }
 
     private synchronized WorkerHealth look() {
-        needed("/api/services").ifPresent(tally::services);
-        needed("/api/logs/errors").ifPresent(tally::errorLines);
-        needed("/api/board/glance").ifPresent(answer -> {
+        needed("/api/services", tally::services);
+        needed("/api/logs/errors", tally::errorLines);
+        needed("/api/board/glance", answer -> {
             board = answer;
             tally.board(answer, uptimeMs());
         });
@@ -91,12 +93,14 @@ public final class HealthWatch {
         return health;
     }
 
-    private Optional<JsonNode> needed(String path) {
+    private void needed(String path, Consumer<JsonNode> reader) {
         try {
-            return Optional.of(api.get(path, ANSWER_WITHIN));
+            reader.accept(api.get(path, ANSWER_WITHIN));
         } catch (IOException e) {
             tally.missed(String.valueOf(e.getMessage()));
-            return Optional.empty();
+        } catch (JacksonException e) {
+            tally.missed("the answer to " + path + " can't be read; is it of another version of AION? "
+                    + e.getOriginalMessage());
         }
     }
 

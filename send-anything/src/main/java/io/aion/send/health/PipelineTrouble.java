@@ -50,8 +50,8 @@ public enum PipelineTrouble {
 
     /** Of an instance in {@code GET /api/services}. */
     static PipelineTrouble of(JsonNode instance) {
-        String state = instance.path("state").asString("");
-        int failures = instance.path("failures").asInt(0);
+        String state = instance.required("state").asString("");
+        int failures = instance.required("failures").asInt(0);
         if (state.equals("failed")
                 || state.equals("no-command")
                 || (state.equals("backing-off") && failures >= FAILURES_UNTIL_DOWN)) {

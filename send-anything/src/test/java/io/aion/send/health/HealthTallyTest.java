@@ -12,7 +12,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 class HealthTallyTest {
 
-    private static final String RUNNING = "'state':'running'";
+    private static final String RUNNING = "'state':'running','failures':0";
 
     private final HealthTally tally = new HealthTally();
 
@@ -47,7 +47,7 @@ class HealthTallyTest {
         WorkerHealth crashing = round(0, "'state':'backing-off','failures':2,'reason':'exit 1'", 0, 0);
         WorkerHealth down = round(2_000, "'state':'backing-off','failures':3,'reason':'" + "x".repeat(999) + "'", 0, 0);
         tally.found("topology", DeviceFindings.topology(json("{'alarm':'the disk is full'}")));
-        WorkerHealth blocked = round(4_000, "'state':'failed'", 0, 0);
+        WorkerHealth blocked = round(4_000, "'state':'failed','failures':0", 0, 0);
 
         assertThat(crashing.headline()).isEqualTo("press keeps ending");
         assertThat(crashing.complete()).isFalse();
@@ -80,13 +80,22 @@ class HealthTallyTest {
                         ":press has dead or unrouted kanban", ":the backup has failed", "old:plc is down", "a:is away");
     }
 
+    @Test
+    void aRenamedFieldIsNoGoodNews() {
+        WorkerHealth health =
+                new HealthWatch((_, _) -> json("[{'name':'press','copies':[]}]"), _ -> Stream.empty()).current();
+
+        assertThat(health.trouble()).isEqualTo("unknown");
+        assertThat(health.reason()).contains("/api/services", "instances");
+    }
+
     /** @param second the fields of the second of two instances */
     private WorkerHealth round(long now, String second, long handled, long dead) {
-        tally.services(
-                json("[{'name':'press','instances':[{'number':1," + RUNNING + "},{'number':2," + second + "}]}]"));
+        tally.services(json("[{'name':'press','instances':[{'number':1,'restarts':0," + RUNNING
+                + "},{'number':2,'restarts':0," + second + "}]}]"));
         tally.board(
-                json("{'services':[{'service':'press','number':1,'in':" + handled + "}],'totals':{'dead':" + dead
-                        + "}}"),
+                json("{'services':[{'service':'press','number':1,'out':0,'workMicros':0,'waiting':0,'in':" + handled
+                        + "}],'totals':{'waiting':0,'unrouted':0,'lost':0,'dead':" + dead + "}}"),
                 now);
         if (tally.needsParked()) {
             tally.parked(json("{'press':{'count':" + dead + ",'reason':'too small'}}"));

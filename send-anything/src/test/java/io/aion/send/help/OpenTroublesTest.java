@@ -11,8 +11,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class OpenTroublesTest {
 
@@ -23,17 +21,16 @@ class OpenTroublesTest {
     private long now;
     private boolean sendable = true;
 
-    @ParameterizedTest
-    @EnumSource(
-            value = PipelineTrouble.class,
-            mode = EnumSource.Mode.EXCLUDE,
-            names = {"NONE", "RESTARTED", "REPAIRED", "RESTORED"})
-    void eachTroubleIsRaisedOnceWithinThreeMinutesAndClearedOnce(PipelineTrouble kind) {
-        DeviceTrouble trouble = kind.about("", "");
-
-        assertThat(during(160, trouble)).containsExactly("raised " + trouble.code());
-        assertThat(during(3_600, trouble)).isEmpty();
-        assertThat(during(3_600)).containsExactly("cleared " + trouble.code());
+    @Test
+    void eachTroubleIsRaisedOnceWithinThreeMinutesAndClearedOnce() {
+        for (PipelineTrouble kind : PipelineTrouble.values()) {
+            if (kind != PipelineTrouble.NONE && !kind.isEvent()) {
+                DeviceTrouble trouble = kind.about("", "");
+                assertThat(during(160, trouble)).containsExactly("raised " + trouble.code());
+                assertThat(during(3_600, trouble)).isEmpty();
+                assertThat(during(3_600)).containsExactly("cleared " + trouble.code());
+            }
+        }
     }
 
     @Test

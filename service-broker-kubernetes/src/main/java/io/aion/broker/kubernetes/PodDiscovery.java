@@ -1,6 +1,6 @@
 package io.aion.broker.kubernetes;
 
-import io.aion.broker.pods.PodFinder;
+import io.aion.broker.runtime.pods.PodFinder;
 import io.fabric8.kubernetes.api.model.EndpointAddress;
 import io.fabric8.kubernetes.api.model.Endpoints;
 import io.fabric8.kubernetes.api.model.Service;

@@ -16,6 +16,8 @@ import io.aion.services.change.Change;
 import io.aion.spring.ApiToken;
 import io.aion.spring.CallerHeaders;
 import io.aion.spring.Problem;
+import io.aion.spring.audit.AuditEntry;
+import io.aion.spring.audit.AuditFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -97,8 +99,10 @@ public final class FileController {
             throws CannotApply {
         byte[] text = orEmpty(content);
         if (dryRun) {
+            AuditFilter.skip(request);
             return answer(programs.compare(text, rollback), text);
         }
+        AuditFilter.describe(request, (rollback ? "back to " : "") + "services.yml", AuditEntry.DONE);
         return answer(
                 programs.apply(
                         text,

@@ -1,9 +1,9 @@
 package io.aion.broker.api;
 
 import io.aion.broker.leadership.Leadership;
-import io.aion.broker.pods.PodFinder;
-import io.aion.broker.pods.PodHealth;
-import io.aion.broker.pods.PodSurvey;
+import io.aion.broker.runtime.pods.PodFinder;
+import io.aion.broker.runtime.pods.PodHealth;
+import io.aion.broker.runtime.pods.PodSurvey;
 import io.aion.spring.AionService;
 import io.aion.spring.Problem;
 import java.io.IOException;

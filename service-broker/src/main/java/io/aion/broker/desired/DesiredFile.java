@@ -33,6 +33,7 @@ public final class DesiredFile implements Desired, AutoCloseable {
     private final long limit;
     private final FleetFacts fleet;
     private final Revisions revisions;
+    private Consumer<Revision> revisionListener = _ -> {};
     private final Function<ServicesFile, List<Fault>> warnings;
     private final BooleanSupplier acts;
     private final SourceReader reader;
@@ -166,7 +167,14 @@ public final class DesiredFile implements Desired, AutoCloseable {
         if (good.length > 0 && acts.getAsBoolean()) {
             revisions.keep(good, split.ownText(), source.place());
             revision = revisions.newest();
+            revision.ifPresent(revisionListener);
         }
+    }
+
+    /** Tells one listener the revision in effect: now, and each time that it is kept. */
+    public synchronized void onRevision(Consumer<Revision> listener) {
+        revisionListener = listener;
+        revision.ifPresent(listener);
     }
 
     /** What a new file would change, without changing anything. */

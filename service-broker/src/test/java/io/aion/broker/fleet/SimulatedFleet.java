@@ -285,7 +285,8 @@ final class SimulatedFleet implements AutoCloseable {
                         0,
                         0,
                         press.givenUp,
-                        services, List.of()));
+                        services,
+                        List.of()));
     }
 
     /** In the time of one report, if they come at random times. */

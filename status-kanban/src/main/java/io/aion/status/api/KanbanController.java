@@ -1,13 +1,16 @@
 package io.aion.status.api;
 
+import io.aion.catalog.Trait;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.services.Microservice;
 import io.aion.spring.Problem;
 import io.aion.spring.ServicesView;
+import io.aion.spring.audit.AuditFilter;
 import io.aion.status.gateway.DirectSend;
 import io.aion.status.watch.LiveBoard;
 import io.aion.topology.Names.Instance;
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
 import java.util.Optional;
 import org.springframework.http.HttpStatus;
@@ -43,15 +46,27 @@ public final class KanbanController {
             @PathVariable String name,
             @PathVariable int number,
             @RequestParam(defaultValue = "") String replayOf,
-            @RequestBody byte[] body)
+            @RequestBody byte[] body,
+            HttpServletRequest request)
             throws InterruptedException {
         check(name, number);
         Kanban kanban = KanbanCodec.fromJson(body);
         String id =
                 replayOf.isEmpty() ? sender.send(name, number, kanban) : sender.replay(name, number, kanban, replayOf);
         String flow = replayOf.isEmpty() ? id : replayOf;
+        AuditFilter.describe(request, name + " " + number + ", flow " + flow + setPoints(name, kanban), "sent");
         board.sentByHand(new Instance(name, number), id, flow);
         return Map.of("id", id, "flow", flow);
+    }
+
+    /** No erasure reaches the audit log, so it gets only the values that go to a machine. */
+    private String setPoints(String name, Kanban kanban) {
+        return file.current()
+                .microservice(name)
+                .filter(service -> service.has(Trait.REACHES_MACHINE)
+                        && service.personalData().isEmpty())
+                .map(_ -> ": " + kanban.metadata())
+                .orElse("");
     }
 
     private void check(String name, int number) {

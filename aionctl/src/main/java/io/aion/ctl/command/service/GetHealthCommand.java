@@ -1,19 +1,23 @@
 package io.aion.ctl.command.service;
 
+import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.api.ApiService;
-import java.util.ArrayList;
-import picocli.CommandLine.Command;
 import io.aion.ctl.command.DeviceOption;
-import io.aion.ctl.Env;
+import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
+import io.aion.ctl.output.Table;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import io.aion.ctl.command.ShowCommand;
-import io.aion.ctl.output.Table;
+
 /** All trouble of a device. */
-@Command(name = "health", description = "Lists all that is wrong with the device and its workers, and says how much its disk is written a day.")
+@Command(
+        name = "health",
+        description =
+                "Lists all that is wrong with the device and its workers, and says how much its disk is written a day.")
 public final class GetHealthCommand extends ShowCommand {
 
     @Mixin
@@ -34,7 +38,8 @@ public final class GetHealthCommand extends ShowCommand {
         List<String> lines = new ArrayList<>();
         for (Json trouble : answer.at("troubles").items()) {
             String worker = trouble.at("worker").text();
-            lines.add((worker.isEmpty() ? "this device" : worker) + ": " + trouble.at("text").text());
+            lines.add((worker.isEmpty() ? "this device" : worker) + ": "
+                    + trouble.at("text").text());
             if (!trouble.at("reason").text().isEmpty()) {
                 lines.add("  " + trouble.at("reason").text());
             }
@@ -58,6 +63,11 @@ public final class GetHealthCommand extends ShowCommand {
         if (writes.at("bytesPerDay").isNull()) {
             return "known a minute after the start";
         }
-        return String.format(Locale.ROOT, "%.1f GB a day to %s%s", writes.at("bytesPerDay").number(0) / 1e9, writes.at("disk").text(), writes.at("card").isTrue() ? " (SD card or eMMC)" : "");
+        return String.format(
+                Locale.ROOT,
+                "%.1f GB a day to %s%s",
+                writes.at("bytesPerDay").number(0) / 1e9,
+                writes.at("disk").text(),
+                writes.at("card").isTrue() ? " (SD card or eMMC)" : "");
     }
 }

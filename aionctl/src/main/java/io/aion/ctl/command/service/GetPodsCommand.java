@@ -1,17 +1,20 @@
 package io.aion.ctl.command.service;
 
+import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.api.ApiService;
-import picocli.CommandLine.Command;
 import io.aion.ctl.command.DeviceOption;
-import io.aion.ctl.Env;
-import io.aion.ctl.json.Json;
-import java.util.List;
-import picocli.CommandLine.Mixin;
 import io.aion.ctl.command.ShowCommand;
+import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
 /** AION's own pods. */
-@Command(name = "pods", description = "On Kubernetes: lists the pods of AION's own services, each with its health and version.")
+@Command(
+        name = "pods",
+        description = "On Kubernetes: lists the pods of AION's own services, each with its health and version.")
 public final class GetPodsCommand extends ShowCommand {
 
     @Mixin
@@ -30,8 +33,13 @@ public final class GetPodsCommand extends ShowCommand {
     protected List<String> lines(Json answer, int width) {
         Table table = new Table("SERVICE", "HEALTH!", "POD!", "NODE", "VERSION", "COMMIT");
         for (Json pod : answer.items()) {
-            table.row(pod.at("service").text(), pod.at("health").text() + (pod.at("standby").isTrue() ? ", standby" : ""),
-                    pod.at("pod").text(), pod.at("node").text(), pod.at("version").text(), pod.at("commit").text());
+            table.row(
+                    pod.at("service").text(),
+                    pod.at("health").text() + (pod.at("standby").isTrue() ? ", standby" : ""),
+                    pod.at("pod").text(),
+                    pod.at("node").text(),
+                    pod.at("version").text(),
+                    pod.at("commit").text());
         }
         return answer.items().isEmpty() ? List.of("none: this AION does not run on Kubernetes") : table.lines(width);
     }

@@ -1,4 +1,4 @@
-package io.aion.broker.pods;
+package io.aion.broker.runtime.pods;
 
 import java.io.IOException;
 import java.util.List;

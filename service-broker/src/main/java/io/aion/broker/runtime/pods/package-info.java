@@ -1,5 +1,5 @@
 /** The health of AION's own pods on Kubernetes. */
 @NullMarked
-package io.aion.broker.pods;
+package io.aion.broker.runtime.pods;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.aion.broker.pods;
+package io.aion.broker.runtime.pods;
 
 import io.aion.spring.AionService;
 import io.aion.spring.ServiceAnswer;

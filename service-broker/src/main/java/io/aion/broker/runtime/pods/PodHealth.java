@@ -1,4 +1,4 @@
-package io.aion.broker.pods;
+package io.aion.broker.runtime.pods;
 
 /**
  * One pod of a service of AION, as its Actuator describes it. An empty text is not known.

@@ -1,0 +1,44 @@
+package io.aion.avis.signin;
+
+import io.aion.avis.signin.access.Caller;
+import io.aion.avis.signin.access.User;
+import io.aion.spring.audit.AuditEntry;
+import io.aion.spring.audit.AuditLog;
+import java.util.function.Supplier;
+import org.springframework.web.ErrorResponseException;
+
+/** Records sign-ins in the audit log. */
+final class SignInAudit {
+
+    private final AuditLog log;
+    private final Users users;
+
+    SignInAudit(AuditLog log, Users users) {
+        this.log = log;
+        this.users = users;
+    }
+
+    static String address(Caller caller) {
+        return caller.address().isEmpty() ? "behind a proxy" : caller.address();
+    }
+
+    /** Runs a sign-in, and records how it ends. A name that no user has is left out: it may be a password in the wrong field. */
+    <T> T attempt(String typedName, Caller caller, String subject, Supplier<T> signIn) {
+        String person = User.name(typedName)
+                .filter(name ->
+                        users.all().stream().anyMatch(user -> user.name().equals(name)))
+                .orElse("");
+        try {
+            T result = signIn.get();
+            add(person, caller, subject, AuditEntry.DONE);
+            return result;
+        } catch (ErrorResponseException e) {
+            add(person, caller, subject, "refused: " + e.getBody().getDetail());
+            throw e;
+        }
+    }
+
+    void add(String person, Caller caller, String subject, String result) {
+        log.add("sign-in", person, "page " + address(caller), subject, result);
+    }
+}

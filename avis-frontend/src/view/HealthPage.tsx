@@ -1,0 +1,77 @@
+import * as calls from "../api/health";
+import type { DeviceHealth } from "../api/health";
+import { visible } from "../model/readable";
+import { useWords } from "../words";
+import { DeviceTabs } from "./DeviceTabs";
+import { Icon } from "./Icon";
+import { NoNews } from "./NoNews";
+import { useAsked } from "./useAsked";
+
+const EVERY = 10_000;
+
+/** All that is wrong with this device, what its disk is written, and on Kubernetes how its pods do. */
+export function HealthPage() {
+  const words = useWords();
+  const { value, failure, heard } = useAsked("health", calls.health, EVERY);
+  return (
+    <main>
+      <div className="disk">
+        <DeviceTabs page="health" />
+        <NoNews failure={failure} heard={heard} />
+        {!value && !failure && <p className="quiet">{words.loading}</p>}
+        {value && <Findings found={value} />}
+        <Pods />
+      </div>
+    </main>
+  );
+}
+
+function Findings({ found: { troubles, writes, callFailure } }: { found: DeviceHealth }) {
+  const { health } = useWords();
+  return (
+    <>
+      <section aria-label={health.troubles}>
+        <h2>{health.troubles}</h2>
+        {callFailure ? <p className="bad">{visible(callFailure)}</p> : troubles.length === 0 && <p>{health.noTrouble}</p>}
+        <ul className="findings">
+          {troubles.map(({ code, worker, subject, text, reason }) => (
+            <li key={[code, worker, subject, reason].join()}>
+              <b>{visible(worker ? `${worker}: ${text}` : (health.headlines[code]?.(subject) ?? text))}</b>
+              <p className="quiet">{visible(reason)}</p>
+            </li>
+          ))}
+        </ul>
+      </section>
+      <section aria-label={health.writes}>
+        <h2>{health.writes}</h2>
+        <p>{!writes ? health.noDisk : writes.bytesPerDay === null ? health.notYet : health.aDay((writes.bytesPerDay / 1e9).toFixed(1), writes.disk, writes.card)}</p>
+      </section>
+    </>
+  );
+}
+
+function Pods() {
+  const words = useWords().health;
+  const { value = [], failure, heard } = useAsked("pods", calls.pods, EVERY);
+  if (value.length === 0 && !failure) return null;
+  return (
+    <section aria-label={words.pods}>
+      <h2>{words.pods}</h2>
+      <NoNews failure={failure} heard={heard} />
+      <ul className="findings">
+        {value.map(({ service, pod, node, health, version, commit, standby }) => (
+          <li key={pod || service}>
+            <div className="head">
+              <b>{standby ? `${service} (${words.standby})` : service}</b>
+              <p className={health === "UP" ? "state" : "state failed"}>
+                <Icon mark={failure ? "stale" : health === "UP" ? "running" : "failed"} />
+                {words.states[health] ?? health}
+              </p>
+            </div>
+            <p className="quiet">{[pod, node, version, commit].filter(Boolean).join(", ")}</p>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,61 @@
+/** What the page about the device's health says. */
+export interface HealthWords {
+  title: string;
+  troubles: string;
+  noTrouble: string;
+  /** By code, for the troubles that the board does not show. */
+  headlines: Partial<Record<string, (subject: string) => string>>;
+  cantJudge: (rule: string) => string;
+  writes: string;
+  aDay: (gigabytes: string, disk: string, card: boolean) => string;
+  notYet: string;
+  noDisk: string;
+  pods: string;
+  standby: string;
+  /** By Actuator's status. */
+  states: Partial<Record<string, string>>;
+}
+
+export const healthInEnglish: HealthWords = {
+  title: "Health",
+  troubles: "Trouble",
+  noTrouble: "AION finds none.",
+  headlines: {
+    "read-only": () => "The disk is read-only.",
+    "backup-failed": () => "The last backup has failed.",
+    wear: () => "The flash wears out fast.",
+    restarted: (subject) => `${subject} hung, and was restarted.`,
+    repaired: (subject) => `${subject} was repaired.`,
+    restored: () => "This device was restored from a backup.",
+  },
+  cantJudge: (rule) => `${rule} can't judge.`,
+  writes: "Disk writes",
+  aDay: (gigabytes, disk, card) => `${gigabytes} GB a day to ${disk}${card ? " (SD card or eMMC)" : ""}, at the rate of the last hour.`,
+  notYet: "They are known a minute after the start.",
+  noDisk: "They are not known, because Linux names no disk for AION's folder.",
+  pods: "AION's pods",
+  standby: "standby",
+  states: { UP: "up", DOWN: "down", OUT_OF_SERVICE: "not ready", NO_ANSWER: "no answer", NO_POD: "no pod" },
+};
+
+export const healthInJapanese: HealthWords = {
+  title: "状態",
+  troubles: "異常",
+  noTrouble: "異常はありません。",
+  headlines: {
+    "read-only": () => "ディスクが読み取り専用です",
+    "backup-failed": () => "前回のバックアップに失敗しました",
+    wear: () => "フラッシュメモリの消耗が速すぎます",
+    restarted: (subject) => `${subject} が応答しないため再起動しました`,
+    repaired: (subject) => `${subject} を修復しました`,
+    restored: () => "バックアップから復元しました",
+  },
+  cantJudge: (rule) => `${rule} は判定できません`,
+  writes: "ディスクへの書き込み",
+  aDay: (gigabytes, disk, card) => `${disk}${card ? " (SD カードまたは eMMC)" : ""} に 1 日あたり ${gigabytes} GB (直近 1 時間から換算)。`,
+  notYet: "起動の 1 分後に表示されます。",
+  noDisk: "AION のフォルダーがあるディスクを特定できません。",
+  pods: "AION の Pod",
+  standby: "待機系",
+  states: { UP: "正常", DOWN: "異常", OUT_OF_SERVICE: "準備中", NO_ANSWER: "応答なし", NO_POD: "Pod なし" },
+};

@@ -1,0 +1,106 @@
+package io.aion.spring.audit;
+
+import io.aion.spring.ApiGuard;
+import io.aion.spring.CallerHeaders;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.web.filter.OncePerRequestFilter;
+
+/**
+ * Records each call that changes something, so that a new call is recorded without further code. It stands behind the sign-in, which
+ * names the person, and before {@link ApiGuard}, whose refusals it records too. It reads no body, which may hold a password.
+ */
+@Order(Ordered.LOWEST_PRECEDENCE - 5)
+public final class AuditFilter extends OncePerRequestFilter {
+
+    private static final String SUBJECT = AuditFilter.class.getName() + ".subject";
+    private static final String RESULT = AuditFilter.class.getName() + ".result";
+    private static final String SKIP = AuditFilter.class.getName() + ".skip";
+
+    private static final Pattern ON_WORKER = Pattern.compile("^/api/workers/[^/]+(?=/api/)");
+    private static final Pattern SEND = Pattern.compile("/api/services/[^/]+/[^/]+/kanban");
+
+    /** Calls that only ask, the static kanban of microservices, and sign-ins, which record themselves. */
+    private static final Pattern NOT_RECORDED = Pattern.compile(
+            "/api/((output|static|page|session)(/.*)?|file/(diff|trial)|programs/lacking|.*/rules/try)");
+
+    private final AuditLog log;
+    private final ApiGuard guard;
+
+    AuditFilter(AuditLog log, ApiGuard guard) {
+        this.log = log;
+        this.guard = guard;
+    }
+
+    /** Lets a controller say more than method, path and status do. */
+    public static void describe(HttpServletRequest request, String subject, String result) {
+        request.setAttribute(SUBJECT, subject);
+        request.setAttribute(RESULT, result);
+    }
+
+    /** For a call that changes nothing after all, or that another service records. */
+    public static void skip(HttpServletRequest request) {
+        request.setAttribute(SKIP, true);
+    }
+
+    @Override
+    protected boolean shouldNotFilter(HttpServletRequest request) {
+        return ApiGuard.isReading(request)
+                || !path(request).startsWith("/api/")
+                || NOT_RECORDED.matcher(path(request)).matches()
+                || (CallerHeaders.client(request).equals(CallerHeaders.AION) && guard.showsToken(request));
+    }
+
+    @Override
+    protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws ServletException, IOException {
+        int status = HttpServletResponse.SC_INTERNAL_SERVER_ERROR;
+        try {
+            chain.doFilter(request, response);
+            status = response.getStatus();
+        } finally {
+            if (request.getAttribute(SKIP) == null) {
+                record(request, status);
+            }
+        }
+    }
+
+    private void record(HttpServletRequest request, int status) {
+        // Without the token, anybody could write a name into the headers.
+        boolean trusted = guard.showsToken(request);
+        String client = trusted && !CallerHeaders.client(request).isEmpty() ? CallerHeaders.client(request) : "api";
+        log.add(
+                action(request),
+                trusted ? CallerHeaders.user(request) : "",
+                client + " " + (trusted ? CallerHeaders.address(request) : request.getRemoteAddr()),
+                Objects.toString(request.getAttribute(SUBJECT), request.getMethod() + " " + request.getRequestURI()),
+                status < 400
+                        ? Objects.toString(request.getAttribute(RESULT), AuditEntry.DONE)
+                        : (status < 500 ? "refused" : "failed") + ": status " + status);
+    }
+
+    private static String action(HttpServletRequest request) {
+        String path = path(request);
+        if (SEND.matcher(path).matches()) {
+            return String.valueOf(request.getQueryString()).contains("replayOf=") ? "replay" : "send";
+        }
+        if (path.equals("/api/file")) {
+            return "apply";
+        }
+        return path.startsWith("/api/erasures") ? "erase" : path.contains("/upgrade") ? "upgrade" : "change";
+    }
+
+    private static String path(HttpServletRequest request) {
+        return ON_WORKER
+                .matcher(request.getRequestURI()
+                        .substring(request.getContextPath().length()))
+                .replaceFirst("");
+    }
+}

@@ -1,0 +1,66 @@
+package io.aion.broker;
+
+import io.aion.broker.desired.Revision;
+import io.aion.spring.AionHome;
+import io.aion.spring.OwnFile;
+import io.aion.spring.audit.AuditEntry;
+import io.aion.spring.audit.AuditLog;
+import java.io.IOException;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Records in the audit log what changes without a call over HTTP: AION's version, and a services.yml that was edited or taken back. */
+final class OutsideChanges {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OutsideChanges.class);
+    private static final Set<String> WITHOUT_CALL = Set.of("file", "rollout", "original");
+
+    private final AuditLog log;
+    private final AionHome home;
+
+    OutsideChanges(AuditLog log, AionHome home) {
+        this.log = log;
+        this.home = home;
+    }
+
+    void version(String version) {
+        ifChanged(
+                ".version",
+                version,
+                before -> log.add(
+                        before.isEmpty() ? "begin" : "upgrade",
+                        "",
+                        "AION",
+                        before.isEmpty() ? version : before + " to " + version,
+                        AuditEntry.DONE));
+    }
+
+    void revision(Revision revision) {
+        if (WITHOUT_CALL.contains(revision.author().via())) {
+            ifChanged(
+                    ".revision",
+                    revision.id(),
+                    _ -> log.add(
+                            "apply",
+                            revision.author().name(),
+                            revision.author().via(),
+                            "revision " + revision.id(),
+                            AuditEntry.DONE));
+        }
+    }
+
+    private void ifChanged(String name, String value, Consumer<String> withEarlier) {
+        OwnFile last = new OwnFile(home.root().resolve("audit").resolve(name));
+        try {
+            String earlier = last.read();
+            if (!earlier.equals(value)) {
+                withEarlier.accept(earlier);
+                last.write(value);
+            }
+        } catch (IOException e) {
+            LOG.warn("{} can't be kept, so the audit log may lack or repeat a change: {}", last, e.toString());
+        }
+    }
+}

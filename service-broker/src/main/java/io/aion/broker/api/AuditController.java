@@ -1,0 +1,62 @@
+package io.aion.broker.api;
+
+import io.aion.spring.ApiGuard;
+import io.aion.spring.Problem;
+import io.aion.spring.audit.AuditEntry;
+import io.aion.spring.audit.AuditLog;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ResponseStatusException;
+
+/** Who did what. */
+@RestController
+public final class AuditController {
+
+    /** An answer is held in memory, here and in aionctl. */
+    private static final int MOST = 20_000;
+
+    private final AuditLog log;
+    private final ApiGuard guard;
+
+    public AuditController(AuditLog log, ApiGuard guard) {
+        this.log = log;
+        this.guard = guard;
+    }
+
+    /** The entries from {@code since} up to {@code until}, the oldest first. It needs the token, because they name people. */
+    @AlsoStandingBy
+    @GetMapping("/api/audit")
+    public List<AuditEntry> audit(
+            @RequestParam(defaultValue = "1970-01-01T00:00:00Z") Instant since,
+            @RequestParam(required = false) @Nullable Instant until,
+            @RequestParam(defaultValue = "") String action,
+            @RequestParam(defaultValue = "") String person,
+            HttpServletRequest request)
+            throws IOException {
+        if (!guard.showsToken(request)) {
+            throw new ResponseStatusException(
+                    HttpStatus.FORBIDDEN, "the audit log needs an operator, or the token in AION_HOME/token");
+        }
+        List<AuditEntry> found = new ArrayList<>();
+        log.read(since, entry -> {
+            if ((until == null || entry.at().isBefore(until))
+                    && (action.isEmpty() || entry.action().equals(action))
+                    && (person.isEmpty() || entry.person().equals(person))) {
+                if (found.size() == MOST) {
+                    throw Problem.badRequest("more than " + MOST + " entries match; ask until " + entry.at()
+                            + ", and then since that time");
+                }
+                found.add(entry);
+            }
+        });
+        return found;
+    }
+}
