@@ -14,7 +14,9 @@ microservices:
         write: {speed: 40006 INT 0..1500, lamp: coil 0}
     nextService: {default: [{name: to-bar}]}
 
+  # inMemory spares the disk. A power cut takes the readings of the last 15 s, and those that wait.
   to-bar:
+    inMemory: yes
     readyMade:
       compute:
         where: raw != null

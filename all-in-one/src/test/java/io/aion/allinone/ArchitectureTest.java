@@ -44,6 +44,7 @@ class ArchitectureTest {
         "io.aion.status.window..",
         "io.aion.status.board..",
         "io.aion.status.rules.journal..",
+        "io.aion.status.rules.plan..",
         "io.aion.status.cycle..",
         "io.aion.sweeper.rules..",
         "io.aion.sweeper.waiting..",

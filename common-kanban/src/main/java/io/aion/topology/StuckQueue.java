@@ -21,4 +21,8 @@ public record StuckQueue(
         long held,
         String kanban,
         String flow,
-        String outage) {}
+        String outage) {
+
+    /** How the outage of a rule begins. Its cause and the cure follow. */
+    public static final String CANT_JUDGE = "can't judge: ";
+}

@@ -62,7 +62,8 @@ public final class RuleState {
         return timers.first().name();
     }
 
-    Map<String, StateEntry> entries() {
+    /** All entries by name, as a view. */
+    public Map<String, StateEntry> entries() {
         return Collections.unmodifiableMap(entries);
     }
 

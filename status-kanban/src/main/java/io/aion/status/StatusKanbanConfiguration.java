@@ -18,6 +18,7 @@ import io.aion.status.api.BoardFeed;
 import io.aion.status.api.HistoryController;
 import io.aion.status.api.KanbanController;
 import io.aion.status.api.LiveVideoController;
+import io.aion.status.api.RuleController;
 import io.aion.status.api.StaticController;
 import io.aion.status.api.StaticErasureController;
 import io.aion.status.board.Board;
@@ -67,6 +68,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
     BoardController.class,
     HistoryController.class,
     LiveVideoController.class,
+    RuleController.class,
     StaticController.class,
     StaticErasureController.class,
     KanbanController.class,
@@ -308,6 +310,7 @@ public class StatusKanbanConfiguration {
             BrokerAddress address,
             ServicesView file,
             StringRedisTemplate template,
+            LiveBoard board,
             Clock clock) {
         URI redis = URI.create(aion.redis().url());
         CacheSettings cache = new CacheSettings(
@@ -315,7 +318,14 @@ public class StatusKanbanConfiguration {
                 redis.getPort() < 0 ? CacheSettings.PORT : redis.getPort(),
                 CacheSettings.PAYLOAD_IN_CACHE,
                 CacheSettings.PAYLOAD_KEEP);
-        return new RuleHost(new RuleHost.Settings(address, home, aion.deviceName(), cache), file, template, clock);
+        RuleHost host = new RuleHost(
+                new RuleHost.Settings(address, home, aion.deviceName(), cache),
+                file,
+                template,
+                board::oldestUnfinished,
+                clock);
+        board.countHeldWith(host::waiting);
+        return host;
     }
 
     @Bean

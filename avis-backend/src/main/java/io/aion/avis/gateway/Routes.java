@@ -42,6 +42,7 @@ final class Routes {
             new Route("/api/transfers", SENDER),
             new Route("/api/erasures/log", REPLICATOR),
             new Route("/api/erasures/static", STATUS),
+            new Route("/api/erasures/rules", STATUS),
             new Route("/api/erasures/parked", BROKER),
             new Route("/api/erasures", SWEEPER));
 

@@ -7,6 +7,7 @@ import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,24 @@ public record Person(String key, String hash, int length, List<String> fields) {
         return "Person[***]";
     }
 
+    /** Whether one of these fields has a value that passes the test. */
+    public static boolean isNamed(Map<String, ?> metadata, List<String> fields, Predicate<String> id) {
+        return fields.stream().anyMatch(field -> has(metadata, field.split("\\.", -1), 0, id));
+    }
+
+    private static boolean has(@Nullable Object value, String[] keys, int depth, Predicate<String> id) {
+        return switch (value) {
+            case null -> false;
+            case Collection<?> values -> values.stream().anyMatch(one -> has(one, keys, depth, id));
+            case Map<?, ?> map -> depth < keys.length && has(map.get(plain(keys[depth])), keys, depth + 1, id);
+            default -> depth == keys.length && id.test(value.toString());
+        };
+    }
+
+    private static String plain(String key) {
+        return key.replace("%2E", ".").replace("%25", "%");
+    }
+
     private static Mac mac(String key) {
         try {
             Mac mac = Mac.getInstance(HMAC);
@@ -73,20 +92,7 @@ public record Person(String key, String hash, int length, List<String> fields) {
 
         /** Whether one of the fields has the ID. Of a list, one value is enough; a number is the text of its digits. */
         public boolean in(Map<String, ?> metadata) {
-            return fields.stream().anyMatch(field -> has(metadata, field.split("\\.", -1), 0));
-        }
-
-        private boolean has(@Nullable Object value, String[] keys, int depth) {
-            return switch (value) {
-                case null -> false;
-                case Collection<?> values -> values.stream().anyMatch(one -> has(one, keys, depth));
-                case Map<?, ?> map -> depth < keys.length && has(map.get(plain(keys[depth])), keys, depth + 1);
-                default -> depth == keys.length && is(value.toString());
-            };
-        }
-
-        private static String plain(String key) {
-            return key.replace("%2E", ".").replace("%25", "%");
+            return isNamed(metadata, fields, this::is);
         }
 
         /** Whether a text has the ID as a whole word: no letter or digit goes on before or behind it. */

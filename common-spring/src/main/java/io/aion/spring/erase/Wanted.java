@@ -29,6 +29,8 @@ public record Wanted(
 
     /** The call for static kanban. All of them take this and answer {@link Erased}. */
     public static final String STATIC = "/api/erasures/static";
+    /** The call for the states of rules. */
+    public static final String RULES = "/api/erasures/rules";
     /** The call for parked kanban. */
     public static final String PARKED = "/api/erasures/parked";
     /** The call for lines of logs. */

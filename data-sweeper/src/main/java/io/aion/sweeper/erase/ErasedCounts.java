@@ -1,5 +1,7 @@
 package io.aion.sweeper.erase;
 
+import java.util.Objects;
+
 /**
  * What has gone so far.
  *
@@ -9,10 +11,16 @@ package io.aion.sweeper.erase;
  * @param parked kanban in {@code dead} and {@code unrouted}
  * @param statics static kanban
  * @param lines of logs
+ * @param states entries in the states of rules
  */
-public record ErasedCounts(long files, long bytes, long kanban, long parked, long statics, long lines) {
+public record ErasedCounts(long files, long bytes, long kanban, long parked, long statics, long lines, Long states) {
 
-    static final ErasedCounts NOTHING = new ErasedCounts(0, 0, 0, 0, 0, 0);
+    static final ErasedCounts NOTHING = new ErasedCounts(0, 0, 0, 0, 0, 0, 0L);
+
+    /** Erasures that an earlier release has stored lack {@code states}. */
+    public ErasedCounts {
+        states = Objects.requireNonNullElse(states, 0L);
+    }
 
     ErasedCounts plus(ErasedCounts more) {
         return new ErasedCounts(
@@ -21,6 +29,7 @@ public record ErasedCounts(long files, long bytes, long kanban, long parked, lon
                 kanban + more.kanban,
                 parked + more.parked,
                 statics + more.statics,
-                lines + more.lines);
+                lines + more.lines,
+                states + more.states);
     }
 }

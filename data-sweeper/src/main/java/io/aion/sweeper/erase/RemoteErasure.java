@@ -9,7 +9,7 @@ import io.aion.sweeper.sweep.RemainingReasons;
 import io.aion.sweeper.watch.DataPaths;
 import java.io.IOException;
 
-/** Has parked kanban, static kanban and lines of logs erased, each by the service that keeps them. */
+/** Has states of rules, parked kanban, static kanban and lines of logs erased, each by the service that keeps them. */
 final class RemoteErasure {
 
     private final ErasureClient keepers;
@@ -19,6 +19,7 @@ final class RemoteErasure {
     private long parked;
     private long statics;
     private long lines;
+    private long states;
 
     RemoteErasure(ErasureClient keepers, DataPaths data, FileEraser.Look files) {
         this.keepers = keepers;
@@ -30,7 +31,10 @@ final class RemoteErasure {
     /** Erases what is wanted, wherever that can be done now. */
     void erase(Wanted wanted) {
         parked(wanted);
-        left.attempt(() -> statics += statics(wanted));
+        left.attempt(() -> {
+            states += ask(Keeper.STATUS_KANBAN, Wanted.RULES, wanted).gone();
+            statics += statics(wanted);
+        });
         left.attempt(
                 () -> lines += ask(Keeper.AVIS_BACKEND, Wanted.LINES, wanted).gone());
     }
@@ -63,6 +67,6 @@ final class RemoteErasure {
 
     /** What has gone, or would, with what the caller has erased. */
     ErasedCounts gone(long kanban) {
-        return new ErasedCounts(files.files(), files.bytes(), kanban, parked, statics, lines);
+        return new ErasedCounts(files.files(), files.bytes(), kanban, parked, statics, lines, states);
     }
 }

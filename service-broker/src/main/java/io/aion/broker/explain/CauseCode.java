@@ -32,6 +32,8 @@ public enum CauseCode {
     NOTHING_ACKNOWLEDGED("It ended without acknowledging the kanban it was started for.", Where.BOTH),
     STUCK("It runs, but handles none of the kanban that wait for it.", Where.BOTH),
     COUNTERPART_AWAY("It runs, but its counterpart, such as a machine or a cloud, is away or refuses it.", Where.BOTH),
+    RULE_CANT_JUDGE(
+            "It is a rule that gives up each kanban, is too slow, or waits for Redis or a full queue.", Where.BOTH),
     RULE_NOT_RUN("It is a rule, and status-kanban does not run it.", Where.BOTH),
     OUT_OF_MEMORY("It used more memory than its limit.", Where.POD),
     IMAGE_MISSING("Its image is missing in the registry, or on a node that may not pull it.", Where.POD),

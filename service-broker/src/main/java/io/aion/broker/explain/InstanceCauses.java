@@ -90,9 +90,9 @@ public final class InstanceCauses {
                         told,
                         "A rule waits while the queue of a next service is full. Find that one with: aionctl get queues")
                 : new Cause(
-                        CauseCode.COUNTERPART_AWAY,
+                        CauseCode.RULE_CANT_JUDGE,
                         told,
-                        "Check that Redis runs and has memory and disk left. The rule then continues by itself.");
+                        "Remove that cause. The rule then continues by itself. Until then, its outputs and alarms may be missing.");
     }
 
     private static Cause stuck(InstanceId id, Stuck stuck, String told) {

@@ -41,6 +41,9 @@ public record Stuck(Instant since, Duration limit, long waiting, long held, Stri
     }
 
     String described(Instant now) {
+        if (outage.startsWith(StuckQueue.CANT_JUDGE)) {
+            return outage;
+        }
         if (!outage.isEmpty()) {
             return "has waited for its counterpart for " + Exit.spoken(Duration.between(since, now)) + ": " + outage;
         }

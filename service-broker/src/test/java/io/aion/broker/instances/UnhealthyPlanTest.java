@@ -199,7 +199,7 @@ class UnhealthyPlanTest extends PlannedInstance {
 
         stuck.put(KEY, new Stuck(now.minusSeconds(20), Duration.ofSeconds(10), 3, 1, "", "", "Redis fails"));
         plan();
-        assertThat(cause().code()).isEqualTo(CauseCode.COUNTERPART_AWAY);
+        assertThat(cause().code()).isEqualTo(CauseCode.RULE_CANT_JUDGE);
     }
 
     private static WantedNumber job() {

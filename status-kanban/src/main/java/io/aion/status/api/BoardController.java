@@ -5,6 +5,7 @@ import io.aion.spring.EventStream;
 import io.aion.spring.Problem;
 import io.aion.status.board.BoardState;
 import io.aion.status.cycle.CycleState;
+import io.aion.status.rules.RuleHost;
 import io.aion.status.watch.LiveBoard;
 import io.aion.topology.StuckQueue;
 import jakarta.servlet.http.HttpServletResponse;
@@ -26,8 +27,10 @@ public final class BoardController {
 
     private final BoardFeed feed;
     private final LiveBoard board;
+    private final RuleHost rules;
 
-    public BoardController(BoardFeed feed, LiveBoard board) {
+    public BoardController(BoardFeed feed, LiveBoard board, RuleHost rules) {
+        this.rules = rules;
         this.board = board;
         this.feed = feed;
     }
@@ -45,10 +48,10 @@ public final class BoardController {
         return board.glance();
     }
 
-    /** Queues in which kanban wait while none is handled. The service broker asks, and tells it of the instances that run. */
+    /** Queues in which kanban wait while none is handled, and rules that can't judge. The service broker asks, and tells it of the instances that run. */
     @GetMapping("/stuck")
     public List<StuckQueue> stuck() {
-        return board.stuck();
+        return rules.troubles(board.stuck()).asStuck();
     }
 
     /** Only the cycles of the board. Asking for them does not make the board count queues more often. */

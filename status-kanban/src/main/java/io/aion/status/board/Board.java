@@ -1,5 +1,6 @@
 package io.aion.status.board;
 
+import io.aion.kanban.KanbanId;
 import io.aion.messaging.Progress;
 import io.aion.routes.Destination;
 import io.aion.routes.InstanceRoutes;
@@ -62,6 +63,7 @@ public final class Board {
     private InstanceRoutes formerRoutes = routes;
     private Set<Instance> known = Set.of();
     private Set<Instance> waitedFor = Set.of();
+    private Set<String> handingOn = Set.of();
     private long changed;
     private @Nullable Depths depths;
     private long countedAt;
@@ -100,6 +102,10 @@ public final class Board {
             }
         }
         known = Set.copyOf(all);
+        handingOn = file.microservices().values().stream()
+                .filter(service -> service.isRule() || !service.nextService().isEmpty())
+                .map(Microservice::name)
+                .collect(Collectors.toSet());
         waitedFor = Set.copyOf(withQueue);
         waitedFor.forEach(instance -> queues.computeIfAbsent(instance, _ -> new QueueHealth()));
         expected.retain(known::contains);
@@ -131,7 +137,7 @@ public final class Board {
         cycles.finished(record.instance(), record.parents(), record.sent(), record.entered(), record.left(), now);
         InstanceLine line = line(record.instance());
         if (line != null) {
-            line.out(record);
+            line.out(record, !record.key().isEmpty() || !handingOn.contains(record.service()));
         }
         if (record.entered() > 0) {
             queue(record.instance()).ifPresent(queue -> queue.activity().worked(record.left() - record.entered()));
@@ -216,6 +222,14 @@ public final class Board {
         return queues.entrySet().stream()
                 .flatMap(queue -> queue.getValue().stuck(queue.getKey(), now).stream())
                 .toList();
+    }
+
+    /** When the flow of the first kanban began that an instance has yet to finish, in milliseconds; {@link Long#MAX_VALUE} if it knows none. */
+    public long oldestUnfinished(Instance instance) {
+        return queue(instance)
+                .flatMap(QueueHealth::firstFlow)
+                .map(flow -> KanbanId.time(flow).orElse(Long.MAX_VALUE))
+                .orElse(Long.MAX_VALUE);
     }
 
     /** What it shows. */

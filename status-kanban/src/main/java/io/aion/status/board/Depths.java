@@ -1,7 +1,9 @@
 package io.aion.status.board;
 
 import io.aion.topology.Names.Instance;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BiFunction;
 
 /**
  * How many kanban lie where, as RabbitMQ said last.
@@ -17,6 +19,22 @@ public record Depths(Map<Instance, Long> waiting, Map<Instance, Count> counted, 
     public Depths {
         waiting = Map.copyOf(waiting);
         counted = Map.copyOf(counted);
+    }
+
+    /**
+     * Corrects the counts of rules, which acknowledge seconds after their work.
+     *
+     * @param stillWaiting how many kanban wait inside an instance that holds so many
+     */
+    public Depths withHeld(BiFunction<Instance, Long, Long> stillWaiting) {
+        Map<Instance, Long> lengths = new HashMap<>(waiting);
+        Map<Instance, Count> counts = new HashMap<>();
+        counted.forEach((instance, count) -> {
+            long done = count.held() - stillWaiting.apply(instance, count.held());
+            lengths.computeIfPresent(instance, (_, length) -> length - done);
+            counts.put(instance, new Count(count.waiting() - done, count.held() - done, count.left()));
+        });
+        return new Depths(lengths, counts, dead, unrouted);
     }
 
     /**

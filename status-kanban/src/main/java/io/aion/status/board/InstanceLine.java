@@ -48,9 +48,12 @@ final class InstanceLine {
         return true;
     }
 
-    void out(Finished kanban) {
-        out++;
-        outRate.add(kanban.sent());
+    /** @param counts false for a receipt that would look like a kanban for the next microservice */
+    void out(Finished kanban, boolean counts) {
+        if (counts) {
+            out++;
+            outRate.add(kanban.sent());
+        }
         lastOut = kanban;
     }
 

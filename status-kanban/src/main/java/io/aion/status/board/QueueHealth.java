@@ -44,6 +44,10 @@ final class QueueHealth {
         activity.active();
     }
 
+    Optional<String> firstFlow() {
+        return unfinished.oldest(0).map(UnfinishedKanban.Sent::flow);
+    }
+
     HandlerActivity activity() {
         return activity;
     }

@@ -2,33 +2,47 @@ package io.aion.status.rules;
 
 import io.aion.cache.Cache;
 import io.aion.cache.CacheSettings;
-import io.aion.catalog.Trait;
+import io.aion.cache.Payloads;
 import io.aion.messaging.BrokerAddress;
-import io.aion.rules.ListedAlarm;
 import io.aion.rules.Rule;
 import io.aion.rules.RuleState;
 import io.aion.services.ServicesFile;
 import io.aion.spring.AionHome;
 import io.aion.spring.ServicesView;
+import io.aion.spring.erase.Erased;
+import io.aion.spring.erase.Wanted;
+import io.aion.status.rules.group.GroupContext;
+import io.aion.status.rules.group.RuleConnections;
+import io.aion.status.rules.group.RuleGroup;
+import io.aion.status.rules.group.RuleSnapshot;
+import io.aion.status.rules.group.RuleStore;
+import io.aion.status.rules.group.RuleTrouble;
+import io.aion.status.rules.plan.RuleDefinition;
+import io.aion.status.rules.plan.RuleGroups;
 import io.aion.topology.Names.Instance;
+import io.aion.topology.StuckQueue;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BiFunction;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** Runs each instance of each rule of services.yml, and follows the file. Without a rule it has no connection to RabbitMQ. */
+/** Runs the rules of services.yml in their groups, and follows the file. Without a rule it has no connection to RabbitMQ. */
 public final class RuleHost implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RuleHost.class);
@@ -41,31 +55,37 @@ public final class RuleHost implements AutoCloseable {
      */
     public record Settings(BrokerAddress broker, AionHome home, String deviceName, CacheSettings cache) {}
 
-    /**
-     * An alarm that is raised.
-     *
-     * @param service the name of its rule
-     * @param since as in {@code alarm.since}
-     * @param by the field of {@code by} with its value; empty for a rule without {@code by}
-     */
-    public record Alarm(String service, int number, String text, String since, Map<String, Object> by) {}
-
     private final Settings settings;
     private final ServicesView file;
     private final RuleStore store;
     private final Cache cache;
     private final Clock clock;
-    private final Map<Instance, RuleInstance> instances = new ConcurrentHashMap<>();
+    private final Map<Instance, Long> troubleSince = new HashMap<>();
+    private final ToLongFunction<Instance> oldestUnfinished;
+    private final Map<List<RuleDefinition>, RuleGroup> groups = new ConcurrentHashMap<>();
     /** Stopping a rule can take seconds, which must not hold up the others who follow the file. */
     private final ExecutorService changes =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().name("rules").factory());
 
-    private @Nullable RuleConnections connections;
+    private @Nullable GroupContext context;
+    /** Of the file in effect, also while their groups are being replaced. */
+    private volatile List<RuleDefinition> rules = List.of();
+
     private volatile boolean running;
     private volatile boolean followed;
 
-    /** Nothing happens before {@link #start}. */
-    public RuleHost(Settings settings, ServicesView file, StringRedisTemplate redis, Clock clock) {
+    /**
+     * Nothing happens before {@link #start}.
+     *
+     * @param oldestUnfinished as in {@link GroupContext}
+     */
+    public RuleHost(
+            Settings settings,
+            ServicesView file,
+            StringRedisTemplate redis,
+            ToLongFunction<Instance> oldestUnfinished,
+            Clock clock) {
+        this.oldestUnfinished = oldestUnfinished;
         this.settings = settings;
         this.file = file;
         this.clock = clock;
@@ -84,69 +104,100 @@ public final class RuleHost implements AutoCloseable {
         });
     }
 
-    /** All raised alarms, oldest first; empty while the state of an alarm has not been read. */
-    public Optional<List<Alarm>> alarms() {
-        List<Alarm> alarms = new ArrayList<>();
-        for (RuleInstance rule : instances.values()) {
-            if (rule.definition.has(Trait.RAISES_ALARMS)) {
-                Optional<List<ListedAlarm>> raised = rule.raised();
-                if (raised.isEmpty()) {
-                    return Optional.empty();
-                }
-                Instance instance = rule.definition.instance();
-                raised.get()
-                        .forEach(one -> alarms.add(
-                                new Alarm(instance.service(), instance.number(), one.text(), one.since(), one.by())));
-            }
-        }
-        alarms.sort(
-                Comparator.comparing(Alarm::since).thenComparing(Alarm::service).thenComparingInt(Alarm::number));
-        return followed ? Optional.of(alarms) : Optional.empty();
-    }
-
     /** Looks at the state of an instance, without keeping or changing it. Empty if it is no rule, or its state has not been read. */
     public <T> Optional<T> read(Instance instance, BiFunction<Rule, RuleState, T> look) {
-        return Optional.ofNullable(instances.get(instance)).flatMap(rule -> rule.read(look));
+        return groups.values().stream()
+                .flatMap(group -> group.read(instance, look).stream())
+                .findAny();
+    }
+
+    /** The states of all rules, but for groups that don't answer within 5 s. */
+    public List<RuleSnapshot> snapshots() {
+        return groups.values().stream()
+                .flatMap(group -> group.snapshots().orElse(List.of()).stream())
+                .toList();
+    }
+
+    /** How many kanban wait inside an instance that has so many unacknowledged. If it is no rule, all of them. */
+    public long waiting(Instance instance, long held) {
+        return groups.values().stream()
+                .flatMap(group -> group.waiting(instance, held).stream())
+                .findAny()
+                .orElse(held);
+    }
+
+    /**
+     * The rules that can't judge now.
+     *
+     * @param stuck as the board says
+     */
+    public synchronized RuleTroubles troubles(List<StuckQueue> stuck) {
+        List<RuleTrouble> own = groups.values().stream()
+                .flatMap(group -> group.troubles().stream())
+                .toList();
+        troubleSince.keySet().retainAll(own.stream().map(RuleTrouble::instance).toList());
+        own.forEach(one -> troubleSince.putIfAbsent(one.instance(), System.nanoTime()));
+        return new RuleTroubles(rules, own, Map.copyOf(troubleSince), stuck);
+    }
+
+    /** Erases from the states of all rules, and from their copies. Counts the entries that it changes. */
+    public Erased erase(Wanted wanted, List<RuleStateCopies> copies) {
+        StateErasure erasure = new StateErasure(wanted, file.current());
+        // On this thread, no group is being replaced.
+        List<Optional<Integer>> counts = CompletableFuture.supplyAsync(
+                        () -> groups.values().stream()
+                                .map(group -> group.erase(erasure::in, wanted.dryRun()))
+                                .toList(),
+                        changes)
+                .join();
+        if (!wanted.dryRun()) {
+            copies.forEach(copy -> copy.erase(erasure));
+        }
+        boolean whole = followed && counts.stream().allMatch(Optional::isPresent);
+        return new Erased(
+                counts.stream().mapToLong(count -> count.orElse(0)).sum(),
+                whole ? "" : "the state of a rule can't be changed now; 'aionctl get services' says why");
     }
 
     @Override
     public void close() {
         running = false;
         changes.close();
-        stop(instances.values());
-        if (connections != null) {
-            connections.close();
+        stop(groups.keySet());
+        if (context != null) {
+            context.connections().close();
         }
         cache.close();
     }
 
     private void follow(ServicesFile changed) {
-        Map<Instance, RuleDefinition> wanted = RuleDefinition.of(changed, settings.deviceName());
-        stop(instances.values().stream()
-                .filter(rule -> !rule.definition.equals(wanted.get(rule.definition.instance())))
-                .toList());
-        instances.keySet().retainAll(wanted.keySet());
-        wanted.forEach((instance, definition) -> {
-            RuleInstance present = instances.get(instance);
-            if (present == null || !present.definition.equals(definition)) {
-                if (connections == null) {
-                    connections = new RuleConnections(settings.broker());
-                }
-                instances.put(instance, new RuleInstance(definition, settings, connections, store, cache, clock));
-            }
-        });
+        Set<List<RuleDefinition>> wanted = RuleGroups.of(changed, settings.deviceName());
+        rules = wanted.stream().flatMap(List::stream).toList();
+        stop(groups.keySet().stream().filter(group -> !wanted.contains(group)).toList());
+        groups.keySet().retainAll(wanted);
+        wanted.forEach(group -> groups.computeIfAbsent(group, _ -> new RuleGroup(group, context())));
         followed = true;
-        deleteOtherStates(wanted.values());
+        deleteOtherStates();
     }
 
-    private void deleteOtherStates(Collection<RuleDefinition> wanted) {
+    private GroupContext context() {
+        if (context == null) {
+            context = new GroupContext(
+                    new RuleConnections(settings.broker()),
+                    store,
+                    settings.home(),
+                    folder -> new Payloads(folder, settings.home().root(), cache, settings.cache(), clock),
+                    oldestUnfinished,
+                    clock);
+        }
+        return context;
+    }
+
+    private void deleteOtherStates() {
         List<Instance> kept = new ArrayList<>();
-        for (RuleDefinition definition : wanted) {
-            if (definition.hasState()) {
-                kept.add(definition.instance());
-                kept.add(new Instance(
-                        definition.renamedFrom(), definition.instance().number()));
-            }
+        for (RuleDefinition rule : rules) {
+            kept.add(rule.instance());
+            kept.add(new Instance(rule.renamedFrom(), rule.instance().number()));
         }
         try {
             store.retain(kept);
@@ -156,9 +207,9 @@ public final class RuleHost implements AutoCloseable {
     }
 
     /** All at once, as each may wait for RabbitMQ. */
-    private static void stop(Collection<RuleInstance> rules) {
+    private void stop(Collection<List<RuleDefinition>> which) {
         try (ExecutorService closing = Executors.newVirtualThreadPerTaskExecutor()) {
-            rules.forEach(rule -> closing.execute(rule::close));
+            which.forEach(group -> closing.execute(Objects.requireNonNull(groups.get(group))::close));
         }
     }
 }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /** The board that everyone shares: one at a time, and with the time of day. */
 public final class LiveBoard {
@@ -27,6 +28,7 @@ public final class LiveBoard {
 
     private final Board board;
     private final Clock clock;
+    private BiFunction<Instance, Long, Long> stillWaiting = (_, held) -> held;
     private long lastLook = System.nanoTime() - WATCHED_NANOS;
 
     public LiveBoard(Board.Limits limits, Clock clock) {
@@ -48,6 +50,16 @@ public final class LiveBoard {
     /** The queues in which kanban have waited for too long without one being handled. */
     public synchronized List<StuckQueue> stuck() {
         return board.stuck(now());
+    }
+
+    /** As {@link Board#oldestUnfinished}. */
+    public synchronized long oldestUnfinished(Instance instance) {
+        return board.oldestUnfinished(instance);
+    }
+
+    /** @param stillWaiting as in {@link Depths#withHeld} */
+    public synchronized void countHeldWith(BiFunction<Instance, Long, Long> stillWaiting) {
+        this.stillWaiting = stillWaiting;
     }
 
     /** How the instances with a {@code cycle} keep it. */
@@ -91,7 +103,7 @@ public final class LiveBoard {
     }
 
     synchronized void depths(Optional<Depths> depths) {
-        depths.ifPresentOrElse(newest -> board.depths(newest, now()), board::depthsUnknown);
+        depths.ifPresentOrElse(newest -> board.depths(newest.withHeld(stillWaiting), now()), board::depthsUnknown);
     }
 
     synchronized void tick(long now, long passed, boolean reading, Map<Instance, ProcessWaits> waits) {

@@ -3,47 +3,19 @@ package io.aion.status.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.aion.cache.CacheSettings;
 import io.aion.kanban.Kanban;
-import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
-import io.aion.messaging.BrokerAddress;
-import io.aion.spring.AionHome;
-import io.aion.spring.ServicesView;
-import io.aion.status.cache.TestTemplates;
 import io.aion.status.gateway.Wires;
-import io.aion.status.gateway.Wires.Taken;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestRedis;
 import io.aion.topology.Names;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.springframework.data.redis.core.StringRedisTemplate;
 
 /** Rules on a real RabbitMQ and Redis. All kanban here are a backlog from {@link #THEN}. */
 @OnRabbitMq
-class RuleHostTest {
-
-    private static final Duration SOON = Duration.ofSeconds(60);
-    private static final long THEN = Instant.parse("2025-03-02T08:00:00Z").toEpochMilli();
-    private static final String HIGH = "  high: {readyMade: {alarm: {when: bar > 180, for: 3s, text: Too high}}}\n";
-
-    @TempDir
-    Path home;
-
-    private int revision;
+class RuleHostTest extends HostedRules {
 
     @Test
     void rulesInARowDecideByTheKanbansOwnTime() throws Exception {
@@ -80,7 +52,7 @@ class RuleHostTest {
                 TestRedis redis = TestRedis.own()) {
             String before = wires.tap("high", "*.1");
             String after = wires.tap("higher", "cleared.1");
-            String notices = wires.tap("higher", Names.progressKey(1));
+
             Trail peak = put(wires, "high", 0, Map.of("bar", 240));
             try (Running host = new Running(wires, redis)) {
                 host.follow(HIGH);
@@ -94,17 +66,17 @@ class RuleHostTest {
             }
             try (Running host = new Running(wires, redis)) {
                 host.follow(HIGH.replace("high: {", "higher: {renamedFrom: high, "));
-                host.awaitAlarms(new RuleHost.Alarm("higher", 1, "Too high", "2025-03-02T08:00:00.000Z", Map.of()));
+                host.awaitAlarms("higher", "Too high 2025-03-02T08:00:00.000Z");
 
                 redis.kill();
                 // If this repetition counted, it would clear the alarm.
                 wires.put("higher", Kanban.of(Map.of("bar", 1)), peak);
                 Trail over = put(wires, "higher", 9_000, Map.of("bar", 100));
-                assertThat(take(wires, notices, 1).getFirst().body()).contains("outage", "Redis");
+                host.awaitTrouble("higher NO_STATE");
                 redis.restart();
 
                 assertThat(take(wires, after, 1).getFirst().trail().parents()).containsExactly(over.id());
-                host.awaitAlarms();
+                host.awaitAlarms("higher");
                 assertThat(wires.take(Names.DEAD)).isEmpty();
 
                 host.follow("  other: {}\n");
@@ -120,7 +92,7 @@ class RuleHostTest {
                 TestRedis redis = TestRedis.own();
                 Running host = new Running(wires, redis)) {
             String rows = wires.tap("sum", "default.1");
-            String notices = wires.tap("sum", Names.progressKey(1));
+
             String receipts = wires.tap("sum", Names.receiptKey(1));
             host.follow("  sum: {readyMade: {window: {every: 1h, fields: {n: [sum, last]}}}}\n");
             put(wires, "sum", 0, Map.of("n", 0));
@@ -130,8 +102,7 @@ class RuleHostTest {
             for (int n = 1; n <= 10; n++) {
                 put(wires, "sum", n, Map.of("n", n));
             }
-            take(wires, notices, 1);
-            assertThat(wires.take(receipts)).isEmpty();
+            host.awaitTrouble("sum NO_STATE");
             redis.restart();
             put(wires, "sum", Duration.ofHours(2).toMillis(), Map.of("n", 0));
 
@@ -167,7 +138,7 @@ class RuleHostTest {
             String flows = wires.tap("six", "default.1");
             try (Running host = new Running(wires, TestRedis.get(), at(0))) {
                 host.follow(six);
-                String key = "aion:{rules:" + host.address.virtualHost() + "}:six-001";
+                String key = host.key("six");
                 await().atMost(SOON).until(() -> host.redis.hasKey(key));
             }
             try (Running host =
@@ -179,66 +150,6 @@ class RuleHostTest {
                         .containsExactly(
                                 "{schedule={time=2025-03-05T06:00:00.000Z, previous=2025-03-02T06:00:00.000Z}}");
             }
-        }
-    }
-
-    private static Clock at(long millis) {
-        return Clock.fixed(Instant.ofEpochMilli(THEN + millis), ZoneOffset.UTC);
-    }
-
-    private static Trail put(Wires wires, String service, long millis, Map<String, ?> metadata) throws Exception {
-        Trail trail = Trail.first(KanbanId.first(at(millis)), "test", 1, 1);
-        wires.put(service, Kanban.of(metadata), trail);
-        return trail;
-    }
-
-    private static long ownTime(Taken taken) {
-        return KanbanId.time(taken.trail().flow()).orElseThrow() - THEN;
-    }
-
-    private static List<Taken> take(Wires wires, String queue, int atLeast) {
-        List<Taken> taken = new ArrayList<>();
-        await().atMost(SOON).until(() -> {
-            taken.addAll(wires.take(queue));
-            return taken.size() >= atLeast;
-        });
-        return taken;
-    }
-
-    /** A host that has no rules until it follows a file. */
-    private final class Running implements AutoCloseable {
-        final StringRedisTemplate redis;
-        final BrokerAddress address;
-        private final Path path = home.resolve("services-" + ++revision + ".yml");
-        private final ServicesView file = new ServicesView(path);
-        private final RuleHost host;
-
-        Running(Wires wires, TestRedis server) {
-            this(wires, server, Clock.systemUTC());
-        }
-
-        Running(Wires wires, TestRedis server, Clock clock) {
-            redis = TestTemplates.of(server.url());
-            address = new BrokerAddress(wires.host().amqp().toString());
-            host = new RuleHost(
-                    new RuleHost.Settings(address, new AionHome(home), "", CacheSettings.NONE), file, redis, clock);
-            host.start();
-        }
-
-        void follow(String microservices) throws IOException {
-            Files.writeString(path, "microservices:\n" + microservices);
-            Files.setLastModifiedTime(path, FileTime.fromMillis(THEN + ++revision * 1_000L));
-            file.look();
-            assertThat(file.any()).isTrue();
-        }
-
-        void awaitAlarms(RuleHost.Alarm... alarms) {
-            await().atMost(SOON).until(host::alarms, Optional.of(List.of(alarms))::equals);
-        }
-
-        @Override
-        public void close() {
-            host.close();
         }
     }
 }

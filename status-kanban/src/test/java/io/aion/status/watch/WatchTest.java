@@ -98,7 +98,7 @@ class WatchTest {
         await().atMost(SOON).until(() -> board.look().totals().kanban() == 3);
         BoardState.Line line = board.look().services().getFirst();
         assertThat(line.in()).isEqualTo(3);
-        assertThat(line.out()).isEqualTo(3);
+        assertThat(line.out()).as("a receipt is no output").isEqualTo(1);
     }
 
     @Test

@@ -18,6 +18,7 @@ final class ErasureSummary {
         words.put("kanban", "log entries");
         words.put("parked", "parked kanban");
         words.put("statics", "static kanban");
+        words.put("states", "entries in the state of rules");
         words.put("lines", "log lines");
         String text = words.entrySet().stream()
                 .filter(word -> gone.at(word.getKey()).number(0) > 0)

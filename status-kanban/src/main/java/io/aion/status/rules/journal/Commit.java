@@ -1,15 +1,13 @@
 package io.aion.status.rules.journal;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * Changes of the stored fields of one instance. The host stores all of them or none, and only then sends the outputs.
+ * Changes of the stored fields of one instance. The host stores all of them or none.
  *
  * @param version of the stored fields that it builds on; the store refuses it if it has another one
  * @param written new or replaced fields; they include the next {@link RuleJournal#VERSION}
  * @param removed names of fields that go
- * @param outputs to send, in this order
  */
-public record Commit(long version, Map<String, String> written, Set<String> removed, List<UnsentOutput> outputs) {}
+public record Commit(long version, Map<String, String> written, Set<String> removed) {}

@@ -14,19 +14,21 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The stored form of entries and outputs. Each is the JSON of a kanban, so a value comes back exactly as it was. */
-final class StoredValues {
+public final class StoredValues {
 
     /** Wide enough for a received kanban inside an entry. */
     private static final KanbanLimits LIMITS = new KanbanLimits(64 << 20, 110, 10_000, 2_000_000, 64 << 20, 4_096);
 
     private StoredValues() {}
 
-    static String entry(String name, StateEntry entry) {
+    /** The stored form of an entry. */
+    public static String entry(String name, StateEntry entry) {
         return write(Kanban.of(
                 Map.of("name", name, "value", entry.value(), "due", entry.due(), "evictable", entry.evictable())));
     }
 
-    static Map.Entry<String, StateEntry> entry(String stored) {
+    /** The name and the entry of a stored form. */
+    public static Map.Entry<String, StateEntry> entry(String stored) {
         Map<String, @Nullable Object> fields = read(stored).metadata();
         return Map.entry(
                 (String) get(fields, "name"),
@@ -37,30 +39,55 @@ final class StoredValues {
         Trail trail = output.trail();
         return write(output.kanban()
                 .withMetadata(Map.of(
-                        "metadata", output.kanban().metadata(),
-                        "id", trail.id(),
-                        "flow", trail.flow(),
-                        "parents", trail.parents(),
-                        "entered", trail.entered(),
-                        "traceparent", trail.traceparent())));
+                        "metadata",
+                        output.kanban().metadata(),
+                        "way",
+                        output.way().name(),
+                        "reason",
+                        output.reason(),
+                        "service",
+                        trail.service(),
+                        "number",
+                        trail.number(),
+                        "id",
+                        trail.id(),
+                        "flow",
+                        trail.flow(),
+                        "parents",
+                        trail.parents(),
+                        "entered",
+                        trail.entered(),
+                        "traceparent",
+                        trail.traceparent())));
     }
 
     static UnsentOutput output(long sequence, String stored, Instance instance) {
         Kanban kanban = read(stored);
         Map<String, @Nullable Object> fields = kanban.metadata();
         long entered = (Long) get(fields, "entered");
+        // Earlier releases stored only finished kanban. These take the instance's present name.
+        UnsentOutput.Way way =
+                fields.get("way") instanceof String name ? UnsentOutput.Way.valueOf(name) : UnsentOutput.Way.NEXT;
+        Instance sender = way == UnsentOutput.Way.NEXT
+                ? instance
+                : new Instance((String) get(fields, "service"), ((Long) get(fields, "number")).intValue());
         Trail trail = new Trail(
                 (String) get(fields, "id"),
                 (String) get(fields, "flow"),
                 ((List<?>) get(fields, "parents"))
                         .stream().map(Object::toString).toList(),
-                instance.service(),
-                instance.number(),
+                sender.service(),
+                sender.number(),
                 0,
                 entered,
                 entered,
                 (String) get(fields, "traceparent"));
-        return new UnsentOutput(sequence, kanban.withMetadata(object(fields, "metadata")), trail);
+        return new UnsentOutput(
+                sequence,
+                kanban.withMetadata(object(fields, "metadata")).withProcessNumber(sender.number()),
+                trail,
+                way,
+                Objects.toString(fields.get("reason"), ""));
     }
 
     private static String write(Kanban kanban) {

@@ -1,15 +1,19 @@
 package io.aion.status.rules.journal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
+import io.aion.messaging.message.LogBatch;
 import io.aion.rules.Output;
-import io.aion.rules.Rule;
-import io.aion.rules.RuleContext;
 import io.aion.rules.RuleRun;
-import io.aion.rules.StateEntry;
+import io.aion.services.ServicesFile;
+import io.aion.services.parser.ServicesParser;
+import io.aion.status.rules.plan.RuleDefinition;
+import io.aion.status.rules.plan.RuleGroups;
 import io.aion.testing.Seeds;
 import io.aion.topology.Names.Instance;
 import java.time.Clock;
@@ -21,16 +25,30 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Kills a host between any two of its effects. Its outputs must be those of the same rules in memory, without a kill. */
+/** Kills a group between any two of its effects, or cuts its power. Its outputs must be those of the same rules in memory. */
 class KillPropertyTest {
 
     private static final long START = Instant.parse("2026-03-02T08:00:00Z").toEpochMilli();
     private static final long END = START + 100_000_000;
-    private static final Map<String, Object> WINDOW =
-            Map.of("every", "2s", "by", "m", "fields", Map.of("v", List.of("min", "mean", "max", "sum", "increase")));
+    private static final ServicesFile FILE =
+            ServicesParser.parse("""
+            microservices:
+              scale:
+                readyMade: {compute: {set: {v: v + 1}}}
+                nextService: {default: [{name: rows}, {name: high}, {name: silent}]}
+              rows:
+                readyMade: {window: {every: 2s, by: m, fields: {v: [min, mean, max, sum]}}}
+                nextService: {default: [{name: peak}, {name: copy}]}
+              copy: {readyMade: {compute: {where: v.max > 0}}, nextService: {default: [{name: sink}]}}
+              peak: {readyMade: {alarm: {when: v.max > 8, by: m}}}
+              high: {readyMade: {alarm: {when: v > 4, for: 1s, until: v < 3, by: m}}}
+              silent: {readyMade: {alarm: {silence: 2s, by: m}}}
+              sink: {}
+            """.getBytes(UTF_8), "services.yml").file().orElseThrow();
+    private static final List<RuleDefinition> GROUP =
+            RuleGroups.of(FILE, "").iterator().next();
 
     private int kills;
 
@@ -39,33 +57,38 @@ class KillPropertyTest {
         Seeds.once(random -> {
             while (kills < 1_000) {
                 List<Message> readings = readings(random);
-                List<Message> rows = same("window", WINDOW, readings, random);
-                same("alarm", Map.of("when", "v.max > 8", "by", "m"), rows, random);
-                same("alarm", Map.of("when", "v > 3", "for", "1s", "until", "v < 2", "by", "m"), readings, random);
-                same("alarm", Map.of("silence", "2s", "by", "m"), readings, random);
+                Host host = new Host(readings, random);
+                while (!host.run()) {
+                    kills++;
+                }
+
+                List<Output> scaled = inMemory("scale", outputs(readings, "s"));
+                List<Output> rows = inMemory("rows", scaled);
+                Map.of("copy", rows, "peak", rows, "high", scaled, "silent", scaled)
+                        .forEach((rule, inputs) -> assertThat(outputs(host.sent, rule))
+                                .as(rule)
+                                .isNotEmpty()
+                                .isEqualTo(inMemory(rule, inputs)));
+                host.store
+                        .values()
+                        .forEach(hash -> assertThat(hash.keySet()).noneMatch(field -> field.startsWith("output:")));
             }
         });
     }
 
-    /** Returns what the killed host has sent, with the repetitions. */
-    private List<Message> same(String kind, Map<String, Object> settings, List<Message> queue, Random random) {
-        Rule rule = Rule.of(kind, settings, RuleContext.NONE);
-        RuleRun run = new RuleRun(rule, END);
-        List<Output> expected = new ArrayList<>();
-        distinct(queue).forEach(one -> expected.addAll(run.receive(one.kanban(), one.time(), END)));
-        expected.addAll(run.advance(2 * END));
+    private static List<Output> inMemory(String rule, List<Output> inputs) {
+        RuleRun run = new RuleRun(FILE.rule(FILE.microservice(rule).orElseThrow()), END);
+        List<Output> outputs = new ArrayList<>();
+        inputs.forEach(one -> outputs.addAll(run.receive(one.kanban(), one.time(), END)));
+        outputs.addAll(run.advance(2 * END));
+        return outputs;
+    }
 
-        Host host = new Host(kind, rule, queue, random);
-        while (!host.run()) {
-            kills++;
-        }
-
-        assertThat(distinct(host.sent))
-                .extracting(one -> new Output(one.kanban(), one.time()))
-                .isNotEmpty()
-                .containsExactlyElementsOf(expected);
-        assertThat(host.store.keySet()).noneMatch(field -> field.startsWith("output:"));
-        return host.sent;
+    private static List<Output> outputs(List<Message> messages, String sender) {
+        return distinct(messages).stream()
+                .filter(one -> one.trail().service().equals(sender))
+                .map(one -> new Output(one.kanban().withProcessNumber(0), one.time()))
+                .toList();
     }
 
     /** As a receiver drops a kanban whose id it has seen. */
@@ -102,65 +125,117 @@ class KillPropertyTest {
         private static final long serialVersionUID = 1;
     }
 
-    /** Has the effects of StatefulRule, on a map and two lists that outlive it. */
-    private static final class Host {
-        final Map<String, String> store = new HashMap<>();
+    /** Has the effects of GroupRun, on maps and lists that outlive it. */
+    private static final class Host implements LinkedRule.Host {
         final List<Message> sent = new ArrayList<>();
-        private final String kind;
-        private final Rule rule;
+        Map<Instance, Map<String, String>> store = new HashMap<>();
+        private Map<Instance, Map<String, String>> synced = Map.of();
+        private final Map<Instance, RuleJournal> journals = new HashMap<>();
         private final List<Message> queue;
         private final Random random;
         private int acknowledged;
 
-        Host(String kind, Rule rule, List<Message> queue, Random random) {
-            this.kind = kind;
-            this.rule = rule;
+        Host(List<Message> queue, Random random) {
             this.queue = queue;
             this.random = random;
         }
 
         /** Returns false if it was killed before the end. */
         boolean run() {
-            RuleJournal journal = new RuleJournal(kind, rule, new Instance("rule", 1), Map.copyOf(store), END);
+            Map<Instance, LinkedRule> rules = new LinkedHashMap<>();
+            for (RuleDefinition rule : GROUP) {
+                RuleJournal journal =
+                        new RuleJournal(rule, store.getOrDefault(rule.instance(), Map.of()), END, rule.folder());
+                journals.put(rule.instance(), journal);
+                rules.put(
+                        rule.instance(), new LinkedRule(rule, journal, next -> requireNonNull(rules.get(next)), this));
+            }
+            List<LinkedRule> inOrder = List.copyOf(rules.values());
             try {
-                step(journal, RuleJournal::start);
+                inOrder.reversed().forEach(LinkedRule::start);
                 for (int next = acknowledged; next < queue.size(); next++) {
                     Message one = queue.get(next);
-                    step(journal, it -> it.receive(one.kanban(), one.trail(), one.time(), 1));
-                    acknowledged = random.nextInt(4) == 0 ? next + 1 : acknowledged;
+                    assertThat(inOrder.getFirst().receive(one.kanban(), one.trail(), one.time()))
+                            .isEmpty();
+                    if (random.nextInt(3) == 0) {
+                        commit(next + 1);
+                    }
                 }
-                acknowledged = queue.size();
-                while (journal.nextTime() != StateEntry.NEVER) {
-                    step(journal, it -> it.wake(it.nextTime()));
+                for (LinkedRule rule : inOrder) {
+                    while (rule.wake(2 * END)) {
+                        commit(queue.size());
+                    }
                 }
-                step(journal, _ -> {});
+                commit(queue.size());
+                commit(queue.size());
                 return true;
             } catch (Killed e) {
+                boolean powerCut = random.nextBoolean();
+                store = powerCut ? new HashMap<>(synced) : store;
                 return false;
             }
         }
 
-        private void step(RuleJournal journal, Consumer<RuleJournal> change) {
-            change.accept(journal);
-            journal.commit().ifPresent(commit -> {
-                mayBeKilled(60);
-                assertThat(store.getOrDefault(RuleJournal.VERSION, "0")).isEqualTo(Long.toString(commit.version()));
-                store.putAll(commit.written());
-                store.keySet().removeAll(commit.removed());
-                for (UnsentOutput output : commit.outputs()) {
-                    mayBeKilled(15);
+        private void commit(int handled) {
+            mayBeKilled();
+            journals.forEach((instance, journal) -> {
+                Commit commit = journal.commit();
+                Map<String, String> hash = new HashMap<>(store.getOrDefault(instance, Map.of()));
+                assertThat(hash.getOrDefault(RuleJournal.VERSION, "0")).isEqualTo(Long.toString(commit.version()));
+                hash.putAll(commit.written());
+                hash.keySet().removeAll(commit.removed());
+                store.put(instance, hash);
+            });
+            for (RuleJournal journal : journals.values()) {
+                for (UnsentOutput output : journal.takeOutputs()) {
+                    mayBeKilled();
                     sent.add(new Message(output.kanban(), output.trail()));
-                    mayBeKilled(15);
                     journal.sent(output.sequence());
                 }
-            });
-            mayBeKilled(60);
+            }
+            if (random.nextBoolean()) {
+                synced = Map.copyOf(store);
+                mayBeKilled();
+                acknowledged = handled;
+            }
         }
 
-        private void mayBeKilled(int oneIn) {
-            if (random.nextInt(oneIn) == 0) {
+        private void mayBeKilled() {
+            if (random.nextInt(12) == 0) {
                 throw new Killed();
             }
         }
+
+        @Override
+        public long micros() {
+            return END * 1_000;
+        }
+
+        @Override
+        public boolean takesDirectly() {
+            return true;
+        }
+
+        @Override
+        public void refused(String reason) {
+            throw new AssertionError(reason);
+        }
+
+        @Override
+        public void lost(String reason) {
+            throw new AssertionError(reason);
+        }
+
+        @Override
+        public void entered(Trail trail) {}
+
+        @Override
+        public void handled(Kanban kanban, List<Output> outputs) {}
+
+        @Override
+        public void receipt(Trail trail) {}
+
+        @Override
+        public void copy(LogBatch.Copy copy, boolean ends) {}
     }
 }

@@ -1,4 +1,4 @@
-package io.aion.status.rules;
+package io.aion.status.rules.group;
 
 import io.aion.status.rules.journal.Commit;
 import io.aion.status.rules.journal.RuleJournal;
@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.data.redis.connection.DataType;
@@ -17,19 +18,25 @@ import org.springframework.data.redis.core.Cursor;
 import org.springframework.data.redis.core.ScanOptions;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.core.script.RedisScript;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The stored fields of rules: one hash in Redis for each instance. Each method may throw {@link DataAccessException}. */
-final class RuleStore {
+public final class RuleStore {
 
     /**
      * A script is atomic, also in Redis's file. The version refuses a commit that arrives after its caller has given up on it.
      * Redis checks its memory only before the first write, so the writes that can fail come first.
      */
     private static final RedisScript<Long> COMMIT = RedisScript.of("""
-            if (redis.call('HGET', KEYS[1], '%s') or '0') ~= ARGV[1] then return 0 end
-            local last = 2 + 2 * tonumber(ARGV[2])
-            for i = 3, last, 2 do redis.call('HSET', KEYS[1], ARGV[i], ARGV[i + 1]) end
-            for i = last + 1, #ARGV do redis.call('HDEL', KEYS[1], ARGV[i]) end
+            local commits = cjson.decode(ARGV[1])
+            local function call(command, key, values)
+              for i = 1, #values, 1000 do redis.call(command, key, unpack(values, i, math.min(i + 999, #values))) end
+            end
+            for i, key in ipairs(KEYS) do
+              if (redis.call('HGET', key, '%s') or '0') ~= commits[i].version then return 0 end
+            end
+            for i, key in ipairs(KEYS) do call('HSET', key, commits[i].written) end
+            for i, key in ipairs(KEYS) do call('HDEL', key, commits[i].removed) end
             return 1
             """.formatted(RuleJournal.VERSION), Long.class);
 
@@ -37,7 +44,7 @@ final class RuleStore {
     private final String prefix;
 
     /** @param namespace whose rules these are; others on the same Redis don't see them */
-    RuleStore(StringRedisTemplate redis, String namespace) {
+    public RuleStore(StringRedisTemplate redis, String namespace) {
         this.redis = redis;
         prefix = "aion:{rules:" + namespace + "}:";
     }
@@ -51,22 +58,26 @@ final class RuleStore {
         return redis.<String, String>opsForHash().entries(key(instance));
     }
 
-    void write(Instance instance, Commit commit) {
-        List<String> arguments = new ArrayList<>();
-        arguments.add(Long.toString(commit.version()));
-        arguments.add(Integer.toString(commit.written().size()));
-        commit.written().forEach((field, value) -> {
-            arguments.add(field);
-            arguments.add(value);
+    /** Stores all commits, or none. */
+    void write(Map<Instance, Commit> commits) {
+        List<String> keys = new ArrayList<>();
+        List<Map<String, Object>> changes = new ArrayList<>();
+        commits.forEach((instance, commit) -> {
+            keys.add(key(instance));
+            List<String> written = commit.written().entrySet().stream()
+                    .flatMap(field -> Stream.of(field.getKey(), field.getValue()))
+                    .toList();
+            changes.add(Map.of(
+                    "version", Long.toString(commit.version()), "written", written, "removed", commit.removed()));
         });
-        arguments.addAll(commit.removed());
-        if (!Long.valueOf(1).equals(redis.execute(COMMIT, List.of(key(instance)), arguments.toArray()))) {
+        if (!Long.valueOf(1)
+                .equals(redis.execute(COMMIT, keys, JsonMapper.shared().writeValueAsString(changes)))) {
             throw new OptimisticLockingFailureException("it has another version of the state than status-kanban");
         }
     }
 
     /** Deletes the fields of all other instances. */
-    void retain(Collection<Instance> instances) {
+    public void retain(Collection<Instance> instances) {
         Set<String> kept = instances.stream().map(this::key).collect(Collectors.toSet());
         try (Cursor<String> keys = redis.scan(
                 ScanOptions.scanOptions().count(1_000).type(DataType.HASH).build())) {

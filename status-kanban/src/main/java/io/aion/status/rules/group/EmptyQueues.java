@@ -1,4 +1,4 @@
-package io.aion.status.rules;
+package io.aion.status.rules.group;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;

@@ -1,18 +1,19 @@
-package io.aion.status.rules;
+package io.aion.status.rules.group;
 
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.connection.BrokerConnection;
 import org.jspecify.annotations.Nullable;
 
 /** The connections to RabbitMQ that all rules share. Each rule has its own channels, so a full queue stops only its senders. */
-final class RuleConnections implements AutoCloseable {
+public final class RuleConnections implements AutoCloseable {
 
     final BrokerConnection sending;
     final BrokerConnection receiving;
     final EmptyQueues queues;
     private @Nullable BrokerConnection logging;
 
-    RuleConnections(BrokerAddress address) {
+    /** Returns at once, also while RabbitMQ is unreachable. */
+    public RuleConnections(BrokerAddress address) {
         sending = BrokerConnection.open(address, "rules send");
         receiving = BrokerConnection.open(address, "rules receive");
         // RabbitMQ stops reading a connection that publishes when it is full.
@@ -20,7 +21,7 @@ final class RuleConnections implements AutoCloseable {
     }
 
     /** For the log's copies of kanban that go in memory. */
-    BrokerConnection logging() {
+    synchronized BrokerConnection logging() {
         if (logging == null) {
             logging = BrokerConnection.open(sending.address(), "rules log");
         }
@@ -28,7 +29,7 @@ final class RuleConnections implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         queues.close();
         receiving.close();
         sending.close();

@@ -1,0 +1,40 @@
+package io.aion.status.api;
+
+import io.aion.spring.erase.Erased;
+import io.aion.spring.erase.Wanted;
+import io.aion.status.rules.RuleHost;
+import io.aion.status.rules.RuleStateCopies;
+import io.aion.status.rules.group.RuleTrouble;
+import io.aion.status.watch.LiveBoard;
+import java.util.List;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The trouble of this device's rules, and erasure from their states. */
+@RestController
+public final class RuleController {
+
+    private final RuleHost rules;
+    private final LiveBoard board;
+    private final List<RuleStateCopies> copies;
+
+    public RuleController(RuleHost rules, LiveBoard board, List<RuleStateCopies> copies) {
+        this.rules = rules;
+        this.board = board;
+        this.copies = copies;
+    }
+
+    /** The rules that can't judge now, each with its cause. Their alarms may be missing. */
+    @GetMapping("/api/board/rules/trouble")
+    public List<RuleTrouble> trouble() {
+        return rules.troubles(board.stuck()).all();
+    }
+
+    /** Erases what rules remember of a person, or of a microservice in a span of time. */
+    @PostMapping(Wanted.RULES)
+    public Erased erase(@RequestBody Wanted wanted) {
+        return rules.erase(wanted, copies);
+    }
+}

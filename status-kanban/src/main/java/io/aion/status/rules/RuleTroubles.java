@@ -1,0 +1,78 @@
+package io.aion.status.rules;
+
+import io.aion.status.rules.group.RuleTrouble;
+import io.aion.status.rules.plan.RuleDefinition;
+import io.aion.topology.Names.Instance;
+import io.aion.topology.StuckQueue;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Joins what the rules say of themselves with what the board says of queues.
+ *
+ * @param own what the rules say
+ * @param since the {@link System#nanoTime()} at which each of those was first seen
+ * @param stuck what the board says
+ */
+public record RuleTroubles(
+        List<RuleDefinition> rules, List<RuleTrouble> own, Map<Instance, Long> since, List<StuckQueue> stuck) {
+
+    /** Also of the rules that get nothing, because a microservice before them is in trouble. */
+    public List<RuleTrouble> all() {
+        Set<Instance> stopped = new HashSet<>();
+        own.forEach(one -> stopped.add(one.instance()));
+        stuck.forEach(one -> stopped.add(new Instance(one.service(), one.number())));
+        return rules.stream()
+                .flatMap(rule -> own.stream()
+                        .filter(one -> one.instance().equals(rule.instance()))
+                        .findAny()
+                        .or(() -> upstream(rule, stopped))
+                        .stream())
+                .sorted(Comparator.comparing(RuleTrouble::service).thenComparingInt(RuleTrouble::number))
+                .toList();
+    }
+
+    /** The stuck queues, with a rule's trouble as its outage. The service broker sees by itself that RabbitMQ fails. */
+    public List<StuckQueue> asStuck() {
+        Map<Instance, StuckQueue> all = new LinkedHashMap<>();
+        stuck.forEach(one -> all.put(new Instance(one.service(), one.number()), one));
+        own.stream()
+                .filter(one -> one.cause() != RuleTrouble.Cause.NO_QUEUE)
+                .forEach(one -> all.put(
+                        one.instance(),
+                        new StuckQueue(
+                                one.service(),
+                                one.number(),
+                                lasted(one),
+                                0,
+                                0,
+                                0,
+                                "",
+                                "",
+                                StuckQueue.CANT_JUDGE + one.text())));
+        return List.copyOf(all.values());
+    }
+
+    private long lasted(RuleTrouble trouble) {
+        long now = System.nanoTime();
+        return TimeUnit.NANOSECONDS.toMillis(now - since.getOrDefault(trouble.instance(), now));
+    }
+
+    private static Optional<RuleTrouble> upstream(RuleDefinition rule, Set<Instance> stopped) {
+        return rule.upstream().stream()
+                .filter(stopped::contains)
+                .map(Instance::service)
+                .sorted()
+                .findFirst()
+                .map(name -> RuleTrouble.of(
+                        rule.instance(),
+                        RuleTrouble.Cause.UPSTREAM,
+                        "its kanban don't get past " + name + "; see: aionctl explain " + name));
+    }
+}

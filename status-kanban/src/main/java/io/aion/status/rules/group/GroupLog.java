@@ -1,0 +1,135 @@
+package io.aion.status.rules.group;
+
+import io.aion.kanban.Trail;
+import io.aion.messaging.message.LogBatch;
+import io.aion.messaging.message.Receipt;
+import io.aion.messaging.message.Target;
+import io.aion.messaging.sending.KanbanSender;
+import io.aion.topology.Names;
+import io.aion.topology.Names.Instance;
+import java.time.Clock;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells the log what happens inside a group, in batches and receipts. Blocks while RabbitMQ takes nothing. */
+final class GroupLog implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GroupLog.class);
+
+    /** In milliseconds. Screens show these kanban. */
+    private static final long COPIES_EVERY = 500;
+    /** At each full second, because the board counts its rates by those. */
+    private static final long RECEIPTS_EVERY = 1_000;
+
+    private static final int FULL_ENTRIES = 1_000;
+    private static final int FULL_BYTES = 256 << 10;
+
+    private final KanbanSender sender;
+    private final Clock clock;
+    private final Map<Instance, List<LogBatch.Copy>> copies = new LinkedHashMap<>();
+    private final Map<Instance, List<Trail>> receipts = new LinkedHashMap<>();
+    private final Deque<CompletableFuture<Void>> confirms = new ArrayDeque<>();
+    private int entries;
+    private int bytes;
+    private long lastSent;
+
+    GroupLog(GroupContext context) {
+        sender = context.sender(false);
+        clock = context.clock();
+    }
+
+    /** @param alone whether it can be published as itself, because no queue of AION takes it. Users may have bound their own */
+    void copy(Instance instance, LogBatch.Copy copy, boolean alone) {
+        if (alone) {
+            send(() -> sender.send(
+                    new Target(Names.after(instance.service()), copy.routingKey()), copy.body(), copy.trail()));
+            return;
+        }
+        copies.computeIfAbsent(instance, _ -> new ArrayList<>()).add(copy);
+        bytes += copy.body().length;
+        added();
+    }
+
+    void receipt(Instance instance, Trail trail) {
+        receipts.computeIfAbsent(instance, _ -> new ArrayList<>()).add(trail);
+        added();
+    }
+
+    /** Sends what is due; after a pause, that is all. Returns the milliseconds until the next call. */
+    long sendDue() {
+        long now = clock.millis();
+        if (entries > 0 && now / COPIES_EVERY != lastSent / COPIES_EVERY) {
+            if (now / RECEIPTS_EVERY == lastSent / RECEIPTS_EVERY) {
+                sendCopies();
+            } else {
+                sendAll();
+            }
+            lastSent = now;
+        }
+        return entries == 0 ? Long.MAX_VALUE : COPIES_EVERY - Math.floorMod(now, COPIES_EVERY);
+    }
+
+    /** Returns when RabbitMQ has confirmed everything. */
+    void flush() throws InterruptedException {
+        sendAll();
+        while (!confirms.isEmpty()) {
+            try {
+                confirms.remove().get();
+            } catch (ExecutionException e) {
+                LOG.warn("the log lacks kanban of rules: {}", e.getMessage());
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        sender.close();
+    }
+
+    private void added() {
+        if (++entries >= FULL_ENTRIES || bytes >= FULL_BYTES) {
+            sendAll();
+        }
+    }
+
+    private void sendAll() {
+        sendCopies();
+        receipts.forEach((from, trails) ->
+                notice(from, Names.receiptKey(from.number()), Receipt.CONTENT_TYPE, Receipt.write(trails)));
+        receipts.clear();
+        entries = 0;
+    }
+
+    private void sendCopies() {
+        copies.forEach((from, batch) ->
+                notice(from, Names.batchKey(from.number()), LogBatch.CONTENT_TYPE, LogBatch.write(batch)));
+        copies.clear();
+        bytes = 0;
+    }
+
+    private void notice(Instance from, String key, String type, byte[] body) {
+        send(() -> sender.sendNotice(
+                new Target(Names.after(from.service()), key), from.service(), from.number(), type, body));
+    }
+
+    private void send(Publish publish) {
+        try {
+            confirms.add(publish.run());
+        } catch (InterruptedException e) {
+            throw new CancellationException("the group is stopped");
+        }
+    }
+
+    private interface Publish {
+        CompletableFuture<Void> run() throws InterruptedException;
+    }
+}

@@ -1,0 +1,207 @@
+package io.aion.status.rules.group;
+
+import io.aion.cache.PayloadReference;
+import io.aion.cache.Payloads;
+import io.aion.kanban.Kanban;
+import io.aion.kanban.Trail;
+import io.aion.messaging.message.LogBatch;
+import io.aion.messaging.message.Micros;
+import io.aion.rules.Output;
+import io.aion.rules.StateEntry;
+import io.aion.status.rules.journal.LinkedRule;
+import io.aion.status.rules.journal.RuleJournal;
+import io.aion.status.rules.plan.RuleDefinition;
+import io.aion.topology.Names.Instance;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One running instance of a rule, and how kanban reach it from the rules before it:
+ *
+ * <ul>
+ *   <li>Normally they come directly.
+ *   <li>While it is <em>stalled</em>, they go into its queue, and its neighbours go on.
+ *   <li>After that, and after a start, it is <em>behind</em>: the rules before it wait until it has worked off its queue, so that no kanban overtakes another.
+ * </ul>
+ */
+final class GroupMember implements LinkedRule.Host, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GroupMember.class);
+
+    /** Bounds one commit, also where one {@code split} follows another. */
+    private static final int MAX_NEW_OUTPUTS = 1_000;
+    /** In milliseconds. Other senders may keep its queue filled for ever. */
+    private static final long MAX_BEHIND = 60_000;
+    /** Plain clients can name any sender. */
+    private static final int MAX_SENDERS = 1_000;
+
+    final RuleDefinition definition;
+    final RuleJournal journal;
+    final LinkedRule rule;
+    final RuleInbox inbox;
+    final RuleOutbox outbox;
+    final RuleHealth health;
+
+    private final GroupContext context;
+    private final GroupLog log;
+    private final Payloads payloads;
+    private final List<GroupMember> next;
+    private final List<GroupMember> senders = new ArrayList<>();
+    private final List<PayloadReference> unused = new ArrayList<>();
+    private final Map<Instance, Long> taken = new HashMap<>();
+
+    private boolean stalled;
+    private boolean ready;
+    private boolean behind;
+    private long behindSince = Uptime.millis();
+
+    /** @param group finds the members that follow it, which exist already */
+    GroupMember(
+            RuleDefinition definition,
+            RuleJournal journal,
+            RuleInbox inbox,
+            Function<Instance, GroupMember> group,
+            GroupLog log,
+            GroupContext context) {
+        this.definition = definition;
+        this.journal = journal;
+        this.inbox = inbox;
+        this.log = log;
+        this.context = context;
+        outbox = new RuleOutbox(definition, context);
+        health = new RuleHealth(definition);
+        payloads = context.payloads().apply(definition.folder());
+        rule = new LinkedRule(definition, journal, instance -> group.apply(instance).rule, this);
+        next = definition.next().stream().map(group).toList();
+        for (GroupMember one : next) {
+            one.senders.add(this);
+            one.behind = true;
+        }
+    }
+
+    /** Finds out whether it may work now. Call it for the members that follow it first. */
+    void assess(long now) {
+        boolean alone = next.isEmpty() && senders.isEmpty();
+        stalled = (!alone && health.rests(now)) || outbox.next.isBlocked() || outbox.dead.isBlocked();
+        ready = !stalled && !outbox.next.isFull() && !outbox.dead.isFull();
+        for (GroupMember one : next) {
+            stalled |= one.stalled && one.outbox.ownQueue.isBlocked();
+            ready &= one.stalled ? !one.outbox.ownQueue.isFull() : one.ready && !one.behind;
+        }
+        if (stalled) {
+            behindSince = now;
+        }
+    }
+
+    boolean isReady() {
+        return ready;
+    }
+
+    boolean isBehind() {
+        return behind;
+    }
+
+    /** Ends being behind if its queue is empty, and nothing is on its way there. May ask RabbitMQ. */
+    void checkCaughtUp(long now) {
+        if (!behind || stalled) {
+            return;
+        }
+        // After a start, a sender's stored outputs may be meant for this queue.
+        if (!outbox.ownQueue.isEmpty()
+                || senders.stream().anyMatch(one -> !one.outbox.next.isEmpty() && !one.outbox.next.isStalled())) {
+            inbox.expectMore();
+        }
+        behind = now - behindSince < MAX_BEHIND
+                && !(inbox.isDrained() && context.connections().queues.isEmpty(definition.queue()));
+    }
+
+    /** Adds a step that frees the payloads which it has received since the last call, and not passed on. */
+    void collectFreeing(List<Runnable> steps) {
+        if (!unused.isEmpty()) {
+            List<PayloadReference> references = List.copyOf(unused);
+            steps.add(() -> payloads.free(references));
+            unused.clear();
+        }
+    }
+
+    RuleSnapshot snapshot() {
+        long shift = context.clock().millis() - journal.now();
+        Map<String, StateEntry> entries = journal.read((_, state) -> new HashMap<>(state.entries()));
+        entries.replaceAll((_, entry) -> entry.due() == StateEntry.NEVER
+                ? entry
+                : new StateEntry(entry.value(), entry.due() + shift, entry.evictable()));
+        Map<String, Long> last = new HashMap<>();
+        taken.forEach((sender, sent) -> last.put(sender.service() + "." + sender.number(), sent));
+        return new RuleSnapshot(definition.instance(), definition.kind(), entries, last);
+    }
+
+    @Override
+    public long micros() {
+        return Micros.now(context.clock());
+    }
+
+    @Override
+    public boolean takesDirectly() {
+        long now = Uptime.millis();
+        if (behind || stalled || health.rests(now) || journal.newOutputs() >= MAX_NEW_OUTPUTS) {
+            behind = true;
+            behindSince = now;
+            inbox.expectMore();
+        }
+        return !behind;
+    }
+
+    @Override
+    public void entered(Trail trail) {
+        health.entered(Uptime.millis());
+        Instance sender = new Instance(trail.service(), trail.number());
+        if (taken.size() < MAX_SENDERS || taken.containsKey(sender)) {
+            taken.put(sender, trail.sent());
+        }
+    }
+
+    @Override
+    public void handled(Kanban kanban, List<Output> outputs) {
+        health.left("", Uptime.millis());
+        if (Payloads.handedOn(kanban) != null) {
+            List<@Nullable Object> handedOn = new ArrayList<>();
+            outputs.forEach(output -> handedOn.add(Payloads.handedOn(output.kanban())));
+            unused.addAll(Payloads.unused(kanban, handedOn));
+        }
+    }
+
+    @Override
+    public void refused(String reason) {
+        health.left(reason, Uptime.millis());
+    }
+
+    @Override
+    public void lost(String reason) {
+        LOG.error(
+                "an output of {} is lost, because it can't be sent: {}",
+                definition.instance().service(),
+                reason);
+    }
+
+    @Override
+    public void receipt(Trail trail) {
+        log.receipt(definition.instance(), trail);
+    }
+
+    @Override
+    public void copy(LogBatch.Copy copy, boolean ends) {
+        log.copy(definition.instance(), copy, ends);
+    }
+
+    @Override
+    public void close() {
+        outbox.close();
+        payloads.close();
+    }
+}

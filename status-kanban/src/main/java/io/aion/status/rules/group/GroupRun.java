@@ -1,0 +1,250 @@
+package io.aion.status.rules.group;
+
+import io.aion.catalog.Trait;
+import io.aion.kanban.Trail;
+import io.aion.messaging.KanbanRefused;
+import io.aion.messaging.receiving.QueueDelivery;
+import io.aion.status.rules.journal.Commit;
+import io.aion.status.rules.journal.RuleJournal;
+import io.aion.status.rules.journal.UnsentOutput;
+import io.aion.status.rules.plan.RuleDefinition;
+import io.aion.topology.Names.Instance;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A group of rules from reading its state until a stop or a failure. It keeps this order: the log, the commit, the outputs, the
+ * acknowledgement. So whatever a kill cuts off either comes again or is stored. For the group's thread; times are milliseconds.
+ */
+final class GroupRun implements AutoCloseable {
+
+    /** While nothing leaves the group. Each commit costs a sync of Redis and one of RabbitMQ. */
+    private static final long COMMIT_EVERY = 5_000;
+    /** With {@code inMemory}, the user has chosen to spare the disk. */
+    private static final long COMMIT_IN_MEMORY = 15_000;
+    /** After an output is sent. Until that commit, a kill repeats the output. */
+    private static final long COMMIT_SOON = 20;
+    /** What is unconfirmed then is sent again after the start. */
+    private static final long STOP_WAIT = 2_000;
+    /** The longest time for kanban before timers and outputs get their turn. */
+    private static final long TURN = 50;
+
+    /** Each before those to which it hands on. */
+    final SequencedMap<Instance, GroupMember> members = new LinkedHashMap<>();
+
+    private final GroupContext context;
+    private final Executor later;
+    private final GroupLog log;
+    private final GroupTimers timers;
+    private final HeldKanban held = new HeldKanban();
+    /** Without a state, a kanban that comes again gives the same outputs. So its queue keeps it until these are confirmed. */
+    private final boolean stores;
+
+    private final boolean inMemory;
+    private long commitAt = Long.MAX_VALUE;
+    private int unsettled;
+
+    /** @param later runs a task on the group's thread */
+    GroupRun(
+            List<RuleDefinition> rules,
+            List<RuleJournal> journals,
+            List<RuleInbox> inboxes,
+            GroupContext context,
+            Executor later) {
+        this.context = context;
+        this.later = later;
+        log = new GroupLog(context);
+        for (int i = rules.size() - 1; i >= 0; i--) {
+            members.putFirst(
+                    rules.get(i).instance(),
+                    new GroupMember(
+                            rules.get(i),
+                            journals.get(i),
+                            inboxes.get(i),
+                            next -> Objects.requireNonNull(members.get(next)),
+                            log,
+                            context));
+        }
+        timers = new GroupTimers(members, context);
+        stores = journals.stream().anyMatch(RuleJournal::needsStore);
+        inMemory = rules.stream().anyMatch(RuleDefinition::receivesInMemory);
+    }
+
+    void start() throws InterruptedException {
+        timers.passTime(Uptime.millis());
+        members.sequencedValues().reversed().forEach(member -> member.rule.start());
+        commit();
+    }
+
+    /** Does what is due. Returns how long the thread may sleep if nothing wakes it. */
+    long turn() throws InterruptedException {
+        long begun = Uptime.millis();
+        timers.passTime(begun);
+        GroupMember next = nextToWork();
+        while (next != null
+                && !held.needsCommit()
+                && newOutputs() < RuleInbox.PREFETCH
+                && Uptime.millis() - begun < TURN) {
+            handle(next, next.inbox.take());
+            next = nextToWork();
+        }
+        long now = Uptime.millis();
+        long pause = timers.wake(now);
+        if (held.hasUncommitted() || members.values().stream().anyMatch(member -> member.journal.isChanged())) {
+            commitWithin(inMemory ? COMMIT_IN_MEMORY : COMMIT_EVERY);
+        }
+        if (now >= commitAt || held.needsCommit() || newOutputs() > 0) {
+            commit();
+        }
+        held.acknowledge(now);
+        pause = Math.min(Math.min(pause, log.sendDue()), commitAt - now);
+        return next == null ? pause : 0;
+    }
+
+    /** Stores all journals in one step, and then sends their outputs. */
+    void commit() throws InterruptedException {
+        log.flush();
+        Map<Instance, Commit> commits = new HashMap<>();
+        members.forEach((instance, member) -> {
+            if (stores && member.journal.isChanged()) {
+                commits.put(instance, member.journal.commit());
+            } else if (!stores) {
+                member.journal.skipCommit();
+            }
+        });
+        if (!commits.isEmpty()) {
+            context.store().write(commits);
+        }
+        commitAt = Long.MAX_VALUE;
+        held.committed(stores, Uptime.millis());
+        for (GroupMember member : members.values()) {
+            for (UnsentOutput output : member.journal.takeOutputs()) {
+                settle(member.outbox.send(output), () -> sent(member, output), reason -> {
+                    member.lost(reason);
+                    sent(member, output);
+                });
+            }
+        }
+    }
+
+    /**
+     * Leaves as little as it can to come again.
+     *
+     * @param tasks those of {@code later}
+     */
+    void finish(BlockingQueue<Runnable> tasks) throws InterruptedException {
+        commit();
+        held.acknowledge(Long.MAX_VALUE);
+        long end = Uptime.millis() + STOP_WAIT;
+        while (unsettled > 0 && tasks.poll(end - Uptime.millis(), TimeUnit.MILLISECONDS) instanceof Runnable task) {
+            task.run();
+        }
+        commit();
+    }
+
+    @Override
+    public void close() {
+        members.values().forEach(GroupMember::close);
+        log.close();
+    }
+
+    /** The one with the oldest kanban, so that a backlog in several queues is worked off in the order in which it came. */
+    private @Nullable GroupMember nextToWork() {
+        long now = Uptime.millis();
+        long oldest = Long.MAX_VALUE;
+        GroupMember found = null;
+        for (GroupMember member : members.sequencedValues().reversed()) {
+            member.assess(now);
+            long sent = member.inbox.firstSent();
+            if (member.isReady() && sent < oldest) {
+                oldest = sent;
+                found = member;
+            }
+        }
+        return found;
+    }
+
+    private void handle(GroupMember member, QueueDelivery delivery) throws InterruptedException {
+        Trail trail = delivery.trail();
+        Optional<String> refusal = member.rule.receive(
+                delivery.kanban(), trail, trail.time(context.clock()).toEpochMilli());
+        if (refusal.isPresent()) {
+            // The reader can park a body that RabbitMQ no longer takes.
+            settle(
+                    member.outbox.park(delivery.properties(), delivery.body(), refusal.get()),
+                    delivery::handled,
+                    _ -> delivery.park(refusal.get()));
+            return;
+        }
+        List<Runnable> freeing = new ArrayList<>(0);
+        members.values().forEach(one -> one.collectFreeing(freeing));
+        delivery.whenAcknowledged(() -> freeing.forEach(Runnable::run));
+        if (stores && !delivery.named()) {
+            // Without an id, it would count twice if it came again.
+            commit();
+            delivery.handled();
+        } else if (stores || newOutputs() == 0) {
+            held.add(delivery::handled, delivery.body().length);
+        } else {
+            sendUnstored(member, delivery);
+        }
+    }
+
+    private void sendUnstored(GroupMember member, QueueDelivery delivery) {
+        CompletableFuture<Void> confirms = CompletableFuture.allOf(members.values().stream()
+                .flatMap(one -> one.journal.takeOutputs().stream().map(one.outbox::send))
+                .toArray(CompletableFuture<?>[]::new));
+        Consumer<String> giveUp = reason -> {
+            member.journal.forget(delivery.trail().id());
+            delivery.park("its output was refused: " + reason);
+        };
+        held.add(() -> settle(confirms, delivery::handled, giveUp), delivery.body().length);
+        commitWithin(COMMIT_SOON);
+    }
+
+    private void sent(GroupMember member, UnsentOutput output) {
+        member.journal.sent(output.sequence());
+        if (!inMemory || member.definition.has(Trait.RAISES_ALARMS)) {
+            commitWithin(COMMIT_SOON);
+        }
+    }
+
+    /** Goes on with RabbitMQ's answer, on the group's thread. */
+    private void settle(CompletableFuture<Void> confirm, Runnable confirmed, Consumer<String> refused) {
+        unsettled++;
+        confirm.whenComplete((_, failure) -> later.execute(() -> {
+            unsettled--;
+            if (failure == null) {
+                confirmed.run();
+            } else if (failure.getCause() instanceof KanbanRefused refusal) {
+                refused.accept(String.valueOf(refusal.getMessage()));
+            } else {
+                throw new IllegalStateException("a kanban was not sent", failure);
+            }
+        }));
+    }
+
+    private void commitWithin(long millis) {
+        commitAt = Math.min(commitAt, Uptime.millis() + millis);
+    }
+
+    private int newOutputs() {
+        int count = 0;
+        for (GroupMember member : members.values()) {
+            count += member.journal.newOutputs();
+        }
+        return count;
+    }
+}

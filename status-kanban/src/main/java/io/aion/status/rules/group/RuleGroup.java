@@ -1,0 +1,272 @@
+package io.aion.status.rules.group;
+
+import io.aion.messaging.connection.AckBatch;
+import io.aion.rules.Erasure;
+import io.aion.rules.Rule;
+import io.aion.rules.RuleState;
+import io.aion.rules.Step;
+import io.aion.status.rules.journal.RuleJournal;
+import io.aion.status.rules.plan.RuleDefinition;
+import io.aion.topology.Names.Instance;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+
+/**
+ * Runs rules that hand on to each other, on one thread. It treats any failure like a kill: its kanban go back to their queues,
+ * and it begins again from what Redis has.
+ */
+public final class RuleGroup implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RuleGroup.class);
+
+    private static final Duration RETRY = Duration.ofSeconds(1);
+    /** For a stop, and for a call from another thread. */
+    private static final Duration WAIT = Duration.ofSeconds(5);
+
+    private final List<RuleDefinition> rules;
+    private final GroupContext context;
+    private final Thread thread;
+    private final Queue<FutureTask<?>> calls = new ConcurrentLinkedQueue<>();
+    private final Semaphore wakeUp = new Semaphore(0);
+
+    /** The last one that has started. During a failure, its alarms are still the best answer. */
+    private volatile @Nullable GroupRun run;
+
+    private volatile String failure = "";
+    private volatile long lastTurn = Uptime.millis();
+    private volatile boolean closed;
+
+    /**
+     * Starts it, and returns at once.
+     *
+     * @param rules each before those to which it hands on
+     */
+    public RuleGroup(List<RuleDefinition> rules, GroupContext context) {
+        this.rules = rules;
+        this.context = context;
+        // Not a virtual thread: a slow rule would keep one of the few carriers from all of AION.
+        thread = Thread.ofPlatform()
+                .daemon()
+                .name("rules-" + rules.getFirst().folder())
+                .unstarted(this::runUntilClosed);
+        thread.start();
+    }
+
+    /** Looks at the state of an instance. Empty if the group does not have it, or has not read it yet. */
+    public <T> Optional<T> read(Instance instance, BiFunction<Rule, RuleState, T> look) {
+        return member(instance).map(member -> member.journal.read(look));
+    }
+
+    /**
+     * How many kanban wait inside an instance: for the rule, or for room in a queue. Empty as for {@link #read}.
+     *
+     * @param held unacknowledged kanban of its queue. Most are handled, and only wait for the commit
+     */
+    public Optional<Long> waiting(Instance instance, long held) {
+        return member(instance)
+                .filter(_ -> failure.isEmpty())
+                .map(member -> Math.min(held, member.inbox.unhandled()) + member.outbox.unconfirmed());
+    }
+
+    /** Of each instance that can't judge now. */
+    public List<RuleTrouble> troubles() {
+        return rules.stream().flatMap(rule -> trouble(rule.instance()).stream()).toList();
+    }
+
+    /** Of each instance with a state. Empty if the group does not answer within 5 s. */
+    public Optional<List<RuleSnapshot>> snapshots() {
+        return call(current -> current.members.values().stream()
+                .filter(member -> member.journal.read((rule, _) -> rule.keepsState()))
+                .map(GroupMember::snapshot)
+                .toList());
+    }
+
+    /**
+     * Erases from the states, and stores the result.
+     *
+     * @param erasures says what goes, for each microservice
+     * @return how many entries that changes; empty if the group does not answer within 5 s, or can't store
+     */
+    public Optional<Integer> erase(Function<String, Erasure> erasures, boolean dryRun) {
+        return call(current -> {
+            int changed = 0;
+            for (GroupMember member : current.members.values()) {
+                Erasure erasure = erasures.apply(member.definition.instance().service());
+                Step step = member.journal.read((rule, state) -> rule.erase(state, erasure));
+                changed += step.written().size() + step.removed().size();
+                if (!dryRun) {
+                    member.journal.change(step);
+                }
+            }
+            // Also without a change: the store may have an entry that the journal has replaced.
+            current.commit();
+            return changed;
+        });
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        wakeUp.release();
+        try {
+            if (!thread.join(WAIT)) {
+                thread.interrupt();
+                thread.join(WAIT);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void runUntilClosed() {
+        while (!closed) {
+            // Also while Redis is away: the service broker shows a rule as running, with its trouble, while it reads.
+            List<RuleInbox> inboxes = rules.stream()
+                    .map(rule -> new RuleInbox(rule, context, wakeUp::release))
+                    .toList();
+            try {
+                boolean started = false;
+                while (!closed && !started) {
+                    started = attempt(inboxes);
+                    Thread.sleep(closed ? Duration.ZERO : RETRY);
+                }
+            } catch (InterruptedException e) {
+                LOG.info("{} stops without its last commit; its kanban come again", thread.getName());
+            } finally {
+                inboxes.forEach(RuleInbox::close);
+            }
+        }
+    }
+
+    /** Returns at a stop or a failure: false if it has taken no kanban from the inboxes. */
+    private boolean attempt(List<RuleInbox> inboxes) throws InterruptedException {
+        BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+        Executor later = task -> {
+            tasks.add(task);
+            wakeUp.release();
+        };
+        boolean started = false;
+        try (GroupRun fresh = new GroupRun(rules, journals(), inboxes, context, later)) {
+            fresh.start();
+            started = true;
+            run = fresh;
+            failure = "";
+            while (!closed) {
+                lastTurn = Uptime.millis();
+                AckBatch.run(() -> {
+                    while (tasks.poll() instanceof Runnable task) {
+                        task.run();
+                    }
+                });
+                while (calls.poll() instanceof FutureTask<?> call) {
+                    call.run();
+                    // Its commit may have failed.
+                    call.get();
+                }
+                if (wakeUp.tryAcquire(fresh.turn(), TimeUnit.MILLISECONDS)) {
+                    wakeUp.drainPermits();
+                }
+            }
+            fresh.finish(tasks);
+        } catch (DataAccessException e) {
+            failed(
+                    "Redis keeps its state and fails ("
+                            + e.getMostSpecificCause().getMessage()
+                            + "); check that Redis runs, and has memory and disk left",
+                    null);
+        } catch (RuntimeException | ExecutionException | VirtualMachineError e) {
+            failed("it has failed with " + e + "; AION's log says more", e);
+        }
+        return started;
+    }
+
+    private List<RuleJournal> journals() {
+        List<Map<String, String>> stored;
+        try {
+            stored = rules.stream()
+                    .map(rule -> context.store().read(rule.instance(), rule.renamedFrom()))
+                    .toList();
+        } catch (DataAccessException e) {
+            if (rules.stream().anyMatch(rule -> rule.rule().keepsState())) {
+                throw e;
+            }
+            stored = Collections.nCopies(rules.size(), Map.of());
+        }
+        List<RuleJournal> journals = new ArrayList<>();
+        for (int i = 0; i < rules.size(); i++) {
+            journals.add(new RuleJournal(
+                    rules.get(i),
+                    stored.get(i),
+                    context.clock().millis(),
+                    UUID.randomUUID().toString()));
+        }
+        return journals;
+    }
+
+    private void failed(String reason, @Nullable Throwable cause) {
+        if (failure.isEmpty() && !closed) {
+            LOG.atWarn().setCause(cause).log("{} will begin again from its last commit: {}", thread.getName(), reason);
+        }
+        failure = reason;
+    }
+
+    private Optional<RuleTrouble> trouble(Instance instance) {
+        if (!failure.isEmpty()) {
+            return Optional.of(RuleTrouble.of(instance, RuleTrouble.Cause.NO_STATE, failure));
+        }
+        long now = Uptime.millis();
+        return member(instance)
+                .flatMap(member -> member.health.trouble(member.inbox, member.outbox, now))
+                .or(() -> now - lastTurn > 2 * RuleHealth.PATIENCE
+                        ? Optional.of(RuleTrouble.of(
+                                instance,
+                                RuleTrouble.Cause.NO_QUEUE,
+                                "it waits for RabbitMQ, or for a rule beside it; see: aionctl get services"))
+                        : Optional.empty());
+    }
+
+    private Optional<GroupMember> member(Instance instance) {
+        return Optional.ofNullable(run).map(current -> current.members.get(instance));
+    }
+
+    private <T> Optional<T> call(Call<T> call) {
+        FutureTask<T> task = new FutureTask<>(() -> call.on(Objects.requireNonNull(run)));
+        calls.add(task);
+        wakeUp.release();
+        try {
+            return Optional.of(task.get(failure.isEmpty() ? WAIT.toMillis() : 0, TimeUnit.MILLISECONDS));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.debug("{} has not answered: {}", thread.getName(), e.toString());
+        }
+        calls.remove(task);
+        return Optional.empty();
+    }
+
+    private interface Call<T> {
+        T on(GroupRun run) throws InterruptedException;
+    }
+}

@@ -1,0 +1,79 @@
+package io.aion.status.rules.group;
+
+import io.aion.catalog.Trait;
+import io.aion.status.rules.plan.RuleDefinition;
+import java.util.Optional;
+
+/** How one instance fares with its kanban. The group's thread writes it, and any thread may ask. Times are milliseconds. */
+final class RuleHealth {
+
+    /** An ordinary kanban takes microseconds. */
+    private static final long SLOW = 50;
+    /** One slow or bad kanban says nothing about the rule. */
+    private static final int IN_A_ROW = 3;
+    /** A shorter wait needs nobody's attention. */
+    static final long PATIENCE = 5_000;
+
+    private final RuleDefinition definition;
+    private long entered = Long.MAX_VALUE;
+    private long took;
+    private long restsUntil;
+    private long slowInARow;
+    private long refusedInARow;
+    private boolean hasJudged;
+    private String reason = "";
+
+    RuleHealth(RuleDefinition definition) {
+        this.definition = definition;
+    }
+
+    synchronized void entered(long now) {
+        entered = now;
+    }
+
+    /** @param refusal why it gave the kanban up; else empty */
+    synchronized void left(String refusal, long now) {
+        took = now - entered;
+        entered = Long.MAX_VALUE;
+        slowInARow = took > SLOW ? slowInARow + 1 : 0;
+        restsUntil = slowInARow >= IN_A_ROW ? now + took : 0;
+        refusedInARow = refusal.isEmpty() ? 0 : refusedInARow + 1;
+        hasJudged |= refusal.isEmpty();
+        reason = refusal;
+    }
+
+    /** A slow rule leaves half of the thread's time to the others of its group. */
+    synchronized boolean rests(long now) {
+        return now < restsUntil;
+    }
+
+    synchronized Optional<RuleTrouble> trouble(RuleInbox inbox, RuleOutbox outbox, long now) {
+        if (!inbox.isReading()) {
+            return trouble(RuleTrouble.Cause.NO_QUEUE, "it can't read its queue; if this lasts, check RabbitMQ");
+        }
+        if (outbox.dead.waited() > PATIENCE) {
+            return trouble(
+                    RuleTrouble.Cause.DEAD_FULL,
+                    "the queue dead is full, and does not take what it gives up; empty it with: aionctl dead drop --all");
+        }
+        if (outbox.next.waited() > PATIENCE) {
+            return trouble(
+                    RuleTrouble.Cause.NEXT_FULL,
+                    "the queue of a next microservice is full; find it with: aionctl get queues");
+        }
+        if (refusedInARow >= (hasJudged || !definition.has(Trait.RAISES_ALARMS) ? IN_A_ROW : 1)) {
+            return trouble(RuleTrouble.Cause.GIVES_UP, "it gives up each kanban (aionctl dead list): " + reason);
+        }
+        if (now - entered > PATIENCE || (slowInARow >= IN_A_ROW && inbox.unhandled() >= IN_A_ROW)) {
+            return trouble(
+                    RuleTrouble.Cause.SLOW,
+                    "it takes " + Math.max(took, now - entered)
+                            + " ms for one kanban; simplify its expressions and patterns");
+        }
+        return Optional.empty();
+    }
+
+    private Optional<RuleTrouble> trouble(RuleTrouble.Cause cause, String text) {
+        return Optional.of(RuleTrouble.of(definition.instance(), cause, text));
+    }
+}

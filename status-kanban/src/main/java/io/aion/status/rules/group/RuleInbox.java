@@ -1,0 +1,98 @@
+package io.aion.status.rules.group;
+
+import io.aion.messaging.ReaderSettings;
+import io.aion.messaging.receiving.KanbanReader;
+import io.aion.messaging.receiving.QueueDelivery;
+import io.aion.status.rules.plan.RuleDefinition;
+import java.time.Duration;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+
+/** Reads the queue of one instance, and keeps its kanban for the group's thread. */
+final class RuleInbox implements AutoCloseable {
+
+    /** Enough for 100 kanban a second to wait for Redis's disk. Each takes memory until it is acknowledged. */
+    static final int PREFETCH = 512;
+
+    /** The others of the prefetch stay bytes until there is room. */
+    private static final int DECODED = 64;
+    /** After a subscription or a backlog, kanban may be on their way here for so many milliseconds. */
+    private static final long IN_TRANSIT = 300;
+
+    private final BlockingQueue<QueueDelivery> waiting = new ArrayBlockingQueue<>(DECODED);
+    private final Runnable wakeUp;
+    private final KanbanReader reader;
+    private volatile long unsure = Uptime.millis();
+    private volatile boolean closed;
+    private boolean reading;
+
+    RuleInbox(RuleDefinition definition, GroupContext context, Runnable wakeUp) {
+        this.wakeUp = wakeUp;
+        // The journal recognises repeated kanban.
+        ReaderSettings settings = ReaderSettings.DEFAULT
+                .withDeviceName(definition.device())
+                .withFolder(context.home().data().resolve(definition.folder()))
+                .withRemembered(0)
+                .withMaxPrefetch(PREFETCH)
+                .withFirstPrefetch(PREFETCH)
+                .withStopWait(Duration.ZERO);
+        reader = KanbanReader.open(
+                context.connections().receiving, null, definition.queue(), settings, this::add, context.clock());
+    }
+
+    /** When its first kanban was sent, in microseconds; {@link Long#MAX_VALUE} if it has none. */
+    long firstSent() {
+        return waiting.peek() instanceof QueueDelivery first
+                ? Math.min(first.trail().sent(), Long.MAX_VALUE - 1)
+                : Long.MAX_VALUE;
+    }
+
+    QueueDelivery take() {
+        return waiting.remove();
+    }
+
+    /** The most kanban that it may have received and not passed on. */
+    int unhandled() {
+        return waiting.remainingCapacity() == 0 ? PREFETCH : waiting.size();
+    }
+
+    /** If not, nobody can know that nothing has come. */
+    synchronized boolean isReading() {
+        if (reading != reader.isReading()) {
+            reading = !reading;
+            unsure = Uptime.millis();
+        }
+        return reading;
+    }
+
+    /** Whether the group has taken all that RabbitMQ has handed out. */
+    boolean isDrained() {
+        return isReading() && waiting.isEmpty() && Uptime.millis() - unsure > IN_TRANSIT;
+    }
+
+    /** RabbitMQ may be handing out kanban right now. */
+    void expectMore() {
+        unsure = Uptime.millis();
+    }
+
+    /** What is not acknowledged goes back to the queue. */
+    @Override
+    public void close() {
+        closed = true;
+        reader.stop();
+        waiting.clear();
+        reader.close();
+    }
+
+    private void add(QueueDelivery delivery) {
+        try {
+            if (!closed && !waiting.offer(delivery)) {
+                waiting.put(delivery);
+                expectMore();
+            }
+            wakeUp.run();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

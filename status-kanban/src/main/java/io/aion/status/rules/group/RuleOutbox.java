@@ -1,0 +1,94 @@
+package io.aion.status.rules.group;
+
+import com.rabbitmq.client.AMQP;
+import io.aion.catalog.Trait;
+import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanCodec;
+import io.aion.kanban.KanbanLimits;
+import io.aion.kanban.Trail;
+import io.aion.messaging.message.DeadHeaders;
+import io.aion.messaging.message.KanbanLogLine;
+import io.aion.messaging.message.Target;
+import io.aion.messaging.message.TrailHeaders;
+import io.aion.messaging.sending.KanbanSender;
+import io.aion.messaging.sending.OutputSender;
+import io.aion.status.rules.journal.UnsentOutput;
+import io.aion.status.rules.plan.RuleDefinition;
+import io.aion.topology.Names.Instance;
+import java.time.Clock;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends what leaves the group at one instance. Each way has its own buffer: a full {@code dead} must not hold up an alarm. */
+final class RuleOutbox implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RuleOutbox.class);
+
+    final SendBuffer next;
+    final SendBuffer ownQueue;
+    final SendBuffer dead;
+    private final Instance instance;
+    private final String queue;
+    private final Clock clock;
+
+    RuleOutbox(RuleDefinition definition, GroupContext context) {
+        instance = definition.instance();
+        queue = definition.queue();
+        clock = context.clock();
+        boolean strict = definition.strictOrder();
+        boolean inMemory = definition.inMemory().entries().containsValue(true) && definition.has(Trait.HANDS_ON_EACH);
+        next = new SendBuffer(() -> inMemory
+                ? OutputSender.inMemory(context.sender(strict), context.batchSender(), definition.inMemory(), instance)
+                : OutputSender.persistent(context.sender(strict)));
+        ownQueue = new SendBuffer(() -> OutputSender.persistent(context.sender(true)));
+        dead = new SendBuffer(() -> OutputSender.persistent(context.sender(false)));
+    }
+
+    /** Returns at once, with the confirm. */
+    CompletableFuture<Void> send(UnsentOutput output) {
+        Kanban kanban = output.kanban();
+        Trail trail = output.trail();
+        return switch (output.way()) {
+            case NEXT ->
+                next.add(to -> to.send(
+                                Target.after(instance.service(), kanban.routingConnectionKey(), instance.number()),
+                                to.sender().encode(kanban),
+                                trail)
+                        .logged());
+            case OWN_QUEUE ->
+                ownQueue.add(
+                        to -> to.sender().send(Target.before(instance.service(), instance.number()), kanban, trail));
+            case DEAD ->
+                park(
+                        TrailHeaders.write(trail, KanbanCodec.JSON),
+                        KanbanSender.encode(kanban, KanbanLimits.GRPC),
+                        output.reason());
+        };
+    }
+
+    /** Sends a message to {@code dead}. From there, a person can send it to this instance's queue. */
+    CompletableFuture<Void> park(AMQP.BasicProperties properties, byte[] body, String reason) {
+        KanbanLogLine.about(LOG.atWarn(), properties)
+                .log(
+                        "kanban {} of flow {} from {} is given up: {}",
+                        properties.getMessageId(),
+                        properties.getCorrelationId(),
+                        queue,
+                        reason);
+        DeadHeaders.Dead why =
+                new DeadHeaders.Dead(reason, queue, instance.service(), instance.number(), clock.instant());
+        return dead.add(to -> to.sender().forward(Target.dead(queue), DeadHeaders.of(properties, why), body));
+    }
+
+    int unconfirmed() {
+        return next.size() + ownQueue.size() + dead.size();
+    }
+
+    @Override
+    public void close() {
+        next.close();
+        ownQueue.close();
+        dead.close();
+    }
+}

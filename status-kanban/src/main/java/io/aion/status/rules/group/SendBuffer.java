@@ -1,0 +1,89 @@
+package io.aion.status.rules.group;
+
+import io.aion.messaging.sending.OutputSender;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Sends in order on a channel and a thread of its own, so that a full queue does not block the group's thread. */
+final class SendBuffer implements AutoCloseable {
+
+    /** Two batches of kanban that go in memory. Less than the prefetch, which the other rules of the group need too. */
+    private static final int FULL = 200;
+    /** In milliseconds. A queue that has room confirms much sooner. */
+    private static final long STALLED_AFTER = 2_000;
+
+    /** Publishes one message, and returns its confirm. */
+    interface Message {
+        CompletableFuture<Void> send(OutputSender sender) throws InterruptedException;
+    }
+
+    private final Supplier<OutputSender> open;
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(
+            Thread.ofVirtual().name("rule-send").factory());
+    /** When each unconfirmed message was added. */
+    private final Queue<Long> added = new LinkedBlockingQueue<>();
+
+    private @Nullable OutputSender sender;
+
+    /** @param open called for the first message; most buffers never get one */
+    SendBuffer(Supplier<OutputSender> open) {
+        this.open = open;
+    }
+
+    /** Returns at once, also if it is full. */
+    CompletableFuture<Void> add(Message message) {
+        OutputSender current = sender == null ? open.get() : sender;
+        sender = current;
+        added.add(Uptime.millis());
+        return CompletableFuture.supplyAsync(() -> send(message, current), thread)
+                .thenCompose(confirm -> confirm)
+                .whenComplete((_, _) -> added.remove());
+    }
+
+    int size() {
+        return added.size();
+    }
+
+    boolean isEmpty() {
+        return added.isEmpty();
+    }
+
+    boolean isFull() {
+        return added.size() >= FULL;
+    }
+
+    /** For how many milliseconds the oldest message has waited. */
+    long waited() {
+        return added.peek() instanceof Long oldest ? Uptime.millis() - oldest : 0;
+    }
+
+    boolean isStalled() {
+        return waited() > STALLED_AFTER;
+    }
+
+    boolean isBlocked() {
+        return isFull() && isStalled();
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+        if (sender != null) {
+            sender.close();
+            sender.sender().close();
+        }
+    }
+
+    private static CompletableFuture<Void> send(Message message, OutputSender sender) {
+        try {
+            return message.send(sender);
+        } catch (InterruptedException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+}

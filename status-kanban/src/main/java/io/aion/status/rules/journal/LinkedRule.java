@@ -1,0 +1,226 @@
+package io.aion.status.rules.journal;
+
+import io.aion.cache.Payloads;
+import io.aion.catalog.Trait;
+import io.aion.kanban.BadKanban;
+import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanCodec;
+import io.aion.kanban.KanbanId;
+import io.aion.kanban.KanbanLimits;
+import io.aion.kanban.Trail;
+import io.aion.messaging.KanbanRefused;
+import io.aion.messaging.message.LogBatch;
+import io.aion.messaging.message.Target;
+import io.aion.rules.Output;
+import io.aion.rules.Refusal;
+import io.aion.rules.RuleInput;
+import io.aion.rules.Step;
+import io.aion.status.rules.plan.RuleDefinition;
+import io.aion.topology.Names.Instance;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * One instance of a rule in its group. A kanban runs through it and through all rules that follow in one call, and changes only
+ * their journals. The host commits those together between two calls, so no kanban is ever stored between two rules.
+ */
+public final class LinkedRule {
+
+    /** A rule is woken this many milliseconds late, for a kanban that is still on its way. */
+    public static final long SLACK = 1_000;
+
+    /** What an instance asks of its host, and tells it. */
+    public interface Host {
+
+        /** The wall clock in microseconds. */
+        long micros();
+
+        /** Whether it takes a kanban from the rule before it now. If not, the kanban goes into its queue. */
+        boolean takesDirectly();
+
+        /** The rule begins to work on a kanban. */
+        void entered(Trail trail);
+
+        /** It has handled that kanban. */
+        void handled(Kanban kanban, List<Output> outputs);
+
+        /** It has given that kanban up. */
+        void refused(String reason);
+
+        /** An output that no kanban has caused can't be sent. */
+        void lost(String reason);
+
+        /** The log needs the receipt of a kanban. */
+        void receipt(Trail trail);
+
+        /**
+         * The log needs an output that stays in the group.
+         *
+         * @param ends whether no rule gets it
+         */
+        void copy(LogBatch.Copy copy, boolean ends);
+    }
+
+    private record Finished(Kanban kanban, long time, LogBatch.Copy copy) {}
+
+    private final RuleDefinition definition;
+    private final Instance instance;
+    private final RuleJournal journal;
+    private final Function<Instance, LinkedRule> group;
+    private final Host host;
+    private final FlowIds flows;
+    private final boolean handsOnEach;
+    private final boolean scheduled;
+
+    /** @param group finds the rules that follow it */
+    public LinkedRule(RuleDefinition definition, RuleJournal journal, Function<Instance, LinkedRule> group, Host host) {
+        this.definition = definition;
+        this.journal = journal;
+        this.group = group;
+        this.host = host;
+        instance = definition.instance();
+        flows = new FlowIds(journal.seed);
+        handsOnEach = definition.has(Trait.HANDS_ON_EACH);
+        scheduled = definition.has(Trait.SOURCE);
+    }
+
+    /** Lets the rule look at its state, which may be of other settings. Start the rules that follow it first. */
+    public void start() {
+        apply(journal.rule.start(journal.state, journal.now()));
+    }
+
+    /** Wakes the rule once, if something is due by this time of its clock. Returns whether it was. */
+    public boolean wake(long until) {
+        boolean due = journal.nextTime() <= until;
+        if (due) {
+            apply(journal.rule.wake(journal.state, journal.state.nextName(), until));
+        }
+        return due;
+    }
+
+    /**
+     * Handles a kanban from its queue, unless it has done so before.
+     *
+     * @param time when its flow began, in milliseconds since the epoch
+     * @return the reason, if the kanban belongs in {@code dead}
+     */
+    public Optional<String> receive(Kanban kanban, Trail trail, long time) {
+        if (journal.knows(trail.id())) {
+            return Optional.empty();
+        }
+        Optional<String> refusal = handle(kanban, trail, time);
+        if (refusal.isEmpty()) {
+            journal.remember(trail.id());
+        }
+        return refusal;
+    }
+
+    private void take(Finished one) {
+        Trail trail = one.copy().trail();
+        // It may have come by the queue already, before the two rules were in one group.
+        if (journal.knows(trail.id())) {
+            return;
+        }
+        if (host.takesDirectly()) {
+            handle(one.kanban(), trail, one.time())
+                    .ifPresent(reason -> journal.add(one.kanban(), trail, UnsentOutput.Way.DEAD, reason));
+        } else {
+            journal.add(one.kanban(), trail, UnsentOutput.Way.OWN_QUEUE, "");
+        }
+    }
+
+    private Optional<String> handle(Kanban kanban, Trail trail, long time) {
+        while (!scheduled && journal.nextTime() <= time - SLACK) {
+            wake(time - SLACK);
+        }
+        host.entered(trail);
+        long entered = host.micros();
+        long now = Math.max(journal.now(), time);
+        List<Finished> finished = new ArrayList<>(1);
+        Step step;
+        try {
+            // Payloads are freed when the kanban is acknowledged, long before an alarm may pass it on.
+            Kanban given = handsOnEach ? kanban : Payloads.without(kanban);
+            step = journal.rule.receive(
+                    journal.state, new RuleInput(given, trail.service(), time, entered / 1_000), now);
+            // A receipt has the ordinal 0.
+            int ordinal = handsOnEach ? 0 : 1;
+            for (Output output : step.outputs()) {
+                finished.add(
+                        finish(output, output.time() == time ? continued(trail, ordinal++, entered) : begun(output)));
+            }
+        } catch (Refusal e) {
+            journal.change(e.noted());
+            return refuse(e.reason());
+        } catch (BadKanban | KanbanRefused e) {
+            return refuse("its output can't be sent: " + e.getMessage());
+        } catch (RuntimeException | StackOverflowError e) {
+            // Otherwise the kanban would come again for ever, and stop the whole group.
+            return refuse("the rule failed with " + e);
+        }
+        journal.setNow(now);
+        journal.change(step);
+        host.handled(kanban, step.outputs());
+        if (!handsOnEach || finished.isEmpty()) {
+            host.receipt(continued(trail, 0, entered));
+        }
+        finished.forEach(this::handOn);
+        return Optional.empty();
+    }
+
+    private Optional<String> refuse(String reason) {
+        host.refused(reason);
+        return Optional.of(reason);
+    }
+
+    private void apply(Step step) {
+        journal.change(step);
+        for (Output output : step.outputs()) {
+            try {
+                handOn(finish(output, begun(output)));
+            } catch (BadKanban | KanbanRefused e) {
+                host.lost(String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    /** Checks key and size, so that the same outputs are refused inside the group as on a queue. */
+    private Finished finish(Output output, Trail trail) {
+        Kanban kanban = output.kanban().withProcessNumber(instance.number());
+        String key = Target.after(instance.service(), output.key(), instance.number())
+                .routingKey();
+        return new Finished(
+                kanban,
+                output.time(),
+                new LogBatch.Copy(key, trail.withSent(host.micros()), KanbanCodec.toJson(kanban, KanbanLimits.GRPC)));
+    }
+
+    private void handOn(Finished one) {
+        Optional<List<Instance>> targets = definition.targetsInside(one.kanban().routingConnectionKey());
+        if (targets.isEmpty()) {
+            journal.add(one.kanban(), one.copy().trail().withSent(0), UnsentOutput.Way.NEXT, "");
+            return;
+        }
+        host.copy(one.copy(), targets.get().isEmpty());
+        targets.get().forEach(target -> group.apply(target).take(one));
+    }
+
+    private Trail continued(Trail parent, int ordinal, long entered) {
+        return new Trail(
+                KanbanId.derived(parent.id(), instance.service(), instance.number(), ordinal),
+                parent.flow(),
+                List.of(parent.id()),
+                instance.service(),
+                instance.number(),
+                0,
+                entered,
+                host.micros(),
+                parent.traceparent());
+    }
+
+    private Trail begun(Output output) {
+        return Trail.first(flows.next(output), instance.service(), instance.number(), 0);
+    }
+}

@@ -1,0 +1,75 @@
+package io.aion.status.rules.plan;
+
+import io.aion.catalog.ReadyMadeCatalog;
+import io.aion.catalog.Trait;
+import io.aion.kanban.Kanban;
+import io.aion.rules.Rule;
+import io.aion.rules.RuleContext;
+import io.aion.services.ReadyMade;
+import io.aion.topology.InMemoryKeys;
+import io.aion.topology.Names;
+import io.aion.topology.Names.Instance;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * All that services.yml says about one instance of a rule. The host starts its group anew if it changes.
+ *
+ * @param device this device's name
+ * @param inMemory the keys with which it sends in memory
+ * @param keys of its entries of {@code nextService}
+ * @param inside the entries whose kanban stay in the group, with their targets
+ * @param upstream the instances before which kanban wait that may still reach it
+ * @param awaited those of them for which it also waits while they have received a kanban and not finished it
+ */
+public record RuleDefinition(
+        Instance instance,
+        ReadyMade readyMade,
+        RuleContext context,
+        String renamedFrom,
+        String device,
+        boolean strictOrder,
+        boolean receivesInMemory,
+        InMemoryKeys inMemory,
+        Set<String> keys,
+        Map<String, List<Instance>> inside,
+        Set<Instance> upstream,
+        Set<Instance> awaited) {
+
+    /** The name of its ready-made. */
+    public String kind() {
+        return readyMade.name();
+    }
+
+    /** Whether its ready-made declares this trait. */
+    public boolean has(Trait trait) {
+        return ReadyMadeCatalog.has(kind(), trait);
+    }
+
+    /** Parses its settings. */
+    public Rule rule() {
+        return Rule.of(kind(), readyMade.settings(), context);
+    }
+
+    /** The name of its folder in {@code Data}. */
+    public String folder() {
+        return instance.service() + "_" + instance.number();
+    }
+
+    /** The queue that it reads. */
+    public String queue() {
+        return Names.beforeQueue(instance.service(), instance.number());
+    }
+
+    /** The rules that get an output with this key, possibly none. Empty if the output goes by RabbitMQ. */
+    public Optional<List<Instance>> targetsInside(String key) {
+        return Optional.ofNullable(inside.get(keys.contains(key) ? key : Kanban.DEFAULT_KEY));
+    }
+
+    /** All rules to which it hands on inside the group. */
+    public List<Instance> next() {
+        return inside.values().stream().flatMap(List::stream).distinct().toList();
+    }
+}

@@ -1,0 +1,176 @@
+package io.aion.status.rules.plan;
+
+import io.aion.catalog.ReadyMadeCatalog;
+import io.aion.catalog.Trait;
+import io.aion.kanban.Kanban;
+import io.aion.routes.Destination;
+import io.aion.routes.InstanceRoutes;
+import io.aion.services.Microservice;
+import io.aion.services.ServicesFile;
+import io.aion.topology.Names.Instance;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Divides the rules of a file into groups that hand on to each other without a queue. */
+public final class RuleGroups {
+
+    private final ServicesFile file;
+    private final InstanceRoutes routes;
+    private final Map<Instance, Microservice> services = new LinkedHashMap<>();
+    private final Map<Instance, Set<Instance>> senders = new HashMap<>();
+
+    private RuleGroups(ServicesFile file) {
+        this.file = file;
+        routes = InstanceRoutes.of(file);
+        for (Microservice service : file.microservices().values()) {
+            for (int number = 1; number <= service.scale(); number++) {
+                services.put(new Instance(service.name(), number), service);
+            }
+        }
+        services.forEach((sender, service) -> service.nextService().keySet().stream()
+                .flatMap(key -> local(routes.entry(service, key, sender.number())).stream())
+                .forEach(target ->
+                        senders.computeIfAbsent(target, _ -> new HashSet<>()).add(sender)));
+    }
+
+    /**
+     * The groups. In each, a rule stands before those to which it hands on.
+     *
+     * @param ownName counts if the file names no device
+     */
+    public static Set<List<RuleDefinition>> of(ServicesFile file, String ownName) {
+        return new RuleGroups(file).groups(file.deviceName().isEmpty() ? ownName : file.deviceName());
+    }
+
+    /** The microservices of this device whose kanban can reach this one, also by way of others; and itself. */
+    public static Set<String> before(ServicesFile file, String service) {
+        RuleGroups graph = new RuleGroups(file);
+        return reach(new Instance(service, 1), graph.senders, _ -> true).stream()
+                .map(Instance::service)
+                .collect(Collectors.toSet());
+    }
+
+    private Set<List<RuleDefinition>> groups(String device) {
+        // A rule has more rules before it than each of its senders.
+        List<RuleDefinition> rules = services.keySet().stream()
+                .filter(this::isRule)
+                .sorted(Comparator.comparingInt(
+                        rule -> reach(rule, senders, this::isRule).size()))
+                .map(rule -> define(rule, device))
+                .toList();
+        Map<Instance, Set<Instance>> neighbours = new HashMap<>();
+        for (RuleDefinition rule : rules) {
+            for (Instance next : rule.next()) {
+                neighbours.computeIfAbsent(next, _ -> new HashSet<>()).add(rule.instance());
+                neighbours
+                        .computeIfAbsent(rule.instance(), _ -> new HashSet<>())
+                        .add(next);
+            }
+        }
+        return Set.copyOf(rules.stream()
+                .collect(Collectors.groupingBy(rule -> reach(rule.instance(), neighbours, _ -> true)))
+                .values());
+    }
+
+    private RuleDefinition define(Instance rule, String device) {
+        // Without sources: writes that wait for a machine that is away must not hide its silence.
+        Set<Instance> upstream = reach(rule, senders, one -> service(one).hasQueue() && !has(one, Trait.SOURCE));
+        upstream.remove(rule);
+        // Of a user's program, the board may learn seconds late that it has finished. An alarm can't wait for that.
+        Set<Instance> awaited = upstream.stream()
+                .filter(one ->
+                        !isRule(one) && (service(one).readyMade().isPresent() || !has(rule, Trait.RAISES_ALARMS)))
+                .collect(Collectors.toSet());
+        Microservice service = service(rule);
+        return new RuleDefinition(
+                rule,
+                service.readyMade().orElseThrow(),
+                file.ruleContext(service),
+                service.renamedFrom(),
+                device,
+                service.order() == Microservice.Order.STRICT,
+                service.inMemory(),
+                routes.inMemoryKeys(service),
+                service.nextService().keySet(),
+                inside(rule),
+                upstream,
+                awaited);
+    }
+
+    /** RabbitMQ routes a kanban to all targets of its entry, so an entry stays inside whole or not at all. */
+    private Map<String, List<Instance>> inside(Instance rule) {
+        Microservice service = service(rule);
+        // A loop needs its queues. So does a target of an entry that leaves: kanban of other keys would overtake.
+        Set<Instance> queued = reach(rule, senders, this::isRule);
+        Map<String, List<Instance>> inside = new TreeMap<>();
+        int known;
+        do {
+            known = queued.size();
+            inside.clear();
+            for (String key : service.nextService().keySet()) {
+                List<Destination> entry = routes.entry(service, key, rule.number());
+                List<Instance> targets = local(entry);
+                boolean stays = entry.isEmpty()
+                        ? has(rule, Trait.HANDS_ON_EACH) && routes.ends(rule.service(), key)
+                        : targets.size() == entry.size()
+                                && targets.stream().allMatch(one -> isRule(one) && !queued.contains(one));
+                if (stays) {
+                    inside.put(key, targets);
+                } else {
+                    queued.addAll(targets);
+                }
+            }
+        } while (queued.size() > known);
+        if (service.nextService().isEmpty() && has(rule, Trait.HANDS_ON_EACH)) {
+            inside.put(Kanban.DEFAULT_KEY, List.of());
+        }
+        return inside;
+    }
+
+    /** The start, and all to which the edges lead by way of instances that pass the test. */
+    private static Set<Instance> reach(Instance start, Map<Instance, Set<Instance>> edges, Predicate<Instance> test) {
+        Set<Instance> found = new HashSet<>(Set.of(start));
+        Deque<Instance> open = new ArrayDeque<>(found);
+        while (!open.isEmpty()) {
+            for (Instance next : edges.getOrDefault(open.remove(), Set.of())) {
+                if (test.test(next) && found.add(next)) {
+                    open.add(next);
+                }
+            }
+        }
+        return found;
+    }
+
+    private static List<Instance> local(List<Destination> entry) {
+        return entry.stream()
+                .filter(Destination::local)
+                .map(target -> new Instance(target.service(), target.number()))
+                .toList();
+    }
+
+    private boolean has(Instance instance, Trait trait) {
+        return service(instance)
+                .readyMade()
+                .filter(one -> ReadyMadeCatalog.has(one.name(), trait))
+                .isPresent();
+    }
+
+    private boolean isRule(Instance instance) {
+        return service(instance).isRule();
+    }
+
+    private Microservice service(Instance instance) {
+        return Objects.requireNonNull(services.get(instance));
+    }
+}

@@ -1,0 +1,132 @@
+package io.aion.status.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.aion.cache.CacheSettings;
+import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanId;
+import io.aion.kanban.Trail;
+import io.aion.messaging.BrokerAddress;
+import io.aion.rules.Rule;
+import io.aion.spring.AionHome;
+import io.aion.spring.ServicesView;
+import io.aion.status.board.Board;
+import io.aion.status.cache.TestTemplates;
+import io.aion.status.gateway.Wires;
+import io.aion.status.gateway.Wires.Taken;
+import io.aion.status.watch.LiveBoard;
+import io.aion.testing.TestRedis;
+import io.aion.topology.Names.Instance;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.data.redis.core.StringRedisTemplate;
+
+/** What the tests of the host share. */
+abstract class HostedRules {
+    static final Duration SOON = Duration.ofSeconds(60);
+    static final long THEN = Instant.parse("2025-03-02T08:00:00Z").toEpochMilli();
+    static final String HIGH = "  high: {readyMade: {alarm: {when: bar > 180, for: 3s, text: Too high}}}\n";
+
+    @TempDir
+    Path home;
+
+    private int revision;
+
+    static Clock at(long millis) {
+        return Clock.fixed(Instant.ofEpochMilli(THEN + millis), ZoneOffset.UTC);
+    }
+
+    static Trail put(Wires wires, String service, long millis, Map<String, ?> metadata) throws Exception {
+        Trail trail = Trail.first(KanbanId.first(at(millis)), "test", 1, 1);
+        wires.put(service, Kanban.of(metadata), trail);
+        return trail;
+    }
+
+    static long ownTime(Taken taken) {
+        return KanbanId.time(taken.trail().flow()).orElseThrow() - THEN;
+    }
+
+    static List<Taken> take(Wires wires, String queue, int atLeast) {
+        List<Taken> taken = new ArrayList<>();
+        await().atMost(SOON).until(() -> {
+            taken.addAll(wires.take(queue));
+            return taken.size() >= atLeast;
+        });
+        return taken;
+    }
+
+    /** A host that has no rules until it follows a file. */
+    final class Running implements AutoCloseable {
+        final StringRedisTemplate redis;
+        final BrokerAddress address;
+        private final Path path = home.resolve("services-" + ++revision + ".yml");
+        private final ServicesView file = new ServicesView(path);
+        final RuleHost host;
+        final LiveBoard board = new LiveBoard(Board.Limits.DEFAULT, Clock.systemUTC());
+
+        Running(Wires wires, TestRedis server) {
+            this(wires, server, Clock.systemUTC());
+        }
+
+        Running(Wires wires, TestRedis server, Clock clock) {
+            redis = TestTemplates.of(server.url());
+            address = new BrokerAddress(wires.host().amqp().toString());
+            host = new RuleHost(
+                    new RuleHost.Settings(address, new AionHome(home), "", CacheSettings.NONE),
+                    file,
+                    redis,
+                    board::oldestUnfinished,
+                    clock);
+            file.onChange(board::routes);
+            host.start();
+        }
+
+        void follow(String microservices) throws IOException {
+            Files.writeString(path, "microservices:\n" + microservices);
+            Files.setLastModifiedTime(path, FileTime.fromMillis(THEN + ++revision * 1_000L));
+            file.look();
+            assertThat(file.any()).isTrue();
+        }
+
+        /** @param troubles each as a microservice and its cause */
+        void awaitTrouble(String... troubles) {
+            await().atMost(SOON)
+                    .untilAsserted(() -> assertThat(host.troubles(List.of()).all())
+                            .extracting(one -> one.service() + " " + one.cause())
+                            .containsExactlyInAnyOrder(troubles));
+        }
+
+        String key(String service) {
+            return "aion:{rules:" + address.virtualHost() + "}:" + service + "-001";
+        }
+
+        /** @param alarms text and start of each that is raised */
+        void awaitAlarms(String service, String... alarms) {
+            await().atMost(SOON)
+                    .until(
+                            () -> host.read(new Instance(service, 1), Rule::alarms)
+                                    .map(all -> all.stream()
+                                            .filter(one -> one.state().equals("raised"))
+                                            .map(one -> one.text() + " " + one.since())
+                                            .toList()),
+                            Optional.of(List.of(alarms))::equals);
+        }
+
+        @Override
+        public void close() {
+            host.close();
+        }
+    }
+}

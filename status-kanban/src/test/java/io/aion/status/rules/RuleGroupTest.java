@@ -1,0 +1,164 @@
+package io.aion.status.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanId;
+import io.aion.kanban.Trail;
+import io.aion.status.gateway.Wires;
+import io.aion.testing.OnRabbitMq;
+import io.aion.testing.TestRedis;
+import io.aion.topology.Names;
+import java.io.InputStream;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Rules that hand on to each other. No binding leads from one to the next here, so only the group can carry their kanban. */
+@OnRabbitMq
+class RuleGroupTest extends HostedRules {
+
+    private static final long HOUR = 3_600_000;
+    private static final String SUM = """
+              first: {readyMade: {compute: {set: {n: raw}}}, nextService: {default: [{name: sum}]}}
+              sum: {readyMade: {window: {every: 1h, fields: {n: [sum]}}}}
+            """;
+    private static final String NEIGHBOURS = """
+              first: {readyMade: {compute: {where: n >= 0}}, nextService: {default: [{name: other}, {name: high}]}}
+              other: {readyMade: {compute: {where: "%s"}}, nextService: {default: [{name: sink}]}}
+              high: {readyMade: {alarm: {when: n = %d}}}
+              sink: {}
+            """;
+
+    @Test
+    void theStateAndTheWaitingKanbanOfTheLastReleaseGoOn() throws Exception {
+        try (Wires wires = new Wires("first", "sum");
+                Running host = new Running(wires, TestRedis.get());
+                InputStream stored = getClass().getResourceAsStream("window-a26fb969.json")) {
+            String rows = wires.tap("sum", "default.1");
+            // An unconfirmed row of 1, and an open window with the 20 of the kanban "counted".
+            Map<?, ?> fields = JsonMapper.shared().readValue(stored, Map.class);
+            host.redis.opsForHash().putAll(host.key("sum"), fields);
+            wires.put("sum", Kanban.of(Map.of("n", 20)), Trail.first("counted", "first", 1, (THEN + 2_000) * 1_000));
+            put(wires, "first", 2 * HOUR, Map.of("raw", 0));
+            for (int i = 0; i < 100; i++) {
+                put(wires, "sum", 3_000 + i, Map.of("n", 3));
+            }
+            host.follow(SUM);
+
+            assertThat(take(wires, rows, 2))
+                    .extracting(row -> row.kanban().metadata().get("n"))
+                    .containsExactly(Map.of("sum", 1L), Map.of("sum", 320L));
+        }
+    }
+
+    @Test
+    void manyKanbanShareACommitAndEachRuleStaysInTheLogAndInDead() throws Exception {
+        try (Wires wires = new Wires("first", "sum");
+                Running host = new Running(wires, TestRedis.get())) {
+            String receipts = wires.tap("sum", Names.receiptKey(1));
+            String rows = wires.tap("sum", "default.1");
+            host.follow(SUM);
+            Trail reading = put(wires, "first", 0, Map.of("raw", 1));
+            assertThat(take(wires, receipts, 1).getFirst().body())
+                    .contains(KanbanId.derived(reading.id(), "first", 1, 0));
+            for (int i = 1; i < 100; i++) {
+                put(wires, "first", i, Map.of("raw", 1));
+            }
+            put(wires, "first", 100, Map.of("raw", "a text"));
+            put(wires, "first", 2 * HOUR, Map.of("raw", 0));
+
+            assertThat(take(wires, rows, 1).getFirst().kanban().metadata()).containsEntry("n", Map.of("sum", 100L));
+            assertThat(take(wires, Names.DEAD, 1).getFirst().headers()).contains("before.sum.001", "number");
+            assertThat(host.redis.<String, String>opsForHash().get(host.key("sum"), "version"))
+                    .asInt()
+                    .isLessThan(20);
+        }
+    }
+
+    @Test
+    @Tag("more")
+    void aFullQueueBehindOneRuleDoesNotSilenceItsNeighbour() throws Exception {
+        try (Wires wires = new Wires("first", "other", "high");
+                Running host = new Running(wires, TestRedis.get())) {
+            String full = wires.tap("other", Map.of("x-max-length", 0, "x-overflow", "reject-publish"));
+            String passed = wires.tap("other", "default.1");
+            String raised = wires.tap("high", "raised.1");
+            wires.put("first", 0, 800);
+            host.follow(NEIGHBOURS.formatted("true", 799));
+
+            take(wires, raised, 1);
+            host.awaitTrouble("other NEXT_FULL");
+            wires.delete(full);
+            wires.put("first", 800, 850);
+
+            Set<Object> numbers = new LinkedHashSet<>();
+            while (numbers.size() < 850) {
+                take(wires, passed, 1)
+                        .forEach(one -> numbers.add(
+                                String.valueOf(one.kanban().metadata().get("n"))));
+            }
+            assertThat(numbers)
+                    .containsExactlyElementsOf(
+                            IntStream.range(0, 850).mapToObj(Integer::toString).toList());
+            host.awaitTrouble();
+        }
+    }
+
+    @Test
+    @Tag("more")
+    void aSlowRuleSaysSoAndDoesNotSilenceItsNeighbour() throws Exception {
+        try (Wires wires = new Wires("first", "other", "high");
+                Running host = new Running(wires, TestRedis.get())) {
+            String raised = wires.tap("high", "raised.1");
+            wires.put("first", 0, 300);
+            host.follow(NEIGHBOURS.formatted("$count([1..100000].$fromMillis($)) > 0", 299));
+
+            take(wires, raised, 1);
+            host.awaitTrouble("other SLOW");
+        }
+    }
+
+    @Test
+    @Tag("more")
+    void anAlarmRingsAndSaysWhyWhileDeadIsFull() throws Exception {
+        try (Wires wires = new Wires("high");
+                Running host = new Running(wires, TestRedis.get());
+                Connection connection = wires.host().connect()) {
+            Channel channel = connection.createChannel();
+            channel.queueDeclare("full", true, false, false, Map.of("x-max-length", 0, "x-overflow", "reject-publish"));
+            channel.queueBind("full", Names.DEAD, "");
+            String raised = wires.tap("high", "raised.1");
+            wires.put("high", 0, 100);
+            put(wires, "high", 0, Map.of("bar", 200));
+            host.follow(HIGH);
+
+            take(wires, raised, 1);
+            host.awaitTrouble("high DEAD_FULL");
+            wires.delete("full");
+            host.awaitTrouble();
+        }
+    }
+
+    @Test
+    void aRuleThatGivesUpEachKanbanSaysSoUntilItJudgesOne() throws Exception {
+        try (Wires wires = new Wires("first", "sum");
+                Running host = new Running(wires, TestRedis.get())) {
+            host.follow(SUM);
+            wires.put("first", 0, 3);
+
+            host.awaitTrouble("first GIVES_UP", "sum UPSTREAM");
+            assertThat(host.host.troubles(List.of()).asStuck().getFirst().outage())
+                    .contains("can't judge", "no field raw");
+            put(wires, "first", 0, Map.of("raw", 1));
+            host.awaitTrouble();
+        }
+    }
+}

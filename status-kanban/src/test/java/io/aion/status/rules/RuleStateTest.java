@@ -1,0 +1,107 @@
+package io.aion.status.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.aion.kanban.KanbanId;
+import io.aion.spring.erase.Erased;
+import io.aion.spring.erase.Person;
+import io.aion.spring.erase.Span;
+import io.aion.spring.erase.Wanted;
+import io.aion.status.gateway.Wires;
+import io.aion.testing.OnRabbitMq;
+import io.aion.testing.TestRedis;
+import io.aion.topology.Names;
+import io.aion.topology.Names.Instance;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+/** What changes the state of a rule besides its kanban: erasures, and the clock. */
+@OnRabbitMq
+class RuleStateTest extends HostedRules {
+
+    @Test
+    void anErasureAndTheEndOfKeepReachTheState() throws Exception {
+        try (Wires wires = new Wires("door", "lone", "recipes");
+                Running host = new Running(wires, TestRedis.get())) {
+            host.follow("""
+                      door: {personalData: {metadata: [badge]}, nextService: {default: [{name: lone}, {name: recipes}]}}
+                      lone: {readyMade: {alarm: {silence: 1h, by: badge}}}
+                      recipes: {readyMade: {compute: {keep: {product: null}}}}
+                    """);
+            put(wires, "recipes", 0, Map.of("product", "oats"));
+            put(wires, "lone", 0, Map.of("badge", "B-old"));
+            put(wires, "lone", 2_000, Map.of("badge", "B-erased"));
+            put(wires, "lone", 2_000, Map.of("badge", "B-stays"));
+            await().atMost(SOON)
+                    .until(() -> stored(host, "lone").contains("B-stays")
+                            && stored(host, "recipes").contains("oats"));
+
+            Wanted person =
+                    new Wanted(Person.of("key", "B-erased", List.of("badge")), null, Instant.now(), List.of(), false);
+            assertThat(host.host.erase(person.counted(), List.of())).isEqualTo(new Erased(1, ""));
+            assertThat(host.host.erase(person, List.of())).isEqualTo(new Erased(1, ""));
+            assertThat(stored(host, "lone")).contains("B-old").doesNotContain("B-erased");
+
+            Span old = new Span("door", Instant.EPOCH, at(1_000).instant());
+            host.host.erase(new Wanted(null, old, old.to(), List.of(), false), List.of());
+            assertThat(stored(host, "lone")).contains("B-stays").doesNotContain("B-old");
+            assertThat(stored(host, "recipes")).contains("oats");
+        }
+    }
+
+    @Test
+    void aWindowWaitsForAKanbanThatAReadyMadeHolds() throws Exception {
+        try (Wires wires = new Wires("lookup", "sums", "control");
+                Running host = new Running(wires, TestRedis.get())) {
+            String rows = wires.tap("sums", "default.1");
+            String control = wires.tap("control", "raised.1");
+            host.follow("""
+                      lookup: {readyMade: {sql: {url: "sqlite:/a.db", query: select 1}}, nextService: {default: [{name: sums}]}}
+                      sums: {readyMade: {window: {every: 100ms, wait: 100ms, fields: {n: [sum]}}}}
+                      control: {readyMade: {alarm: {silence: 4s}}}
+                    """);
+            Instance lookup = new Instance("lookup", 1);
+            String held = KanbanId.first(at(1));
+            host.board.sentByHand(lookup, held, held);
+            put(wires, "sums", 0, Map.of("n", 1));
+
+            take(wires, control, 1);
+            put(wires, "sums", 1, Map.of("n", 4));
+            host.board.handled(lookup, held, held, 1);
+            assertThat(take(wires, rows, 1).getFirst().kanban().metadata()).containsEntry("n", Map.of("sum", 5L));
+        }
+    }
+
+    @Test
+    void anAlarmAndAScheduleRecoverFromAClockThatWasYearsAhead() throws Exception {
+        long ahead = Duration.ofDays(1_000).toMillis();
+        AtomicLong time = new AtomicLong(ahead);
+        InstantSource wall = () -> at(time.get()).instant();
+        try (Wires wires = new Wires("high", "minutely");
+                Running host = new Running(wires, TestRedis.get(), wall.withZone(ZoneOffset.UTC))) {
+            String judged = wires.tap("high", Names.receiptKey(1));
+            String raised = wires.tap("high", "raised.1");
+            String flows = wires.tap("minutely", "default.1");
+            host.follow(HIGH + "  minutely: {readyMade: {schedule: {cron: '* * * * *'}}}\n");
+            put(wires, "high", ahead, Map.of("bar", 100));
+            take(wires, judged, 1);
+
+            time.set(0);
+            put(wires, "high", 0, Map.of("bar", 200));
+            assertThat(ownTime(take(wires, raised, 1).getFirst())).isEqualTo(3_000);
+            time.set(70_000);
+            assertThat(ownTime(take(wires, flows, 1).getFirst())).isEqualTo(60_000);
+        }
+    }
+
+    private static String stored(Running host, String service) {
+        return host.redis.opsForHash().entries(host.key(service)).toString();
+    }
+}

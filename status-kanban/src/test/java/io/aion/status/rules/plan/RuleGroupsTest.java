@@ -1,0 +1,50 @@
+package io.aion.status.rules.plan;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.services.ServicesFile;
+import io.aion.services.parser.ServicesParser;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class RuleGroupsTest {
+
+    @Test
+    void rulesThatFollowEachOtherAreOneGroupWithSendersFirst() {
+        assertThat(groups(
+                        "{}", "{default: [{name: a}], alert: [{name: program}]}", "{default: [{name: a}, {name: b}]}"))
+                .containsExactly("cba");
+    }
+
+    @Test
+    void aRuleThatSharesAnEntryWithAProgramGetsAllKeysByItsQueue() {
+        assertThat(groups("{x: [{name: b}, {name: program}], y: [{name: b}], z: [{name: c}]}", "{}", "{}"))
+                .containsExactly("ac", "b");
+    }
+
+    @Test
+    void aLoopKeepsItsQueues() {
+        assertThat(groups("{default: [{name: b}]}", "{again: [{name: a}], default: [{name: c}]}", "{}"))
+                .containsExactly("a", "bc");
+    }
+
+    private static List<String> groups(String afterA, String afterB, String afterC) {
+        String text = """
+                microservices:
+                  a: {readyMade: {compute: {key: k}}, nextService: %s}
+                  b: {readyMade: {compute: {key: k}}, nextService: %s}
+                  c: {readyMade: {compute: {key: k}}, nextService: %s}
+                  program: {}
+                """.formatted(afterA, afterB, afterC);
+        ServicesFile file = ServicesParser.parse(text.getBytes(UTF_8), "services.yml")
+                .file()
+                .orElseThrow();
+        return RuleGroups.of(file, "").stream()
+                .map(group ->
+                        group.stream().map(rule -> rule.instance().service()).collect(Collectors.joining()))
+                .sorted()
+                .toList();
+    }
+}
