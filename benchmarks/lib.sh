@@ -17,7 +17,7 @@ limit_of() {
   case $1 in
     start | plan) echo 120 ;;
     process | cpu | rules) echo 300 ;;
-    hop | fast-hop | stream | loss | limit | receivers | gateway-kills | files | bad-link | forward | own-pages | live | camera | workers | modbus-units | far-broker | far-database) echo 600 ;;
+    hop | fast-hop | stream | loss | limit | receivers | gateway-kills | files | bad-link | forward | own-pages | live | camera | workers | modbus-units | plc-cycles | far-broker | far-database) echo 600 ;;
     trial | trial-log | rate | cycles | cycles-clients | cycles-chain | clients) echo 900 ;;
     first | store | sweep | page | breaks | ready-made | csv-rows) echo 1800 ;;
     pods | away | cloud-away | wear) echo 4800 ;;

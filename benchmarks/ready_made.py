@@ -21,7 +21,7 @@ from pymodbus.client import ModbusTcpClient
 PROJECT = Path(__file__).resolve().parent.parent
 HOME = Path(os.environ["AION_HOME"])
 SECONDS, BASE = float(sys.argv[1]), int(sys.argv[2])
-PORTS = {name: BASE + 30 + n for n, name in enumerate(("mqtt", "modbus", "s7", "opcua", "webhook", "browser", "unused"))}
+PORTS = {name: BASE + 30 + n for n, name in enumerate(("mqtt", "modbus", "s7", "opcua", "webhook", "browser", "unused", "mitsubishi", "logix"))}
 HOST = "127.0.0.1"
 UNUSED = f"{HOST}:{PORTS['unused']}"
 VALUES = 500  # of the type REAL, in each kanban and message
@@ -35,6 +35,9 @@ AT_REST: dict[str, dict[str, Any]] = {
     "azure-iot-hub": {"connectionString": f"HostName={HOST};DeviceId=press;SharedAccessKey={'A' * 44}", "url": f"mqtts://{UNUSED}"},
     "browser": {"listen": PORTS["browser"], "camera": "back"},
     "folder": {"path": "inbox"},
+    "lines": {"host": HOST, "port": PORTS["unused"]},
+    "logix": {"host": HOST, "port": PORTS["unused"], "write": {"speed": "Speed"}},
+    "mitsubishi": {"host": HOST, "port": PORTS["unused"], "series": "Q", "write": {"speed": "D10"}},
     "mail": {"host": HOST, "port": PORTS["unused"], "from": "a@localhost", "to": ["b@localhost"]},
     "modbus": {"host": HOST, "port": PORTS["modbus"], "read": {"speed": "40005"}, "onlyChanges": True},
     "mqtt": MQTT,
@@ -173,7 +176,7 @@ def memory() -> None:
         print(f"| `{name}` | {resident(name):.1f} | {110 if name == 'opcua' else 45} |")
     others = sorted({file.parent.name for file in PROJECT.glob("microservices/*/settings.json")} - AT_REST.keys())
     if others:
-        print(f"\nLeft out, because its memory depends on its model: {', '.join(others)}.")
+        print(f"\nLeft out, because their memory depends on the pictures or the model: {', '.join(others)}.")
 
 
 if __name__ == "__main__":

@@ -3,6 +3,7 @@ FROM python:3.13-slim
 # As in AION's folder, where `run` finds the client.
 WORKDIR /aion/examples/camera-watch
 COPY clients/python/src /aion/clients/python/src
+COPY microservices/camera /aion/microservices/camera
 COPY examples/camera-watch ./
 RUN ./run --prepare
 # The user that owns AION's folders on a device.

@@ -9,10 +9,10 @@ import time
 from dataclasses import replace
 
 import aion
+from camera_address import shown
+from video_source import Frame, Source
 from watch import frames, pictures, settings
-from watch.address import shown
 from watch.silence import Silence
-from watch.source import Frame, Source
 from watch.turn import Turn
 
 SILENT = 60.0  # seconds without a frame, after which somebody has to know

@@ -20,11 +20,11 @@ import cv2
 import detector
 import numpy as np
 import yaml
+from video_source import USUAL_RATE, Pace
 from watch import pictures, settings
 from watch.boxes import DOUBLE, Box, Part, from_fields, kept, to_fields
 from watch.closer import LOW, cut_off
 from watch.counting import OTHER
-from watch.source import USUAL_RATE, Pace
 
 HERE = Path(__file__).resolve().parent
 OF_DETECTOR = "MODEL", "CLOSER_LOOKS", "LEAST_SCORE", "THREADS"

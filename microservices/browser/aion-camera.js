@@ -24,6 +24,8 @@
     asking: "Please allow this page to use the camera or microphone.",
     sending: "This device is sending.",
     live: "Live.",
+    held: "The last picture:",
+    empty: "There is no picture yet.",
     waiting: "Another tab or device is sending, and this one takes over when it stops.",
     silent: "The camera sends no pictures at the moment.",
     offline: "There is no connection, and this page keeps trying.",
@@ -108,9 +110,9 @@
     let /** @type {WebSocket | null} */ socket, /** @type {number} */ timer, /** @type {State} */ state;
     let /** @type {ReturnType<typeof tryWebRtc> | null} */ webRtc;
     const link = {
-      /** @param {State} next */
-      say(next) {
-        if (next !== state && options.onStatus) options.onStatus(SENTENCES[next], next);
+      /** @param {State} next @param {string} detail follows its sentence */
+      say(next, detail = "") {
+        if ((next !== state || detail) && options.onStatus) options.onStatus(SENTENCES[next] + detail, next);
         state = next;
       },
       is: (/** @type {State} */ some) => state === some,
@@ -336,6 +338,7 @@
     const video = Object.assign(document.createElement("video"), { muted: true, playsInline: true, autoplay: true });
     let /** @type {Metadata} */ metadata, /** @type {number} */ shownAt, /** @type {WebSocket | null} */ unanswered;
     let /** @type {{timestamp: number, metadata: Metadata}[]} */ announced = [], /** @type {number | undefined} */ undrawn;
+    let holds = false, cameAt = new Date();
     let playedAt = 0; // while it is 0, the pictures come on the WebSocket
 
     /** @param {CanvasImageSource} picture @param {number} width @param {number} height @param {Metadata} about */
@@ -344,7 +347,8 @@
       pen.drawImage(picture, 0, 0);
       if (Array.isArray(about.boxes)) drawBoxes(pen, about.boxes);
       shownAt = performance.now();
-      link.say("live");
+      if (holds) link.say("held", " " + cameAt.toLocaleString());
+      else link.say("live");
       if (options.onFrame) options.onFrame(about);
     }
     /** @type {VideoFrameRequestCallback} */
@@ -371,12 +375,13 @@
     const canPlay = Boolean(video.requestVideoFrameCallback);
     if (canPlay) video.requestVideoFrameCallback(played);
     const link = connect("watch", options, {
-      start({ socket: id }) {
-        shownAt = performance.now();
-        if (canPlay) link.addWebRtc("whep", id, use);
+      start({ socket: id, hold }) {
+        [shownAt, holds] = [performance.now(), hold];
+        if (holds) link.say("empty");
+        else if (canPlay) link.addWebRtc("whep", id, use);
       },
-      alive: () => performance.now() - shownAt > SILENT_MS && link.say("silent"),
-      metadata: (message) => (metadata = message.metadata),
+      alive: () => !holds && performance.now() - shownAt > SILENT_MS && link.say("silent"),
+      metadata: (message) => ([metadata, cameAt] = [message.metadata, new Date(Date.now() - 1000 * message.age)]),
       video(frame) {
         announced = [...announced.slice(-30), frame];
         if (video.paused) video.play().catch(() => {});

@@ -14,11 +14,11 @@ from typing import TYPE_CHECKING, Any
 import aion
 from aion.store import Seldom
 from readymade.incoming import first_kanban, from_message
+from readymade.payload_window import PayloadWindow
 from readymade.service import Service
 from settings import BrowserSettings
 from sockets import Refused, first_of, tell
 from websockets.asyncio.server import ServerConnection
-from window import PayloadWindow
 
 if TYPE_CHECKING:
     from incoming import Incoming

@@ -54,10 +54,11 @@ class FrameInCache:
 class LiveVideo:
     """Keeps one frame. A browser asks for the next when it has drawn the last, so a slow one skips frames and holds up nobody."""
 
-    def __init__(self, here: aion.Environment, loop: asyncio.AbstractEventLoop, hand_on: bool) -> None:
+    def __init__(self, here: aion.Environment, loop: asyncio.AbstractEventLoop, hand_on: bool, hold: bool) -> None:
         """`loop` is the one that `serve` runs on."""
         self._in_cache = FrameInCache(here)
         self._loop = loop
+        self._hold = hold
         self._hand_on = hand_on
         self._newest: Frame | None = None
         self._changed = asyncio.Event()
@@ -82,13 +83,13 @@ class LiveVideo:
 
     async def serve(self, browser: ServerConnection) -> None:
         """Sends the newest frame at once, and a newer one after each message of the browser."""
-        await tell(browser, "start", socket=str(browser.id))
+        await tell(browser, "start", socket=str(browser.id), hold=self._hold)
         shown = None
         while True:
             while (frame := self._current()) is None or frame is shown:
                 self._changed.clear()
                 await self._changed.wait()
-            await tell(browser, "metadata", metadata=frame.metadata)
+            await tell(browser, "metadata", metadata=frame.metadata, age=time.monotonic() - frame.received)
             await browser.send(frame.picture)
             shown = frame
             await browser.recv()
@@ -106,7 +107,7 @@ class LiveVideo:
 
     def _current(self) -> Frame | None:
         frame = self._newest
-        return frame if frame and time.monotonic() - frame.received <= OLD else None
+        return frame if frame and (self._hold or time.monotonic() - frame.received <= OLD) else None
 
     def _announce(self) -> None:
         self._changed.set()

@@ -19,7 +19,7 @@ def main() -> None:
     os.environ.setdefault("AION_PAYLOAD_KEEP", PAYLOAD_KEEP)
     settings, service = load(__file__, BrowserSettings), Service()
     loop = asyncio.new_event_loop()
-    live = LiveVideo(service.here, loop, settings["handOn"])
+    live = LiveVideo(service.here, loop, settings["handOn"], settings["hold"])
     sockets, peers = {"/watch": live.serve}, {"/whep": live.serve_peer}
     if settings["camera"] != "none" or settings["microphone"] or settings["messages"]:
         capture = Capture(service, settings)

@@ -11,6 +11,7 @@ class BrowserSettings(TypedDict):
     microphone: bool
     soundLength: int
     messages: bool
+    hold: bool
     handOn: bool
     address: str
     token: NotRequired[str]

@@ -194,3 +194,14 @@ def test_without_a_token_it_takes_only_callers_of_localhost_and_serves_only_its_
     assert get(f"http://127.0.0.1:{port}/aion-camera.js").headers.get_content_type() == "text/javascript"
     with pytest.raises(urllib.error.HTTPError, match="404"):
         get(f"http://127.0.0.1:{port}/settings.json")
+
+
+def test_a_held_frame_outlasts_live_video_and_says_its_age(device):
+    def age():
+        with opened(port, "/watch") as browser:
+            assert heard(browser) == "start"
+            return until(lambda: json.loads(browser.recv(PATIENCE)).get("age"))
+
+    port = start(device, hold=True)
+    device.handled(put_frame(device, b"rejected")[0])
+    until(lambda: age() > 10.5)

@@ -300,3 +300,20 @@ def test_a_device_that_cannot_get_the_packages_of_webrtc_runs_with_the_websocket
     assert status == 501 and "only the WebSocket" in sentence
     with sender(port) as page:
         assert heard(page) == "frame"
+
+
+def test_a_viewer_that_asks_for_no_key_frame_gets_them_anyway(device):
+    port = start(device)
+
+    async def watch():
+        async with client("video", codec="H264") as relay:
+            await connect(relay, port, "/whep")
+            key_frames = 0
+            for _ in range(100):
+                put_frame(device, picture(ORANGE))
+                key_frames += (await relay.getReceivers()[0].track.recv()).key_frame
+                if key_frames == 3:
+                    return True
+                await asyncio.sleep(0.1)  # the camera's pace
+
+    assert asyncio.run(asyncio.wait_for(watch(), PATIENCE))

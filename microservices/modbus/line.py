@@ -1,6 +1,5 @@
 """A TCP connection or a serial port, on which one request at a time waits for its answer."""
 
-import errno
 import math
 import os
 import select
@@ -12,7 +11,8 @@ import serial
 from framing import EXCEPTION, READS, RtuFraming, TcpFraming
 from options import ModbusSettings
 from readymade.machine_connection import ANSWER_LIMIT, AskAgain, NoAnswer
-from readymade.retry import TryLater, log, one_line
+from readymade.retry import log
+from readymade.serial_port import open_serial
 
 SHARED_TIMEOUT = 1.0  # seconds; the default where a silent unit blocks a wire
 SHORTEST_WAIT = 0.05  # seconds; the operating system alone may delay an answer so long
@@ -21,8 +21,6 @@ LISTENING = 0.6  # seconds; for 0.5, a device built on libmodbus takes any frame
 STALE = 15.0  # seconds without a byte after which silence may mean that a router has forgotten the connection
 BITS = 11  # of a character on the wire
 SHORTEST_GAP = 0.00175  # seconds between two frames; "Modbus over serial line", 2.5.1.1
-PARITIES = {"none": serial.PARITY_NONE, "even": serial.PARITY_EVEN, "odd": serial.PARITY_ODD}
-CURES = {errno.EACCES: " (the user needs the group of the port, mostly dialout)", errno.EWOULDBLOCK: " (another program uses it)"}
 
 
 def subject(settings: ModbusSettings) -> str:
@@ -176,10 +174,4 @@ def _open_port(settings: ModbusSettings) -> socket.socket | serial.Serial:
         connection = socket.create_connection((settings["host"], settings["port"]), ANSWER_LIMIT)
         connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         return connection
-    # A pseudo-terminal, as socat makes for a remote port, has no parity, and refuses it from the second opening on.
-    parity = "none" if os.path.realpath(settings["serial"]).startswith("/dev/pts/") else settings["parity"]
-    try:
-        return serial.Serial(settings["serial"], settings["baud"], parity=PARITIES[parity], stopbits=settings["stopBits"], exclusive=True)
-    except Exception as error:  # noqa: BLE001  pyserial also lets errors of termios through.
-        code = getattr(error, "errno", None)
-        raise TryLater(f"can't be opened: {os.strerror(code) + CURES.get(code, '') if code else one_line(error)}") from None
+    return open_serial(settings["serial"], settings["baud"], settings["parity"], settings["stopBits"])

@@ -1,4 +1,4 @@
-"""What `modbus`, `s7` and `opcua` share. machine_reader.py has the cycle, and machine_writer.py the rules for writing."""
+"""What the ready-mades for machines share. machine_reader.py has the cycle, and machine_writer.py the rules for writing."""
 
 from collections.abc import Callable, Sequence
 from typing import NotRequired, TypedDict

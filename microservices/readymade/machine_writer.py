@@ -2,7 +2,6 @@
 
 import time
 from collections.abc import Callable, Mapping, Sequence
-from datetime import UTC, datetime
 
 import aion
 
@@ -53,8 +52,7 @@ class MachineWriter:
 
     def _check_age(self, work: aion.Work, unit: Unit) -> None:
         if work is not self._writing:
-            age = (datetime.now(UTC) - template.flow_start(work)).total_seconds()
-            self._writing, self._deadline = work, time.monotonic() + self._max_age - max(age, 0)
+            self._writing, self._deadline = work, template.deadline(work, self._max_age)
         if time.monotonic() > self._deadline:
             raise aion.GiveUp(f"nothing was written to {unit.subject}: its flow began more than {self._max_age} s ago ('maxAge'); send a new one")
 

@@ -37,10 +37,10 @@ class BlockReader:
     a silence it asks for a witness, a value that was answered before. A block that is silent twice between answered witnesses counts as refused.
     """
 
-    def __init__(self, points: Mapping[str, Point], max_bytes: int) -> None:
+    def __init__(self, points: Mapping[str, Point], max_bytes: int, max_gap: int = MAX_GAP) -> None:
         self._points = points
         self._max_bytes = max_bytes
-        self._max_gap = MAX_GAP
+        self._max_gap = max_gap
         self._refused: dict[str, Unreadable] = {}
         self._blocks = self._plan()
         self._retry = RetryTimer()

@@ -43,7 +43,9 @@ AddressOf = Callable[[Row], str]
 """The address of a tag as in `read`, or an empty text for a row that is no value. Raises ValueRefused."""
 
 
-def addresses_to_read(read: dict[str, str] | str, schema: Mapping[str, Any], dialect: Callable[[Sequence[Row]], AddressOf]) -> dict[str, str]:
+def addresses_to_read(
+    read: dict[str, str] | str, schema: Mapping[str, Any], dialect: Callable[[Sequence[Row]], AddressOf], headers: Mapping[str, str] = HEADERS
+) -> dict[str, str]:
     """The setting `read`, or the tags of the file that it names. A row that can't be used is left out with a sentence. Ends the process if the whole file can't.
 
     `schema` has the keys of settings.json. `dialect` looks at all rows first, and raises Unreadable if they could mean two things.
@@ -52,7 +54,7 @@ def addresses_to_read(read: dict[str, str] | str, schema: Mapping[str, Any], dia
         return read
     path = Path(os.environ.get("AION_SERVICES_DIR", ""), read)
     try:
-        rows = _rows(path)
+        rows = _rows(path, headers)
         addresses, faults = _addresses(rows, dialect(list(rows.values())), schema["read"]["additionalProperties"])
     except (OSError, Unreadable) as error:
         raise SystemExit(f"the tag list {path} can't be used: {getattr(error, 'strerror', error)}") from None
@@ -93,7 +95,7 @@ def scaling(rows: Sequence[Row]) -> Callable[[Row], str]:
     return suffix
 
 
-def _rows(path: Path) -> dict[int, Row]:
+def _rows(path: Path, headers: Mapping[str, str]) -> dict[int, Row]:
     """By their lines. The header is the first line that names both a name and an address, so a title above it does no harm."""
     places: dict[str, int] = {}
     rows: dict[int, Row] = {}
@@ -101,8 +103,8 @@ def _rows(path: Path) -> dict[int, Row]:
         for line, row in CsvFile(path, columns=[str(place) for place in range(MAX_COLUMNS)]).rows():
             cells = list(row.values())
             if not places:
-                places = _places(cells)
-            elif any(cells[places[column]] for column in PLACES if column in places) and _places(cells) != places:
+                places = _places(cells, headers)
+            elif any(cells[places[column]] for column in PLACES if column in places) and _places(cells, headers) != places:
                 rows[line] = {column: cells[place] for column, place in places.items()}
             if len(rows) > MAX_TAGS:
                 break
@@ -115,10 +117,10 @@ def _rows(path: Path) -> dict[int, Row]:
     return rows
 
 
-def _places(cells: list[str]) -> dict[str, int]:
+def _places(cells: list[str], headers: Mapping[str, str]) -> dict[str, int]:
     """Of the columns, if this is a header."""
     words = {re.sub(r"[\W_]", "", cell.lower()): place for place, cell in reversed(list(enumerate(cells))) if cell}
-    found = {column: next((words[one] for one in headers.split() if one in words), -1) for column, headers in HEADERS.items()}
+    found = {column: next((words[one] for one in known.split() if one in words), -1) for column, known in headers.items()}
     places = {column: place for column, place in found.items() if place >= 0}
     return places if "name" in places and any(column in places for column in PLACES) else {}
 

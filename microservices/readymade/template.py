@@ -2,6 +2,7 @@
 
 import json
 import re
+import time
 from collections.abc import Callable, Mapping
 from datetime import UTC, datetime
 from typing import Any
@@ -71,6 +72,11 @@ def flow_start(work: aion.Work) -> datetime:
     """When the kanban's flow began, which its id tells however long it has waited. Now, if the id is not one of AION's."""
     found = _UUID_7.fullmatch(work.flow)
     return datetime.fromtimestamp(min(int(found[1] + found[2], 16) / 1000, _YEAR_9999), UTC) if found else datetime.now(UTC)
+
+
+def deadline(work: aion.Work, max_age: float) -> float:
+    """When the kanban's flow is `max_age` seconds old, by `time.monotonic`."""
+    return time.monotonic() + max_age - max((datetime.now(UTC) - flow_start(work)).total_seconds(), 0)
 
 
 _FACTS: dict[str, Callable[[aion.Work], Any]] = {

@@ -9,6 +9,10 @@ from conftest import Proxy
 from tests.contract import CUTS, FRACTIONS, HALF_EMOJI, TEXTS, WHOLE, warnings
 
 MARKED = re.compile(rb"ZZZ(.)\1ZZZ", re.DOTALL)  # a number of 64 bits that is the same in either byte order
+EXTREMES = {f"{size}INT": (-(2 ** (bits - 1)), 2 ** (bits - 1) - 1) for size, bits in (("", 16), ("D", 32), ("L", 64))}
+EXTREMES |= {f"U{kind}": (0, most - least) for kind, (least, most) in EXTREMES.items()}
+EXTREMES |= {"REAL": (-3.4028235e38, 3.4028235e38), "LREAL": (-1.7976931348623157e308, 1.7976931348623157e308)}
+"""The least and the greatest value of each type."""
 
 
 class Machine(NamedTuple):

@@ -6,7 +6,7 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-from watch.source import Source
+from video_source import Source
 
 from tests.test_source import wait_for_line
 
@@ -44,7 +44,7 @@ class RtspTest(unittest.TestCase):
 
     def test_frames_go_on_when_the_network_was_away(self) -> None:
         server = self.serve()
-        with self.assertLogs("camera", "WARNING") as log, mock.patch("watch.source.ANSWER", 1000):
+        with self.assertLogs("camera", "WARNING") as log, mock.patch("video_source.ANSWER", 1000):
             source = self.source()
             self.assertIsNotNone(source.take(20))
             server.send_signal(signal.SIGSTOP)

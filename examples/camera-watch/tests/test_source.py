@@ -8,8 +8,8 @@ from unittest import mock
 
 import cv2
 import numpy as np
-from watch.address import shown
-from watch.source import Source
+from camera_address import shown
+from video_source import Source
 
 
 def film(path: Path, frames: int, rate: float = 25) -> Path:
@@ -129,7 +129,7 @@ class SourceTest(unittest.TestCase):
 
     def test_a_usb_camera_that_can_not_be_used_is_told_with_what_to_do(self) -> None:
         for fault, told in ((errno.ENOENT, "plugged in"), (errno.EACCES, "log in again"), (errno.EBUSY, "another program")):
-            with self.assertLogs("camera", "WARNING") as log, mock.patch("watch.source.os.open", side_effect=OSError(fault, "")):
+            with self.assertLogs("camera", "WARNING") as log, mock.patch("video_source.os.open", side_effect=OSError(fault, "")):
                 wait_for_line(log, self.source("/dev/video9999"))
             self.assertIn(told, log.output[0])
             self.assertNotIn("password", log.output[0])
@@ -138,7 +138,7 @@ class SourceTest(unittest.TestCase):
         with (
             self.assertLogs("camera", "WARNING") as log,
             mock.patch("cv2.VideoCapture", side_effect=lambda *_: Webcam({(640, 480): 30.0}, frames=3)),
-            mock.patch("watch.source.FIRST_PAUSE", 0.01),
+            mock.patch("video_source.FIRST_PAUSE", 0.01),
         ):
             wait_for_line(log, self.source("/dev/video9999"), 2)
         self.assertIn("sends no pictures any more", log.output[1])

@@ -1,7 +1,7 @@
 import unittest
 from urllib.parse import unquote, urlsplit
 
-from watch.address import encoded, shown
+from camera_address import encoded, shown
 
 PASSWORDS = "se/cret", "se?cret", "se#cret", "se@cret", "se@c/ret", "123/cret", "/?#@:+ cret", "100%cret"
 

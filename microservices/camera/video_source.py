@@ -6,20 +6,22 @@ import errno
 import logging
 import os
 import re
+import resource
 import threading
 import time
+from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Self
 
 import cv2
 import numpy as np
-
-from watch.address import encoded, shown
+from camera_address import encoded, shown
 
 GOODBYE = 5.0  # seconds for the last frame: AION ends by force after 10
 ANSWER = 10_000  # milliseconds for a network camera to answer
 FIRST_PAUSE, LONGEST_PAUSE = 1.0, 15.0  # seconds between two tries to open it
+JAM = 0.15  # seconds that a frame takes longer than the one before
 USUAL_RATE = 25.0  # frames a second of a file that does not say
 SIZES = (1920, 1080), (1280, 720), (640, 480)  # pixels that a USB camera is asked for; in the last one, OpenCV's own, small people are lost
 USB_RATE = 30.0  # frames a second, which most of them can
@@ -46,7 +48,7 @@ class Pace:
 
     def __init__(self, rate: float) -> None:
         """``rate``: frames a second."""
-        self._every, self._next = 1 / rate, 0.0
+        self._every, self._next = (1 / rate, 0.0) if rate else (0.0, float("inf"))
 
     def due(self, now: float) -> bool:
         """Whether a frame of this time is wanted."""
@@ -60,8 +62,11 @@ class Pace:
 class Source:
     """A file, which is played again and again at its own speed, a device such as /dev/video0, or an address such as rtsp://..."""
 
-    def __init__(self, address: str, rate: float) -> None:
-        """``rate``: most frames a second that are kept."""
+    def __init__(self, address: str, rate: float, tell: Callable[[str], None] | None = None) -> None:
+        """``rate``: most frames a second that are kept, or 0. ``tell`` gets each problem in place of the log, and an empty text at its end."""
+        self._tell = tell
+        self._wanted = False
+        self._fresh: Frame | None = None
         self._address, self._rate, self._pace = address, rate, Pace(rate)
         self._ready = threading.Condition()
         self._newest: Frame | None = None
@@ -86,6 +91,14 @@ class Source:
             frame, self._newest = self._newest, None
             return frame
 
+    def fresh(self, limit: float) -> Frame | None:
+        """The next frame that the camera sends, never one that has waited in a buffer; waits for it so many seconds."""
+        with self._ready:
+            self._wanted = True
+            self._ready.wait_for(lambda: self._fresh is not None, limit)
+            frame, self._fresh, self._wanted = self._fresh, None, False
+            return frame
+
     def _run(self) -> None:
         pause, told = FIRST_PAUSE, ""
         while not self._end.is_set():
@@ -97,7 +110,9 @@ class Source:
                 problem = f"it can't be read: {getattr(error, 'strerror', None) or getattr(error, 'err', None) or type(error).__name__}"
             if self._end.is_set():
                 return
-            if problem and (problem != told or problem == STOPPED):  # it may have been back meanwhile
+            if self._tell:
+                self._tell(problem)
+            elif problem and (problem != told or problem == STOPPED):  # it may have been back meanwhile
                 log.warning("%s: %s; tried again until it is there", shown(self._address), problem)
             told = problem
             if not problem or time.monotonic() - began > LONGEST_PAUSE:
@@ -136,23 +151,40 @@ class Source:
 
     def _frames(self, video: cv2.VideoCapture, step: float) -> int:
         """Keeps the newest frame until there are no more; returns how many there were. ``step``: seconds from one to the next."""
-        count, began = 0, time.monotonic()
-        while not self._end.is_set() and video.grab():
+        count, began, awaited, took = 0, time.monotonic(), 0, 0.0
+        while not self._end.is_set():
+            waits, asked = _waits(), time.monotonic()
+            if not video.grab():
+                break
+            took, before = time.monotonic() - asked, took
+            # A frame that it did not have to wait for lay in a buffer. The first after a jam is awaited, but old too.
+            awaited = awaited + 1 if _waits() > waits and took < before + JAM else 0
             count += 1
+            if count == 1 and self._tell:
+                self._tell("")
             if step:
                 self._end.wait(max(0.0, began + count * step - time.monotonic()))
-            now = time.monotonic()
-            if not self._pace.due(now):
+            now, at = time.monotonic(), time.time()
+            due, wanted = self._pace.due(now), self._wanted and (step or awaited > 1)
+            if not due and not wanted:
                 continue
             good, picture = video.retrieve()
             if not good or picture is None or not picture.size:
                 continue  # a broken picture; the next one may be whole
-            self._pace.took(now)
             with self._ready:
-                self.passed_over += self._newest is not None
-                self._newest = Frame(picture, time.time(), time.monotonic())
-                self._ready.notify()
+                if wanted and self._wanted:
+                    self._fresh = Frame(picture, at, now)
+                if due:
+                    self._pace.took(now)
+                    self.passed_over += self._newest is not None
+                    self._newest = Frame(picture, at, now)
+                self._ready.notify_all()
         return count
+
+
+def _waits() -> int:
+    """How often this thread has waited, as for the network."""
+    return resource.getrusage(resource.RUSAGE_THREAD).ru_nvcsw
 
 
 def enlarge(video: cv2.VideoCapture, rate: float) -> None:

@@ -1,0 +1,98 @@
+"""Takes frames from a network camera, a USB camera or a video file, at a rate or one for each kanban."""
+
+import os
+import time
+from pathlib import Path
+from typing import NotRequired, TypedDict
+
+# Their own messages may have the address with its password. OpenCV reads these when it is imported.
+os.environ.update(OPENCV_LOG_LEVEL="SILENT", OPENCV_FFMPEG_LOGLEVEL="-8")
+
+import aion
+import cv2
+from aion.store import Seldom
+from camera_address import shown
+from readymade import incoming, template
+from readymade.payload_window import PayloadWindow
+from readymade.retry import Backoff, TryLater
+from readymade.service import Service
+from readymade.settings import load
+from video_source import Frame, Source
+
+FRAMES_IN_PIPELINE = 2  # one is handled and one waits; more would only get old
+PAYLOAD_KEEP = "300"  # seconds; with the usual 24 h, frames that nobody handles would push everything else out of the cache
+QUALITY = 90  # of JPEG
+LOOK = 0.5  # seconds between two looks whether the process stops
+
+
+class CameraSettings(TypedDict):
+    url: str
+    every: NotRequired[int]
+    pixels: int
+    maxAge: int
+
+
+class Camera:
+    """Reads all the time, also without `every`: a stream that rests fills buffers with old frames."""
+
+    def __init__(self, service: Service, settings: CameraSettings) -> None:
+        url = settings["url"]
+        address = url if "://" in url else str(Path(os.environ.get("AION_SERVICES_DIR", ""), url))
+        self._service = service
+        self._settings = settings
+        self._subject = f"the camera {shown(address)}"
+        self._backoff = Backoff(self._subject, service.stopping)
+        self.source = Source(address, 1000 / settings["every"] if "every" in settings else 0, self._tell)
+
+    def stream(self) -> None:
+        """Until the process stops. Leaves frames out while the next services are busy."""
+        service, unwritten = self._service, Seldom()
+        window = PayloadWindow(service.here, "frame", FRAMES_IN_PIPELINE)
+        while not service.stopping.is_set():
+            if (frame := self.source.take(LOOK)) and window.has_room():
+                try:
+                    kanban = window.attach(incoming.first_kanban(service.here, self._facts(frame)), self._jpeg(frame))
+                except OSError as error:
+                    unwritten.warning("frames are dropped, because neither the cache nor the disk takes them: %s", error)
+                else:
+                    service.begin(kanban).result()
+
+    def shoot(self, work: aion.Work) -> None:
+        """Hands the kanban on with a fresh frame. A late one would show another part."""
+        deadline = template.deadline(work, self._settings["maxAge"])
+        cause = "the kanban came too late"
+        while (left := deadline - time.monotonic()) > 0:
+            if self._service.stopping.is_set():
+                raise TryLater("it stops before it has a frame")
+            if frame := self.source.fresh(min(left, LOOK)):
+                work.finish({**self._facts(frame), **work.kanban.metadata}, success=True, payloads={"frame": self._jpeg(frame)})
+                return
+            cause = Backoff.outage() or f"{self._subject} sends none, or more than this device can decode"
+        raise aion.GiveUp(f"no fresh frame within {self._settings['maxAge']} s of the start of its flow ('maxAge'): {cause}")
+
+    def _facts(self, frame: Frame) -> dict[str, object]:
+        return {"camera": self._service.here.instance, "at": frame.at, "clock": frame.clock}
+
+    def _jpeg(self, frame: Frame) -> bytes:
+        picture = frame.picture
+        if (scale := self._settings["pixels"] / max(picture.shape[:2])) < 1:
+            picture = cv2.resize(picture, None, fx=scale, fy=scale, interpolation=cv2.INTER_AREA)
+        return cv2.imencode(".jpg", picture, [cv2.IMWRITE_JPEG_QUALITY, QUALITY])[1].tobytes()
+
+    def _tell(self, problem: str) -> None:
+        if problem:
+            self._backoff.failed(TryLater(f"{self._subject}: {problem}"))
+        else:
+            self._backoff.succeeded()
+
+
+def main() -> None:
+    os.environ.setdefault("AION_PAYLOAD_KEEP", PAYLOAD_KEEP)
+    settings, service = load(__file__, CameraSettings), Service()
+    camera = Camera(service, settings)
+    with camera.source:
+        service.run(camera.shoot, camera.stream if "every" in settings else None)
+
+
+if __name__ == "__main__":
+    main()

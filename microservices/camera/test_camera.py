@@ -1,0 +1,94 @@
+"""Against GStreamer's RTSP server, and a video file."""
+
+import os
+import signal
+import statistics
+import subprocess
+import time
+from pathlib import Path
+
+import cv2
+import numpy as np
+import pytest
+from aion import ids
+from conftest import free_port, listens, until
+from tests.contract import warnings
+
+PASSWORD = "ses/a@me#1"
+PYTHON = "/usr/bin/python3"  # which has Debian's GStreamer
+IDLE = float(os.environ.get("AION_TEST_CAMERA_IDLE", "3"))  # seconds
+
+
+@pytest.fixture
+def camera():
+    if subprocess.run([PYTHON, "-c", "import gi; gi.require_version('GstRtspServer', '1.0')"], capture_output=True, check=False).returncode:
+        pytest.skip("left out: no RTSP server (sudo apt-get install python3-gi gir1.2-gst-rtsp-server-1.0 gstreamer1.0-plugins-{good,ugly})")
+    port = free_port()
+    with subprocess.Popen([PYTHON, Path(__file__).parent / "tests" / "rtsp_camera.py", str(port), PASSWORD]) as process:
+        try:
+            until(lambda: listens(port))
+            process.url = f"rtsp://admin:{PASSWORD}@127.0.0.1:{port}/stream"
+            yield process
+        finally:
+            process.kill()
+
+
+def next_frame(device):
+    """Takes it out of the pipeline. Returns its metadata and its picture."""
+    metadata = device.take()["metadata"]
+    file = device.data / "payload" / metadata["aion-payloads"]["frame"]["key"]
+    picture = cv2.imread(str(file), cv2.IMREAD_GRAYSCALE)
+    file.unlink()
+    return metadata, picture
+
+
+def age(device, then=lambda: None):
+    """Milliseconds by which the frame is older than its trigger."""
+    asked = int(time.monotonic() * 1000)
+    device.put({"part": "007"})
+    then()
+    metadata, picture = next_frame(device)
+    assert metadata["part"] == "007"
+    return asked % 2**32 - sum(int(picture[32, 16 * bit + 8] > 127) << bit for bit in range(32))
+
+
+def test_a_trigger_gets_a_fresh_frame_also_after_idling_and_after_a_backlog(device, camera):
+    device.start("camera", {"url": camera.url, "maxAge": 3600})
+    age(device)
+    memory = device.resident_mib
+    time.sleep(IDLE)  # the idle time is the input
+    ages = [age(device) for _ in range(10)]
+    device.process.send_signal(signal.SIGSTOP)
+    time.sleep(2)
+    ages.append(age(device, then=lambda: device.process.send_signal(signal.SIGCONT)))
+    print(f"after {IDLE:.0f} s: at most {max(ages)} ms old, median {statistics.median(ages)}; {memory:.0f} to {device.resident_mib:.0f} MiB")
+    assert max(ages) <= 200 and device.resident_mib < memory + 10
+
+
+def test_a_camera_that_freezes_gets_one_sentence_and_gives_no_old_frame(device, camera):
+    device.start("camera", {"url": camera.url, "maxAge": 3600})
+    age(device)
+    camera.send_signal(signal.SIGSTOP)
+    device.reports_outage("sends no pictures any more")
+    device.put({}, ids.first_id(int((time.time() - 3599) * 1e6)))
+    assert "no fresh frame" in device.dead()[1]
+    assert age(device, then=lambda: camera.send_signal(signal.SIGCONT)) <= 200
+    device.logs("works again")
+    assert sum(one.startswith("the camera") and "no pictures" in one for one in warnings(device)) == 1 and "admin" not in device.log
+
+
+def test_a_wrong_password_is_told_but_not_shown(device, camera):
+    device.start("camera", {"url": camera.url.replace("#1", "#2")})
+    device.reports_outage("password are right")
+    assert len(warnings(device)) == 1 and "admin" not in device.log
+
+
+def test_a_file_plays_again_and_again_at_a_rate(device, tmp_path):
+    film = cv2.VideoWriter(str(tmp_path / "a.avi"), cv2.VideoWriter.fourcc(*"MJPG"), 25, (128, 64))
+    for _ in range(5):
+        film.write(np.full((64, 128, 3), 200, np.uint8))
+    film.release()
+    device.start("camera", {"url": str(tmp_path / "a.avi"), "every": 100, "pixels": 64})
+    frames = [next_frame(device) for _ in range(8)]
+    assert frames[-1][0]["clock"] - frames[0][0]["clock"] >= 0.6 and frames[0][1].shape == (32, 64)
+    device.stop()

@@ -1,0 +1,116 @@
+"""Begins a flow with each line of a serial port or a TCP connection, and sends the texts of kanban there."""
+
+import contextlib
+import math
+import time
+from collections import defaultdict
+
+import aion
+from aion.store import Seldom
+from options import LinesSettings
+from port import Port
+from readymade import incoming, template
+from readymade.machine_connection import ANSWER_LIMIT, failure_sentence, reason_of
+from readymade.retry import Backoff, TryLater
+from readymade.service import Service
+from readymade.settings import load
+from splitter import Splitter
+from texts import Texts
+
+QUIET = 0.2  # seconds without a byte that show that a new connection has not begun within a line
+LONGEST_PAUSE = 2.0  # seconds between two attempts to open; what a reader scans meanwhile is lost
+MAX_SHOWN = 60  # bytes of a line in the log
+
+
+class Lines:
+    """One device."""
+
+    def __init__(self, service: Service, settings: LinesSettings) -> None:
+        self._service = service
+        self._settings = settings
+        self._subject = f"the serial port {settings['serial']}" if "serial" in settings else f"the device {settings['host']}:{settings['port']}"
+        self._texts = Texts(settings)
+        self._splitter = Splitter(settings["framing"] == "stx-etx", self._tell_dropped)
+        self._told: dict[str, Seldom] = defaultdict(Seldom)
+        self._backoff = Backoff(f"reading {self._subject}", service.stopping, LONGEST_PAUSE)
+        self._port: Port | None = None
+
+    def listen(self) -> None:
+        """Until the process stops."""
+        while not self._service.stopping.is_set():
+            try:
+                with contextlib.closing(Port(self._settings)) as port:
+                    self._read(port)
+            except (OSError, TryLater) as error:
+                self._port = None
+                self._splitter.give_up("was cut off")
+                self._service.stopping.wait(self._backoff.failed(TryLater(failure_sentence(self._subject, error))))
+
+    def send(self, work: aion.Work) -> None:
+        """At most once, as a write to a machine."""
+        command = self._texts.command(work)
+        if work.repeated:
+            raise aion.GiveUp(f"it was delivered before, so it may have been sent; check {self._subject} before you resend it")
+        deadline = template.deadline(work, self._settings["maxAge"])
+        while not (port := self._port) and time.monotonic() < deadline:
+            if self._service.stopping.wait(QUIET):
+                raise TryLater(f"{self._subject} is not open")
+        if not port or time.monotonic() > deadline:
+            raise aion.GiveUp(f"nothing was sent to {self._subject}: its flow began more than {self._settings['maxAge']} s ago ('maxAge')")
+        try:
+            port.write(command)
+        except OSError as error:
+            raise aion.GiveUp(f"{self._subject} may have got only a part of it: {reason_of(error)}") from None
+
+    def _read(self, port: Port) -> None:
+        question, data = self._texts.question, port.read(QUIET)
+        self._splitter.restart(within_line=bool(data) and ("serial" in self._settings or self._splitter.within_line))
+        self._port, heard = port, time.monotonic()
+        due, answer_due = heard if question else math.inf, math.inf
+        while True:
+            lines = self._splitter.take(data)
+            self._begin_flows(lines)
+            if self._service.stopping.is_set():
+                return
+            now = time.monotonic()
+            if lines or not question:
+                self._backoff.succeeded()
+                answer_due = math.inf
+            if data:
+                heard = now
+            elif now - heard > ANSWER_LIMIT:
+                self._splitter.give_up(f"has no end after {ANSWER_LIMIT:.0f} s (check 'framing')")
+            if now > answer_due:
+                raise TryLater(f"answers 'ask' with no line within {ANSWER_LIMIT:.0f} s (check the command, 'framing' and the wires)")
+            # A slow device would collect the questions, and answer ever later.
+            if now >= due:
+                due = max(due + self._settings["every"] / 1000, now)
+                if math.isinf(answer_due):
+                    port.write(question)
+                    answer_due = now + ANSWER_LIMIT
+            data = port.read(min(due - now, QUIET))
+
+    def _begin_flows(self, lines: list[bytes]) -> None:
+        flows = []
+        for line in lines:
+            try:
+                content = incoming.Content(self._texts.fields(line))
+            except ValueError as fault:
+                self._tell_dropped(str(fault), line)
+            else:
+                flows.append(self._service.begin(incoming.from_content(self._service.here, content, line, {})))
+        for flow in flows:
+            flow.result()
+
+    def _tell_dropped(self, reason: str, line: bytes) -> None:
+        self._told[reason].warning("%s has sent a line that %s, which is left out: %s", self._subject, reason, repr(line[:MAX_SHOWN])[1:])
+
+
+def main() -> None:
+    settings, service = load(__file__, LinesSettings), Service()
+    lines = Lines(service, settings)
+    service.run(lines.send if "send" in settings else None, lines.listen)
+
+
+if __name__ == "__main__":
+    main()

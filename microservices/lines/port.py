@@ -1,0 +1,56 @@
+"""A serial port or a TCP connection, which one thread reads and two may write."""
+
+import os
+import select
+import socket
+import threading
+
+from options import LinesSettings
+from readymade.machine_connection import ANSWER_LIMIT
+from readymade.serial_port import open_serial
+
+# A reader may be silent for days. These find one that has lost its power within half a minute.
+KEEPALIVE = {socket.TCP_KEEPIDLE: 10, socket.TCP_KEEPINTVL: 5, socket.TCP_KEEPCNT: 3, socket.TCP_USER_TIMEOUT: 25_000}
+
+
+class Port:
+    """Opens at once, which may raise TryLater. All methods raise OSError."""
+
+    def __init__(self, settings: LinesSettings) -> None:
+        self._writing = threading.Lock()
+        self._closed = False
+        self._lost = "it was unplugged" if "serial" in settings else "it has closed the connection"
+        if "serial" in settings:
+            self._file = open_serial(settings["serial"], settings["baud"], settings["parity"], settings["stopBits"], settings["dataBits"])
+        else:
+            self._file = socket.create_connection((settings["host"], settings["port"]), ANSWER_LIMIT)
+            self._file.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
+            for option, value in KEEPALIVE.items():
+                self._file.setsockopt(socket.IPPROTO_TCP, option, value)
+
+    def read(self, seconds: float) -> bytes:
+        """The next bytes, or none if that time passes first."""
+        if not select.select([self._file], [], [], max(seconds, 0))[0]:
+            return b""
+        try:
+            data = os.read(self._file.fileno(), 4_096)
+        except OSError:
+            data = b""
+        if not data:
+            raise ConnectionError(self._lost)
+        return data
+
+    def write(self, data: bytes) -> None:
+        """Returns when the system has all of it."""
+        with self._writing:
+            if self._closed:
+                raise ConnectionError(self._lost)
+            while data:
+                if not select.select([], [self._file], [], ANSWER_LIMIT)[1]:
+                    raise TimeoutError
+                data = data[os.write(self._file.fileno(), data) :]
+
+    def close(self) -> None:
+        with self._writing:
+            self._closed = True
+            self._file.close()

@@ -1,0 +1,99 @@
+"""On real sockets and pseudo-terminals."""
+
+import contextlib
+import os
+import random
+import socket
+import tty
+
+import pytest
+from aion import ids
+from conftest import PATIENCE, free_port, until
+from splitter import MAX_LINE, Splitter
+from tests.contract import SourceContract, warnings
+
+
+@pytest.fixture
+def connected(device):
+    """Starts it with these settings, unless it runs, and returns its next connection."""
+
+    def accept(**settings):
+        if not device.process:
+            device.start("lines", {"host": "127.0.0.1", "port": port} | settings)
+        connection = stack.enter_context(listener.accept()[0])
+        connection.settimeout(PATIENCE)
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        return connection
+
+    with socket.create_server(("127.0.0.1", port := free_port())) as listener, contextlib.ExitStack() as stack:
+        listener.settimeout(PATIENCE)
+        yield accept
+
+
+class TestSourceContract(SourceContract):
+    @pytest.fixture
+    def offer(self, connected):
+        return lambda messages: connected().sendall(b"\n".join([*messages, b""]))
+
+
+def in_pieces(lines, forms):
+    print("seed", seed := int(os.environ.get("AION_SEED") or random.getrandbits(32)))
+    chance, at = random.Random(seed), 0
+    data = "".join(chance.choice(forms).format(line) for line in lines).encode()
+    while at < len(data):
+        yield data[at : (at := at + chance.randint(1, 40))]
+
+
+LINES = [f"{n:05}品\x1d" for n in range(10_000)]
+
+
+@pytest.mark.parametrize("forms", [("{}\r", "{}\n", "{}\r\n"), ("\2{}\3", "\2{}\3\r\n", "\2{}\3\2", "\2{}\3\3")])
+def test_any_pieces_give_the_same_lines(forms):
+    splitter = Splitter("\2" in forms[0], lambda reason, _: pytest.fail(reason))
+    assert [line.decode() for piece in in_pieces(LINES, forms) for line in splitter.take(piece)] == LINES
+
+
+def test_ten_thousand_lines_come_once_whole_and_in_order(device, connected):
+    reader = connected()
+    for piece in in_pieces(LINES, ["{}\r\n"]):
+        reader.sendall(piece)
+    assert [device.take()["metadata"]["line"] for _ in LINES] == LINES
+    device.stop()
+    assert device.count("out") == 0
+
+
+def test_half_a_line_is_never_a_value(device, connected):
+    reader = connected()
+    reader.sendall(b"x" * 3 * MAX_LINE + b"\n007\n12")
+    device.logs("has no end after 5 s")
+    reader.sendall(b"34\n\xff\n008\n56")
+    reader.close()
+    connected().sendall(b"\n009\n")
+    assert [device.take()["metadata"] for _ in range(3)] == [{"line": code} for code in ("007", "008", "009")]
+    assert sum("no end within" in one for one in warnings(device)) == 1
+
+
+def test_a_value_adds_no_command_and_an_old_kanban_is_not_sent(device, connected):
+    printer = connected(send="LOT {lot};GO", framing="stx-etx", encoding="shift_jis", maxAge=3600)
+    refused = [device.put({"lot": lot}) for lot in ("1\r\nRST", "1\3\2RST", "1;RST", "1^XZ", "한")] + [device.put({"lot": 1}, ids.first_id(10**15))]
+    device.handled(device.put({"lot": "007-品"}))
+    assert printer.recv(99) == "\2LOT 007-品;GO\3".encode("shift_jis")
+    assert [device.dead()[0] for _ in refused] == refused
+
+
+def test_a_scale_is_asked_also_after_its_adapter_was_unplugged(device, tmp_path):
+    pattern = r"ST,(?<lot>\d+),(?<grams>[-+ \d.]+) g"
+    device.start("lines", {"serial": str(tmp_path / "tty"), "dataBits": 7, "ask": "Q", "every": 50, "pattern": pattern, "numbers": ["grams"]})
+    for outages, (shown, grams) in enumerate((("+0012.50", 12.5), ("-   7", -7)), 1):
+        until(lambda count=outages: device.log.count("No such file") == count)
+        scale, port = os.openpty()
+        tty.setraw(port)
+        (tmp_path / "tty").symlink_to(os.ttyname(port))
+        for state in ("US", "ST"):
+            assert os.read(scale, 99) == b"Q\r\n"
+            os.write(scale, f"{state},007,{shown} g\r\n".encode())
+        assert device.take()["metadata"] == {"line": f"ST,007,{shown} g", "lot": "007", "grams": grams}
+        (tmp_path / "tty").unlink()
+        os.close(port)
+        os.close(scale)
+    device.logs("does not match 'pattern'")

@@ -1,0 +1,74 @@
+"""From a line to its fields, and from a kanban to a command. No I/O."""
+
+import contextlib
+import re
+from typing import Any
+
+import aion
+from options import LinesSettings
+from readymade import incoming, numerals, template
+from readymade.encoding import codec_of
+
+FRAMES = {"crlf": "{}\r\n", "cr": "{}\r", "lf": "{}\n", "none": "{}", "stx-etx": "\2{}\3"}
+_NUMBER = re.compile(r"[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d{1,3})?", re.ASCII)
+
+
+class Texts:
+    """The language of one device."""
+
+    def __init__(self, settings: LinesSettings) -> None:
+        """Ends the process for settings that can't work."""
+        self._settings = settings
+        try:
+            self._encoding = codec_of(settings["encoding"])
+            # Most languages write a named group without Python's P.
+            self._pattern = re.compile(re.sub(r"(?<!\\)\(\?<(?=\w)", "(?P<", settings.get("pattern", ".*")), re.DOTALL)
+            self.question = self._framed(settings["ask"]) if "ask" in settings else b""
+        except re.error as error:
+            raise SystemExit(f"'pattern' is no regular expression: {error}") from None
+        except ValueError as error:
+            raise SystemExit(str(error)) from None
+        if "\n".encode(self._encoding) != b"\n":
+            raise SystemExit("'encoding' must have a line end of one byte, as utf-8 and shift_jis do")
+        if unknown := [name for name in settings.get("numbers", ()) if name not in self._pattern.groupindex]:
+            raise SystemExit(f"'numbers' takes named groups of 'pattern', which has no {', '.join(unknown)}")
+
+    def fields(self, line: bytes) -> dict[str, Any]:
+        """Raises ValueError, whose text continues "a line that"."""
+        try:
+            text = line.decode(self._encoding)
+        except UnicodeDecodeError:
+            raise ValueError(f"is not {self._settings['encoding']} (check 'encoding', 'baud', 'dataBits' and 'parity')") from None
+        if "pattern" not in self._settings and text.startswith("{"):
+            with contextlib.suppress(ValueError):
+                return {"line": text} | incoming.as_fields(incoming.parse_json(text))
+        if not (found := self._pattern.fullmatch(text)):
+            raise ValueError("does not match 'pattern'")
+        return {"line": text, **found.groupdict(), **{name: _number(name, found[name]) for name in self._settings.get("numbers", ())}}
+
+    def command(self, work: aion.Work) -> bytes:
+        """Raises aion.GiveUp."""
+        try:
+            return self._framed(template.fill(self._settings["send"], work, self._harmless))
+        except UnicodeEncodeError as error:
+            raise aion.GiveUp(f"nothing was sent: {self._settings['encoding']} has no {error.object[error.start]!r}") from None
+
+    def _framed(self, text: str) -> bytes:
+        return FRAMES[self._settings["framing"]].format(text).encode(self._encoding)
+
+    def _harmless(self, value: str) -> str:
+        """Not only a line end begins a command: in SCPI a semicolon does, and in ZPL a caret."""
+        for sign in value:
+            if not sign.isprintable() or not (sign.isalnum() or sign in f" {self._settings['signs']}"):
+                cure = "; if it can't on this device, add it to 'signs'" if sign.isprintable() else ""
+                raise aion.GiveUp(f"nothing was sent: a value has {sign!r}, which could begin another command{cure}")
+        return value
+
+
+def _number(name: str, text: str | None) -> object:
+    # Scales put spaces between the sign and the digits.
+    if not (digits := re.sub(r"^([-+]) +", r"\1", (text or "").strip()).replace(",", ".")):
+        return None
+    if not _NUMBER.fullmatch(digits):
+        raise ValueError(f"has no number for '{name}'")
+    return int(digits) if digits.lstrip("+-").isdecimal() else numerals.float_or_text(digits)

@@ -1,0 +1,81 @@
+"""Reads the tags of a ControlLogix or CompactLogix in a cycle, and writes those that the settings allow."""
+
+import functools
+from collections.abc import Callable
+from datetime import UTC, datetime
+from typing import TypeVar
+
+from client import Client, LogixSettings, subject
+from readymade.machine import run_machine
+from readymade.machine_connection import RetryTimer, SharedConnection, Unit
+from readymade.schema import schema_of
+from readymade.service import Service
+from readymade.settings import load
+from readymade.tags import addresses_to_read
+from readymade.values import Reading, Unreadable, ValueRefused, writables
+from tag import Tag, answered
+from tag_list import HEADERS, dialect
+
+Result = TypeVar("Result")
+
+
+class LogixConnection:
+    """A MachineConnection. Connects at once."""
+
+    def __init__(self, settings: LogixSettings) -> None:
+        self._settings = settings
+        self._connect()
+
+    def read(self, unit: Unit, _spare: float) -> list[Reading]:
+        return [self._reconnecting(lambda: self._read(unit))]
+
+    def prepare(self, unit: Unit, name: str, value: object) -> Callable[[], None]:
+        tag = self._reconnecting(lambda: Tag(self._client, unit.write[name].address))
+        return functools.partial(tag.write, tag.encode(value))
+
+    def close(self) -> None:
+        self._client.close()
+
+    def _connect(self) -> None:
+        self._client = Client(self._settings)
+        self._tags: dict[str, Tag] = {}
+        self._refused: dict[str, Unreadable] = {}
+        self._retry = RetryTimer()
+
+    def _reconnecting(self, read: Callable[[], Result]) -> Result:
+        """A controller closes or forgets a connection that was idle."""
+        try:
+            return read()
+        except OSError:
+            self.close()
+            self._connect()
+            return read()
+
+    def _read(self, unit: Unit) -> Reading:
+        if self._refused and self._retry.due():
+            self._refused.clear()
+        for name in unit.read.keys() - self._tags.keys() - self._refused.keys():
+            try:
+                self._tags[name] = Tag(self._client, unit.read[name])
+            except ValueRefused as refusal:
+                self._refused[name] = Unreadable(str(refusal))
+        now, values = datetime.now(UTC), dict.fromkeys(unit.read)
+        shared = {name: tag for name, tag in self._tags.items() if tag.shares_request}
+        answers = dict(zip(shared, self._client.Read([tag.name for tag in shared.values()]), strict=True)) if len(shared) > 1 else {}
+        for name, tag in self._tags.items():
+            try:
+                values[name] = tag.decode(answered(answers[name])) if name in answers else tag.read()
+            except ValueRefused as refusal:
+                values[name] = Unreadable(str(refusal))
+        return Reading(values | self._refused, now)
+
+
+def main() -> None:
+    settings, service = load(__file__, LogixSettings), Service()
+    read = addresses_to_read(settings.get("read", {}), schema_of(__file__), dialect, HEADERS)
+    unit = Unit(subject(settings), read, writables(settings.get("write", {})))
+    run_machine(service, settings, SharedConnection(unit.subject, lambda: LogixConnection(settings)), [unit])
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,56 @@
+"""A simulated press that speaks EtherNet/IP on 127.0.0.1. docs/ready-made/logix.md lists its tags."""
+
+import asyncio
+import dataclasses
+import struct
+from typing import Any
+
+from ethernetip.cip.identity_info import IdentityInfo
+from ethernetip.logix import data_types
+from ethernetip.logix.logix_dispatcher import LogixDispatcher
+from ethernetip.logix.tag_database import TagDatabase
+from ethernetip.protocol.eip_adapter import EipAdapter
+from readymade.simulation import TICK, press, simulate
+
+STRING, STRING_BYTES = 0x0FCE, 88  # the handle of that structure
+
+
+class Controller(LogixDispatcher):
+    """Marks a structure in an answer as a controller does. The library gives only its handle."""
+
+    def on_unhandled(self, service_code: int, path: Any, data: bytes, default_status: int | None = None) -> Any:
+        answer = super().on_unhandled(service_code, path, data, default_status)
+        return dataclasses.replace(answer, data=b"\xa0\x02" + answer.data) if answer.data and answer.data[1] else answer
+
+
+def add_structure(tags: TagDatabase, name: str, handle: int = STRING, size: int = STRING_BYTES, count: int = 1) -> Any:
+    """A tag whose members have no names."""
+    tag = tags.add_tag(name, data_types.SINT, size * count)
+    tag.tag_type, tag.element_size, tag.element_count, tag.symbol_type = handle, size, count, data_types.SINT
+    return tag
+
+
+async def listen(tags: TagDatabase, port: int) -> EipAdapter:
+    """Serves these tags."""
+    identity = IdentityInfo(product_name="Simulated press")
+    adapter = EipAdapter(Controller(tags, identity), identity)
+    await adapter.listen("127.0.0.1", port)
+    return adapter
+
+
+async def serve(port: int) -> None:
+    tags = TagDatabase()
+    count, temperature = tags.add_tag("Count", data_types.DINT), tags.add_tag("Temperature", data_types.REAL)
+    tags.add_tag("Speed", data_types.DINT)
+    tags.add_tag("Running", data_types.BOOL)
+    tags.add_tag("Values", data_types.REAL, 500)
+    add_structure(tags, "Order")
+    await listen(tags, port)
+    while True:
+        for tag, form, value in zip((count, temperature), ("<i", "<f"), press(), strict=True):
+            tag.set_data(struct.pack(form, value))
+        await asyncio.sleep(TICK)
+
+
+if __name__ == "__main__":
+    simulate("EtherNet/IP", 44818, lambda port: asyncio.run(serve(port)))

@@ -1,0 +1,104 @@
+"""One tag with the type that the controller gives it. pylogix would cut, round or misread what these checks refuse."""
+
+import re
+import struct
+from typing import Any
+
+from client import Client
+from pylogix.utils import parse_tag_name
+from readymade.layouts import SCALE, Number, Scale
+from readymade.values import ValueRefused, attempted, composed, finite, fitted
+
+BOOL_ARRAY, LONG_STRING, SHORT_STRING = 0xD3, 0xD0, 0xDA
+MAX_TEXT = 82  # characters of a STRING
+MAX_ELEMENTS = 9_999
+MISSING = "it has no such tag or element (a tag of a program is Program:NAME.TAG, and its External Access must not be None)"
+REASONS = {"Path segment error": MISSING, "Path destination unknown": MISSING, "Privilege violation": "its External Access is not Read/Write"}
+_ADDRESS = re.compile(rf"(?P<path>[^ *]+?)(?:\[(?P<first>\d+)\.\.(?P<last>\d+)\]|(?P<bit>\.\d+))?{SCALE}")
+
+
+def answered(response: Any) -> Any:
+    """The value of pylogix's answer. Raises ValueRefused."""
+    if response.Status != "Success":
+        raise ValueRefused(REASONS.get(response.Status, f"it answers '{response.Status}'"))
+    return response.Value
+
+
+class Tag:
+    """Belongs to one connection. All its methods raise ValueRefused and OSError."""
+
+    def __init__(self, client: Client, address: str) -> None:
+        """Asks the controller for the type. The schema has accepted the address."""
+        found = _ADDRESS.fullmatch(address)
+        assert found, address
+        self._client = client
+        self._length = int(found["last"]) - int(found["first"]) + 1 if found["first"] else None
+        if self._length is not None and not 0 < self._length <= MAX_ELEMENTS:
+            raise ValueRefused(f"a range needs 1 to {MAX_ELEMENTS} elements")
+        whole = found["path"] + (f"[{found['first']}]" if self._length else "")
+        self.name = whole + (found["bit"] or "")
+        sample = self._fetch(whole, 1)
+        self._type = client.KnownTags[parse_tag_name(whole)[1]][0]
+        size, called, form = client.CIPTypes[self._type]
+        self._own_text = isinstance(sample, bytes)  # a string type of the user's, such as STRING_20
+        if self._own_text and any(client.Read(f"{whole}.{member}").Status != "Success" for member in ("LEN", "DATA[0]")):
+            raise ValueRefused("it is a structure; name its members, such as Motor.Speed")
+        if self._type == BOOL_ARRAY and not self.name.endswith("]"):
+            raise ValueRefused("it is an array of BOOL; name its elements, such as Flags[3] or Flags[0..31]")
+        self._code = "s" if isinstance(sample, str | bytes) else "?" if isinstance(sample, bool) else form[1]
+        if found["bit"]:
+            if self._code in "s?fd" or int(found["bit"][1:]) >= 8 * size:
+                raise ValueRefused(f"its type {called} has no such bit")
+            self._code = "?"
+        scale = Scale.parse(found["factor"], found["offset"])
+        if scale and self._code in "s?":
+            raise ValueRefused("it is no number, so it takes no factor")
+        self._scaled = Number(self._code, scale=scale) if scale else None
+        self.shares_request = not self._length and not self._own_text and self._type not in (LONG_STRING, SHORT_STRING)
+        """Whether pylogix reads it correctly together with others."""
+
+    def read(self) -> object:
+        """In a request of its own."""
+        found = self._fetch(self.name, self._length or 1)
+        if not self._length:
+            return self.decode(found)
+        if isinstance(found, bytes):
+            size = len(found) // self._length
+            found = [found[at : at + size] for at in range(0, len(found), size)]
+        elements = found if isinstance(found, list) else [found]
+        if len(elements) != self._length:
+            raise ValueRefused(f"it gives {len(elements)} of {self._length} elements")
+        return composed([attempted(self.decode, one) for one in elements])
+
+    def decode(self, raw: Any) -> object:
+        """One element as a kanban has it."""
+        if isinstance(raw, bytes):
+            if not self._own_text or (length := int.from_bytes(raw[:4], "little")) > len(raw) - 4:
+                raise ValueRefused("it is a structure, or a text whose LEN exceeds its size")
+            return raw[4 : 4 + length].decode("latin-1")
+        if self._scaled:
+            return self._scaled.decode(struct.pack(f">{self._code}", raw))
+        return finite(raw, self._code == "f") if isinstance(raw, float) else raw
+
+    def encode(self, value: object) -> object:
+        """The argument for `write`."""
+        if self._own_text or self._type == LONG_STRING:
+            raise ValueRefused("of all types of texts, AION writes only STRING")
+        if self._scaled:
+            return struct.unpack(f">{self._code}", self._scaled.encode(value))[0]
+        exact = fitted(value, self._code)
+        if self._code == "s" and (len(exact) > MAX_TEXT or max(exact, default="") > "\xff"):
+            raise ValueRefused(f"it takes at most {MAX_TEXT} characters of Latin-1")
+        return exact
+
+    def write(self, encoded: object) -> None:
+        """In one request. The controller itself changes a bit within its word."""
+        answered(self._client.Write(self.name, encoded))
+
+    def _fetch(self, name: str, count: int) -> Any:
+        try:
+            return answered(self._client.Read(name, count))
+        except KeyError:
+            raise ValueRefused("AION can't read its type") from None
+        except (struct.error, TypeError):  # pylogix also parses a refusal
+            raise ValueRefused(MISSING) from None

@@ -1,0 +1,27 @@
+"""From the tags that Studio 5000 exports, or a list of names, to addresses. No I/O."""
+
+import re
+from collections.abc import Sequence
+
+from readymade import tags
+from readymade.values import ValueRefused
+
+# A tag's name is its address, unless a column has another.
+HEADERS = tags.HEADERS | {"address": "address tag tagname name", "scope": "scope", "record": "type"}
+
+
+def dialect(rows: Sequence[tags.Row]) -> tags.AddressOf:
+    """Raises Unreadable."""
+    suffix = tags.scaling(rows)
+
+    def address_of(row: tags.Row) -> str:
+        if "scope" in row and row.get("record", "TAG").upper() not in ("TAG", "ALIAS"):  # a comment
+            return ""
+        name = (f"Program:{row['scope']}." if row.get("scope") else "") + row.get("address", "")
+        if array := re.search(r"\[(.+)\]$", row.get("type", "")):
+            if not array[1].isdecimal():
+                raise ValueRefused("name the elements of an array with several dimensions one by one")
+            name += f"[0..{int(array[1]) - 1}]"
+        return name + suffix(row)
+
+    return address_of

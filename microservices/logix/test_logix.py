@@ -1,0 +1,142 @@
+"""Against cm-ethernetip and cpppo."""
+
+import asyncio
+import contextlib
+import socket
+import struct
+import subprocess
+import sys
+import threading
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+from client import Client
+from conftest import Proxy, free_port, listens, server, simulator
+from ethernetip.logix import data_types
+from ethernetip.logix.tag_database import TagDatabase
+from main import LogixConnection
+from readymade.machine_connection import Unit
+from readymade.schema import schema_of
+from readymade.tags import addresses_to_read
+from readymade.values import ValueRefused, writables
+from simulator import add_structure, listen
+from tag_list import HEADERS, dialect
+from tests.contract import warnings
+from tests.machine_contract import EXTREMES, Machine, MachineContract
+
+ENDS = EXTREMES | {"SINT": (-128, 127), "USINT": (0, 255), "BOOL": (True, False)}
+CODES = dict(zip(("BOOL", "SINT", "INT", "DINT", "LINT", "USINT", "UINT", "UDINT", "ULINT", "REAL", "LREAL"), range(0xC1, 0xCC), strict=True))
+
+
+def at(port):
+    return {"host": "127.0.0.1", "port": port, "slot": 0}
+
+
+def exchange(port, read, write=()):
+    """Writes the pairs of address and value, and then reads the addresses."""
+    unit = Unit("", {one: one for one in read}, writables({one: one for one, _ in write}))
+    with contextlib.closing(LogixConnection(at(port))) as connection:
+        for address, value in write:
+            connection.prepare(unit, address, value)()
+        return list(connection.read(unit, 0)[0].values.values())
+
+
+@pytest.fixture
+def plc():
+    tags, port, loop = TagDatabase(), free_port(), asyncio.new_event_loop()
+    adapter = loop.run_until_complete(listen(tags, port))
+    threading.Thread(target=loop.run_forever, daemon=True).start()
+    yield SimpleNamespace(tags=tags, port=port)
+    asyncio.run_coroutine_threadsafe(adapter.close(), loop)
+
+
+@pytest.fixture(params=["cm-ethernetip", "cpppo"])
+def port(request, plc):
+    if request.param == "cpppo":
+        port, tags = free_port(), [*(f"A_{kind}={kind}[3]" for kind in ENDS), "Motor.Speed=INT", "Text=SSTRING"]
+        with server([Path(sys.executable).with_name("enip_server"), "--no-udp", "--address", f"127.0.0.1:{port}", *tags], lambda: listens(port)):
+            yield port
+    else:
+        for kind, code in CODES.items():
+            plc.tags.add_tag(f"A_{kind}", CODES[kind.removeprefix("U")], 3).tag_type = code
+        plc.tags.add_tag("Motor.Speed", data_types.INT)
+        add_structure(plc.tags, "Text")
+        yield plc.port
+
+
+class TestContract(MachineContract):
+    @pytest.fixture
+    def machine(self, plc):
+        tags = add_structure(plc.tags, "text"), plc.tags.add_tag("whole", data_types.LINT), plc.tags.add_tag("fraction", data_types.LREAL)
+
+        def stored():
+            length, text, whole, fraction = struct.unpack("<i84sqd", b"".join(tag.get_data() for tag in tags))
+            return {"text": text[:length].decode("latin-1"), "whole": whole, "fraction": fraction}
+
+        with Proxy(plc.port) as proxy:
+            yield Machine("logix", at(proxy.port), {tag.name: tag.name for tag in tags}, proxy, stored, only_latin_1=True)
+
+
+def test_each_type_is_exact_at_its_ends_and_leaves_its_neighbours(port):
+    exchange(port, [], [(f"A_{kind}[{place}]", 1) for kind in ENDS for place in (0, 2)])
+    for end, text in enumerate(("", "é" * 82)):
+        values = {f"A_{kind}[1]": ends[end] for kind, ends in ENDS.items()} | {"Text": text, "Motor.Speed * 0.1": 21.3}
+        assert exchange(port, values, values.items()) == list(values.values())
+        assert exchange(port, ["Motor.Speed", *(f"A_{kind}[0..2]" for kind in ENDS)]) == [213, *([1, ends[end], 1] for ends in ENDS.values())]
+    for wrong in (("A_SINT[1]", 128), ("A_DINT[1]", 1.5), ("Text", "x" * 83), ("A_INT[1].16", True), ("A_INT[3]", 1)):
+        with pytest.raises(ValueRefused):
+            exchange(port, [], [wrong])
+    missing, speed = exchange(port, ["Nothing", "Motor.Speed"])
+    assert "no such tag" in missing.reason and speed == 213
+
+
+def test_bits_long_arrays_and_structures(plc):
+    word, flags = plc.tags.add_tag("Word", data_types.DINT), plc.tags.add_tag("Flags", data_types.DWORD, 2)
+    word.tag_type = CODES["UDINT"]
+    word.set_data(b"\3\0\0\0")
+    flags.set_data(b"\0\0\0\0\2\0\0\0")
+    written = [("Word.31", True), ("Word.0", False), ("Flags[31]", True)]
+    assert exchange(plc.port, ["Word", "Word.31", "Flags[33]", "Flags[30..33]"], written) == [2**31 + 2, True, True, [False, True, False, True]]
+    plc.tags.add_tag("Program:Main.Long", data_types.DINT, 999).set_data(struct.pack("<999i", *range(999)))
+    add_structure(plc.tags, "Timer", 0x0F83, 12)
+    add_structure(plc.tags, "Names", count=2)
+    add_structure(plc.tags, "Lot", 0x1234, 12).set_data(b"\3\0\0\x00007old")
+    for member in ("LEN", "DATA"):
+        plc.tags.add_tag(f"Lot.{member}", data_types.DINT)
+    *good, timer, beyond = exchange(plc.port, ["Program:Main.Long[0..998]", "Lot", "Names[0..1]", "Timer", "Names[0..2]"], [("Names[1]", "b")])
+    assert good == [list(range(999)), "007", ["", "b"]] and "name its members" in timer.reason and beyond.reason
+
+
+def test_a_missing_tag_gets_one_sentence_and_is_read_once_it_is_there(device, plc):
+    plc.tags.add_tag("Good", data_types.DINT)
+    device.start("logix", at(plc.port) | {"read": {"good": "Good", "late": "Late"}, "every": 20})
+    assert {(one["good"], one["late"]) for one in (device.take()["metadata"] for _ in range(3))} == {(0, None)}
+    plc.tags.add_tag("Late", data_types.DINT)
+    device.take_where(lambda values: values["late"] == 0)
+    assert len(warnings(device)) == 1
+
+
+def test_a_connection_that_ends_within_an_answer():
+    def answer_half():
+        with listener.accept()[0] as connection:
+            connection.sendall(connection.recv(99)[:10])
+
+    with socket.create_server(("127.0.0.1", port := free_port())) as listener, pytest.raises(ConnectionError):
+        threading.Thread(target=answer_half).start()
+        Client(at(port))
+
+
+def test_a_look_lists_the_tags_of_the_simulator():
+    with simulator("logix") as port:
+        said = subprocess.check_output([sys.executable, Path(__file__).with_name("look.py"), "--host=127.0.0.1", f"--port={port}"], text=True)
+    assert 'Running: Running # false Values[0]: Values[0] # 0.0 Order: Order # ""' in " ".join(said.split())
+
+
+def test_an_export_of_studio_5000(tmp_path):
+    header = "TYPE,SCOPE,NAME,DESCRIPTION,DATATYPE,SPECIFIER,ATTRIBUTES\n"
+    rows = (
+        f'TAG,,Zones,"","REAL[4]","","(RADIX := Float, Constant := false)"\nCOMMENT,,Zones,"top",,"Zones[0]"\n{header}TAG,Main,Step,"","DINT","",""\n'
+    )
+    (tmp_path / "a.csv").write_text(f'remark,"CSV-Import-Export"\n0.3\n{header}{rows}')
+    assert addresses_to_read(str(tmp_path / "a.csv"), schema_of(__file__), dialect, HEADERS) == {"Zones": "Zones[0..3]", "Step": "Program:Main.Step"}

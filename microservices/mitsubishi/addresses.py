@@ -1,0 +1,61 @@
+"""From the name of a device, such as D100 or Y20, to its Point. No I/O."""
+
+import contextlib
+import re
+from dataclasses import dataclass
+
+from readymade.layouts import NUMBERS, SCALE, TYPE, Bit, Number, Point, Scale
+from readymade.values import ValueRefused, fitted
+
+# With their codes in a binary frame. A Point has one byte for each bit device, and two for each word.
+BITS = {"X": 0x9C, "Y": 0x9D, "M": 0x90, "L": 0x92, "F": 0x93, "V": 0x94, "S": 0x98, "B": 0xA0, "SM": 0x91, "SB": 0xA1}
+BITS |= {"TS": 0xC1, "TC": 0xC0, "STS": 0xC7, "STC": 0xC6, "CS": 0xC4, "CC": 0xC3}
+WORDS = {"D": 0xA8, "W": 0xB4, "R": 0xAF, "ZR": 0xB0, "Z": 0xCC, "SD": 0xA9, "SW": 0xB5, "TN": 0xC2, "STN": 0xC8, "CN": 0xC5}
+HEXADECIMAL = ("X", "Y", "B", "W", "SB", "SW")
+OCTAL_SERIES = ("iQ-F", "FX5")
+ORDER = "DCBA"  # the low byte and the low word first
+_AREAS = "|".join(sorted(BITS | WORDS, key=len, reverse=True))
+_ADDRESS = re.compile(rf"(?P<area>{_AREAS})(?P<number>[0-9A-F]+)(?:\.(?P<bit>[0-9A-F]))?{TYPE}{SCALE}")
+
+
+@dataclass(frozen=True)
+class ShiftJisText:
+    """Up to `capacity` bytes, filled up with zeros to whole words."""
+
+    capacity: int
+
+    @property
+    def size(self) -> int:
+        return self.capacity + self.capacity % 2
+
+    def decode(self, data: bytes) -> object:
+        try:
+            return data[: self.capacity].partition(b"\0")[0].decode("cp932")
+        except UnicodeDecodeError:
+            raise ValueRefused("its bytes are no text in Shift_JIS, or its length cuts a character") from None
+
+    def encode(self, value: object) -> bytes:
+        with contextlib.suppress(UnicodeEncodeError):
+            data: bytes = fitted(value, "s").encode("cp932")
+            if len(data) <= self.capacity and self.decode(data) == value:
+                return data.ljust(self.size, b"\0")
+        raise ValueRefused(f"it takes at most {self.capacity} bytes of Shift_JIS")
+
+
+def point(text: str, series: str) -> Point:
+    """Raises ValueRefused for a device that this series lacks. The schema has checked its type."""
+    if not (found := _ADDRESS.fullmatch(text)):
+        raise ValueRefused(f"'{text}' is no device")
+    area, length = found["area"], int(found["length"] or 0)
+    base, called = (8, "octal") if area in ("X", "Y") and series in OCTAL_SERIES else (16, "hexadecimal") if area in HEXADECIMAL else (10, "decimal")
+    try:
+        number = int(found["number"], base)
+    except ValueError:
+        raise ValueRefused(f"there is no {area}{found['number']}, because {area} is {called} on the series {series}") from None
+    if area in BITS:
+        return Point(area, number, Bit(), length)
+    if found["bit"]:
+        return Point(area, 2 * number, Bit(2, int(found["bit"], 16), ORDER))
+    if (kind := (found["type"] or "INT").upper()) == "STRING":
+        return Point(area, 2 * number, ShiftJisText(length))
+    return Point(area, 2 * number, Number(NUMBERS[kind], ORDER, Scale.parse(found["factor"], found["offset"])), length)

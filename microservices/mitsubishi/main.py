@@ -1,0 +1,53 @@
+"""Reads the devices of a Mitsubishi or Keyence PLC in a cycle, and writes the values that the settings allow."""
+
+import functools
+from collections.abc import Callable
+
+from addresses import point
+from plc import MAX_BYTES, MitsubishiSettings, Plc, subject
+from readymade.machine import run_machine
+from readymade.machine_connection import SharedConnection, Unit
+from readymade.memory import BlockReader
+from readymade.schema import schema_of
+from readymade.service import Service
+from readymade.settings import load
+from readymade.tags import addresses_to_read
+from readymade.values import Reading, Unreadable, attempted, writables
+from tag_list import HEADERS, dialect
+
+MAX_GAP = 200  # bytes; a CPU answers between two scans, so a further request costs much more than a longer one
+
+
+class MitsubishiConnection:
+    """A MachineConnection. Connects at once."""
+
+    def __init__(self, settings: MitsubishiSettings, unit: Unit) -> None:
+        self._series = settings["series"]
+        self._reader = BlockReader({name: point(text, self._series) for name, text in unit.read.items()}, MAX_BYTES, MAX_GAP)
+        self._plc = Plc(settings)
+
+    def read(self, _unit: Unit, _spare: float) -> list[Reading]:
+        return [self._reader.read(self._plc.read_bytes)]
+
+    def prepare(self, unit: Unit, name: str, value: object) -> Callable[[], None]:
+        target = point(unit.write[name].address, self._series)
+        data = target.layout.encode(value)
+        self._plc.read_bytes(target.area, target.start, len(data))
+        return lambda: self._plc.write_bytes(target.area, target.start, data)
+
+    def close(self) -> None:
+        self._plc.close()
+
+
+def main() -> None:
+    settings, service = load(__file__, MitsubishiSettings), Service()
+    read = addresses_to_read(settings.get("read", {}), schema_of(__file__), functools.partial(dialect, settings["series"]), HEADERS)
+    unit = Unit(subject(settings), read, writables(settings.get("write", {})))
+    points = (attempted(point, text, settings["series"]) for text in (*read.values(), *(one.address for one in unit.write.values())))
+    if faults := [one.reason for one in points if isinstance(one, Unreadable)]:
+        raise SystemExit(f"{'; '.join(faults)}; correct the address or 'series'")
+    run_machine(service, settings, SharedConnection(unit.subject, lambda: MitsubishiConnection(settings, unit)), [unit])
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,106 @@
+"""SLMP with binary 3E frames over TCP: batch read and batch write.
+
+These two commands need no library. plc-comm-slmp, which the tests use as a second client, speaks only 4E frames to an iQ-R.
+"""
+
+import socket
+import struct
+
+from addresses import BITS, WORDS
+from readymade.machine import MachineSettings
+from readymade.machine_connection import ANSWER_LIMIT
+from readymade.retry import TryLater
+from readymade.values import ValueRefused
+
+REQUEST, ANSWER = b"\x50\0", b"\xd0\0"
+OWN_CPU = b"\0\xff\xff\x03\0"  # network, station, module and multidrop station of the CPU that has the port
+READ, WRITE = 0x0401, 0x1401
+MONITORING_TIMER = 16  # quarters of a second, so that the PLC gives up before ANSWER_LIMIT
+MAX_BYTES = 960  # of one request; half of what most CPUs take
+SETUP = "check that this port is open for SLMP or MC protocol, and that the communication data code is binary, not ASCII"
+# End codes that would meet every request.
+OUTAGES = {0xC050: "is set to ASCII; set its communication data code to binary", 0xC201: "is locked by a remote password; remove that for this port"}
+REFUSALS = {
+    **dict.fromkeys((0x0055, 0x4010), "it takes no writes while it runs; enable online change in the parameters of its Ethernet port"),
+    **dict.fromkeys((0x4030, 0xC05B, 0xC05C), "it has no such kind of device"),
+    **dict.fromkeys((0x4031, 0xC056), "the device is beyond its range"),
+}
+
+
+class MitsubishiSettings(MachineSettings):
+    host: str
+    port: int
+    series: str
+
+
+def subject(settings: MitsubishiSettings) -> str:
+    """What sentences call it."""
+    return f"the PLC {settings['host']}:{settings['port']}"
+
+
+def packed(bits: bytes) -> bytes:
+    """A frame has two bit devices in each byte."""
+    return bytes.fromhex(bits.hex()[1::2] + "0" * (len(bits) % 2))
+
+
+def unpacked(data: bytes, count: int) -> bytes:
+    """A byte for each of these bit devices."""
+    return bytes(digit != "0" for digit in data.hex()[:count])
+
+
+class Plc:
+    """Connects at once. A 3E frame has no serial number, so after any error but ValueRefused the connection is of no further use."""
+
+    def __init__(self, settings: MitsubishiSettings) -> None:
+        self._address = settings["host"], settings["port"]
+        self._connect()
+
+    def read_bytes(self, area: str, start: int, size: int) -> bytes:
+        """A Fetch. Connects again if the PLC has closed an idle connection."""
+        try:
+            data = self._ask(READ, area, start, size)
+        except ConnectionError:
+            self.close()
+            self._connect()
+            data = self._ask(READ, area, start, size)
+        if len(data) != ((size + 1) // 2 if area in BITS else size):
+            raise TryLater("answers with another number of devices than it was asked for")
+        return unpacked(data, size) if area in BITS else data
+
+    def write_bytes(self, area: str, start: int, data: bytes) -> None:
+        """In one request, which it never repeats."""
+        self._ask(WRITE, area, start, len(data), packed(data) if area in BITS else data)
+
+    def close(self) -> None:
+        self._socket.close()
+
+    def _connect(self) -> None:
+        self._socket = socket.create_connection(self._address, ANSWER_LIMIT)
+        self._answered = False
+
+    def _ask(self, command: int, area: str, start: int, size: int, data: bytes = b"") -> bytes:
+        code, width = (BITS[area], 1) if area in BITS else (WORDS[area], 2)
+        body = struct.pack("<HHH3sBH", MONITORING_TIMER, command, area in BITS, (start // width).to_bytes(3, "little"), code, size // width) + data
+        try:
+            self._socket.sendall(REQUEST + OWN_CPU + struct.pack("<H", len(body)) + body)
+            if self._receive(2) != ANSWER or (length := int.from_bytes(self._receive(7)[5:], "little")) < 2:
+                raise TryLater(f"does not answer with a binary 3E frame ({SETUP})")
+            answer = self._receive(length)
+        except (TimeoutError, ConnectionError) as error:
+            if self._answered:
+                raise
+            if isinstance(error, TimeoutError):
+                raise TryLater(f"takes the connection, but does not answer ({SETUP})") from None
+            raise TryLater(f"closes the connection (each of its ports serves one program at a time; also {SETUP})") from None
+        self._answered = True
+        if end := int.from_bytes(answer[:2], "little"):
+            raise TryLater(OUTAGES[end]) if end in OUTAGES else ValueRefused(f"{REFUSALS.get(end, 'see its manual')} (end code {end:04X})")
+        return answer[2:]
+
+    def _receive(self, size: int) -> bytes:
+        data = b""
+        while len(data) < size:
+            if not (piece := self._socket.recv(size - len(data))):
+                raise ConnectionError("it has closed the connection")
+            data += piece
+        return data

@@ -1,0 +1,53 @@
+"""A simulated press that speaks SLMP on 127.0.0.1. docs/ready-made/mitsubishi.md lists its values."""
+
+import contextlib
+import socketserver
+import struct
+
+from readymade.simulation import press, simulate
+
+POINTS = 8_192  # of each kind of device
+D, M = 0xA8, 0x90
+WORDS = {code: bytearray(2 * POINTS) for code in (D, 0xB4, 0xAF)}  # and W, R
+BITS = {code: bytearray(b"0" * POINTS) for code in (M, 0x9C, 0x9D, 0x92, 0xA0)}  # and X, Y, L, B; each as its hexadecimal digit in a frame
+READ, WRITE = 0x0401, 0x1401
+BEYOND_RANGE, NO_COMMAND, NO_DEVICE, WRONG_LENGTH = 0xC056, 0xC059, 0xC05C, 0xC061
+
+
+def answer(request: bytes) -> tuple[int, bytes]:
+    """The end code and the data."""
+    _, command, bitwise, first, code, count = struct.unpack_from("<HHH3sBH", request)
+    strokes, temperature = press()
+    struct.pack_into("<If", WORDS[D], 0, strokes, temperature)
+    BITS[M][:1] = b"%d" % (strokes % 2)
+    if command not in (READ, WRITE) or bitwise > 1:
+        return NO_COMMAND, b""
+    if (memory := (BITS if bitwise else WORDS).get(code)) is None:
+        return NO_DEVICE, b""
+    start, size = (number * (1 if bitwise else 2) for number in (int.from_bytes(first, "little"), count))
+    if len(data := bytes(memory[start : start + size])) < size:
+        return BEYOND_RANGE, b""
+    if command == READ:
+        return 0, bytes.fromhex(data.decode() + "0" * (size % 2)) if bitwise else data
+    if len(data := request[12:].hex().encode()[:size] if bitwise else request[12:]) != size:
+        return WRONG_LENGTH, b""
+    memory[start : start + size] = data
+    return 0, b""
+
+
+class Session(socketserver.StreamRequestHandler):
+    def handle(self) -> None:
+        with contextlib.suppress(OSError, struct.error):
+            while (head := self.rfile.read(9)).startswith(b"\x50\0"):
+                request = self.rfile.read(int.from_bytes(head[7:], "little"))
+                end, data = answer(request)
+                body = struct.pack("<H", end) + (head[2:7] + request[2:6] if end else data)
+                self.wfile.write(b"\xd0\0" + head[2:7] + struct.pack("<H", len(body)) + body)
+
+
+class Server(socketserver.ThreadingTCPServer):
+    allow_reuse_address = daemon_threads = True
+
+
+if __name__ == "__main__":
+    simulate("SLMP", 5010, lambda port: Server(("127.0.0.1", port), Session).serve_forever())

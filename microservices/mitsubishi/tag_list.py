@@ -1,0 +1,45 @@
+"""From the global labels or the device comments of GX Works to addresses. No I/O."""
+
+import re
+import unicodedata
+from collections.abc import Sequence
+
+from addresses import point
+from readymade import tags
+
+HEADERS = tags.HEADERS | {
+    "name": f"labelname ラベル名 {tags.HEADERS['name']} comment コメント",
+    "address": f"assigndevicelabel 割付けデバイスラベル device devicename デバイス デバイス名 {tags.HEADERS['address']}",
+}
+# How the names of GX Works begin, in upper case and without spaces.
+TYPES = {
+    "BOOL": ("BIT", "ビット"),
+    "INT": ("WORD[SIGNED", "ワード[符号付き"),
+    "UINT": ("WORD[UNSIGNED", "ワード[符号なし"),
+    "DINT": ("DOUBLEWORD[SIGNED", "ダブルワード[符号付き"),
+    "UDINT": ("DOUBLEWORD[UNSIGNED", "ダブルワード[符号なし"),
+    "REAL": ("FLOAT[SINGLE", "FLOAT(SINGLE", "単精度実数"),
+    "LREAL": ("FLOAT[DOUBLE", "FLOAT(DOUBLE", "倍精度実数"),
+}
+_ARRAY = re.compile(r"(?P<before>.+)\((-?\d+)\.\.(-?\d+)\)|ARRAY\[(-?\d+)\.\.(-?\d+)\]OF(?P<after>.+)")
+
+
+def dialect(series: str, rows: Sequence[tags.Row]) -> tags.AddressOf:
+    """Raises Unreadable."""
+    suffix = tags.scaling(rows)
+
+    def address_of(row: tags.Row) -> str:
+        device = row.get("address", "").upper()
+        point(device.partition(" ")[0], series)
+        kind = _type(unicodedata.normalize("NFKC", row.get("type", "")).upper().replace(" ", ""))
+        return f"{device} {kind}".rstrip() + suffix(row)
+
+    return address_of
+
+
+def _type(kind: str) -> str:
+    if array := _ARRAY.fullmatch(kind):
+        return f"{_type(array['before'] or array['after'])}[{int(array[3] or array[5]) - int(array[2] or array[4]) + 1}]"
+    if text := re.fullmatch(r"(?:STRING|文字列)\((\d+)\)", kind):
+        return f"STRING[{text[1]}]"
+    return next((name for name, starts in TYPES.items() if kind.startswith(starts) and ".." not in kind), kind)

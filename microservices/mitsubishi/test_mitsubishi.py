@@ -1,0 +1,144 @@
+"""Against virtual-plc and the simulator of aslmp, with plc-comm-slmp as a second client."""
+
+import contextlib
+import functools
+import struct
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+import slmp
+from conftest import Proxy, free_port, listens, server, simulator
+from main import MitsubishiConnection
+from readymade.layouts import NUMBERS
+from readymade.machine_connection import Unit
+from readymade.retry import TryLater
+from readymade.schema import schema_of
+from readymade.tags import addresses_to_read
+from readymade.values import ValueRefused, writables
+from tag_list import HEADERS, dialect
+from tests.contract import warnings
+from tests.machine_contract import EXTREMES, Machine, MachineContract
+from virtual_plc import FaultPlan, Server
+
+
+def at(port, series="Q"):
+    return {"host": "127.0.0.1", "port": port, "series": series}
+
+
+def other_client(port, profile="melsec:qnu"):
+    return slmp.SlmpClient("127.0.0.1", port, transport="tcp", default_target=slmp.SlmpTarget(0, 255, 0x3FF, 0), plc_profile=profile, timeout=60)
+
+
+def words(port, device, count):
+    with other_client(port) as client:
+        return struct.pack(f"<{count}H", *client.read_devices(device, count, bit_unit=False))
+
+
+def exchange(port, address, *written, series="Q"):
+    """Writes the value, if there is one, and reads the address."""
+    unit = Unit("", {"v": address}, writables({"v": address}))
+    with contextlib.closing(MitsubishiConnection(at(port, series), unit)) as connection:
+        for value in written:
+            connection.prepare(unit, "v", value)()
+        return connection.read(unit, 0)[0].values["v"]
+
+
+@contextlib.contextmanager
+def virtual(*faults):
+    with Server(port=free_port(), fault_plan=FaultPlan(list(faults))) as plc:
+        yield plc.address[1]
+
+
+@pytest.fixture(scope="module", params=["virtual-plc", "aslmp", "ours"])
+def port(request):
+    if request.param == "aslmp":
+        port = free_port()
+        with server([Path(sys.executable).with_name("aslmp"), "serve", "--healthy", "--port", str(port)], lambda: listens(port)):
+            yield port
+    else:
+        with simulator("mitsubishi") if request.param == "ours" else virtual() as port:
+            yield port
+
+
+class TestContract(MachineContract):
+    @pytest.fixture
+    def machine(self):
+        def stored():
+            text, whole, fraction = struct.unpack("<40sqd", words(port, "D100", 28))
+            return {"text": text.rstrip(b"\0").decode("cp932"), "whole": whole, "fraction": fraction}
+
+        with virtual() as port, Proxy(port) as proxy:
+            addresses = {"text": "D100 STRING[40]", "whole": "D120 LINT", "fraction": "D124 LREAL"}
+            yield Machine("mitsubishi", at(proxy.port), addresses, proxy, stored, only_latin_1=True)
+
+
+def test_each_type_is_exact_at_its_ends_and_leaves_its_neighbours(port):
+    cases = [(kind, value, struct.pack(f"<{NUMBERS[kind]}", value)) for kind, ends in EXTREMES.items() for value in ends]
+    for kind, value, data in [*cases, ("STRING[7]", "表ｱ①07", b"\x95\x5c\xb1\x87\x4007\0"), ("INT * 0.1", 21.3, b"\xd5\0")]:
+        with other_client(port) as client:
+            client.write_devices("W1F", [0x5555] * 6, bit_unit=False)
+        assert exchange(port, f"W20 {kind}", value) == value
+        assert words(port, "W1F", 6) == (b"UU" + data).ljust(12, b"U")
+    assert [exchange(port, f"W20.{bit}") for bit in "017F"] == [True, False, True, False]
+    assert exchange(port, "D2500", -7) == -7 and exchange(port, "D1000 INT[1501]") == [0] * 1500 + [-7]
+    for kind, value in (("INT", 32768), ("STRING[3]", "表表")):
+        with pytest.raises(ValueRefused):
+            exchange(port, f"W20 {kind}", value)
+
+
+def test_the_series_decides_which_output_is_y20(port):
+    for series, place in (("FX5", 16), ("Q", 32)):
+        assert exchange(port, "Y20", True, series=series) is True
+        with other_client(port) as client:
+            assert client.read_devices("Y0", 41, bit_unit=True) == [n == place for n in range(41)]
+        assert exchange(port, "Y1 BOOL[39]") == [n == place for n in range(1, 40)]
+        assert exchange(port, "Y20", False, series=series) is False
+    with pytest.raises(ValueRefused, match="Y is octal"):
+        exchange(port, "Y18", series="iQ-F")
+
+
+def test_answers_in_pieces_and_a_plc_that_closes_or_is_silent_as_with_ascii(monkeypatch):
+    with virtual({"times": 9, "action": {"type": "partial_send", "chunks": [1, 9, 2], "pause": 0.01}}) as port:
+        assert exchange(port, "D0 DINT", 0x11223344) == 0x11223344
+    with virtual({"match": {"command": 0x1401}, "action": {"type": "close_after_response"}}) as port:
+        assert exchange(port, "D0", 7) == 7
+    monkeypatch.setattr("plc.ANSWER_LIMIT", 0.5)
+    with virtual({"action": {"type": "drop"}}) as port, pytest.raises(TryLater, match="binary, not ASCII"):
+        exchange(port, "D0")
+
+
+def test_ascii_and_a_refused_write_get_one_sentence_each_and_it_goes_on(device):
+    running = {"match": {"command": 0x1401}, "action": {"type": "bad_end_code", "code": 0x55}}
+    with virtual({"times": 3, "action": {"type": "bad_end_code", "code": 0xC050}}, running) as port:
+        device.start("mitsubishi", at(port) | {"read": {"n": "D0"}, "write": {"n": "D0"}, "every": 50})
+        device.take()
+        device.put({"n": 1})
+        assert "takes no writes while it runs" in device.dead()[1]
+        device.put({"n": 2})
+        device.take_where(lambda values: values["n"] == 2)
+        assert sum("is set to ASCII" in one for one in warnings(device)) == 1
+
+
+def test_a_missing_device_among_good_ones_and_a_look(device):
+    with simulator("mitsubishi") as port:
+        device.start("mitsubishi", at(port) | {"read": {"last": "D8191", "beyond": "D8192"}})
+        found = device.take()["metadata"]
+        assert (found["last"], found["beyond"]) == (0, None) and "C056" in found["machine"]["faults"]["beyond"]
+        exchange(port, "D10 REAL", 21.3)
+        look = [sys.executable, Path(__file__).with_name("look.py"), *(f"--{key}={value}" for key, value in at(port).items()), "D10"]
+        assert "real: D10 REAL # 21.3" in " ".join(subprocess.check_output(look, text=True).split())
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        "Press\nClass\tLabel Name\tData Type\tAssign (Device/Label)\nG\ta\tWord [Signed](0..2)\tD0\nG\tb\tString(8)\tD4\nG\tc\tBit\tX8\nG\td\tBit\t\n",
+        "ラベル名\tデータ型\tデバイス\na\tARRAY [1..3] OF INT\tD0\nb\t文字列(8)\tD4\nc\tビット\tX8\n",
+    ],
+)
+def test_a_list_of_labels(tmp_path, caplog, content):
+    (tmp_path / "a.csv").write_text(content, "utf-16")
+    found = addresses_to_read(str(tmp_path / "a.csv"), schema_of(__file__), functools.partial(dialect, "FX5"), HEADERS)
+    assert found == {"a": "D0 INT[3]", "b": "D4 STRING[8]"} and "there is no X8" in caplog.text
