@@ -1,7 +1,14 @@
 package io.aion.store;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import org.h2.mvstore.DataUtils;
 import org.h2.mvstore.SFChunk;
 import org.h2.mvstore.SingleFileStore;
 import org.jspecify.annotations.Nullable;
@@ -20,15 +27,76 @@ class OrderedFileStore extends SingleFileStore {
     /** H2's block size. */
     static final int BLOCK = 4096;
 
+    /** A commit writes each changed page whole, so small ones spare the disk. H2's default is 16 KiB. */
+    static final int PAGE_BYTES = BLOCK;
+
+    /** Each commit makes a chunk. After a power cut H2 looks at all of them, which takes an SD card about a second for a thousand. */
+    private static final int MOST_SMALL_CHUNKS = 500;
+
+    private static final int SMALL_CHUNK_BLOCKS = 64;
+
+    private long written;
+    private @Nullable FileChannel forSync;
+
     OrderedFileStore(int cacheMegabytes) {
-        super(Map.of("cacheSize", cacheMegabytes));
+        super(Map.of("cacheSize", cacheMegabytes, "pageSplitSize", PAGE_BYTES));
+    }
+
+    /** Bytes since it was opened. For the thread that commits. */
+    long written() {
+        return written;
+    }
+
+    /** Whether a rewrite should join small chunks, however full they are. */
+    boolean isScattered() {
+        return smallChunks().size() > MOST_SMALL_CHUNKS;
+    }
+
+    @Override
+    public Collection<SFChunk> getRewriteCandidates() {
+        return isScattered() ? smallChunks() : getChunks().values();
+    }
+
+    private List<SFChunk> smallChunks() {
+        return getChunks().values().stream()
+                .filter(chunk -> chunk.len < SMALL_CHUNK_BLOCKS)
+                .toList();
+    }
+
+    /** Only the data. H2 would sync the file's date too, for which the file system writes 20 KB into its journal. */
+    @Override
+    public void sync() {
+        try {
+            // Not before H2 has locked the file: closing any channel to it releases the locks of this process.
+            if (forSync == null) {
+                forSync = FileChannel.open(Path.of(getFileName()), StandardOpenOption.WRITE);
+            }
+            forSync.force(false);
+        } catch (IOException e) {
+            throw DataUtils.newMVStoreException(DataUtils.ERROR_WRITING_FAILED, "Could not sync {0}", getFileName(), e);
+        }
+    }
+
+    @Override
+    public void close() {
+        try (FileChannel _ = forSync) {
+            super.close();
+        } catch (IOException e) {
+            throw DataUtils.newMVStoreException(
+                    DataUtils.ERROR_WRITING_FAILED, "Could not close {0}", getFileName(), e);
+        }
     }
 
     @Override
     protected void writeFully(@Nullable SFChunk chunk, long position, ByteBuffer bytes) {
+        written += bytes.remaining();
         // Position 0 is the file's header. Its blocks have checksums, so they need no order among themselves.
         int body = position == 0 ? 0 : Math.max(0, bytes.remaining() - BLOCK);
         super.writeFully(chunk, position, bytes.slice(bytes.position(), body));
+        if (body > 0 && position + body >= size()) {
+            // The file gets its whole length now, so that only one of the two syncs needs the file system's journal.
+            super.writeFully(chunk, position + body, ByteBuffer.allocate(BLOCK));
+        }
         sync();
         super.writeFully(chunk, position + body, bytes.position(bytes.position() + body));
     }

@@ -48,6 +48,10 @@ final class StoreBackend extends AbstractMongoBackend {
 
     @Override
     public Document handleCommand(Channel channel, String databaseName, String command, Document query) {
+        if (command.equals("hello")) {
+            // Spring Boot's health indicator asks by the new name, which the library lacks.
+            return super.handleCommand(channel, databaseName, "isMaster", query).append("isWritablePrimary", true);
+        }
         Object limit = query.get("maxTimeMS");
         Deadline.start(
                 limit instanceof Number millis && millis.longValue() > 0

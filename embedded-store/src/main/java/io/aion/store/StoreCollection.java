@@ -11,6 +11,7 @@ import de.bwaldvogel.mongo.bson.Document;
 import de.bwaldvogel.mongo.exception.MongoServerError;
 import de.bwaldvogel.mongo.oplog.Oplog;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -36,6 +37,12 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
     private static final int PIECE = 1_000;
     private static final int CANDIDATES_PER_LOOK_AT_THE_CLOCK = 256;
 
+    /**
+     * An empty document that holds the next position after a large one. H2 adds to the last page and then splits it, so without this it would
+     * write each large document again with its successor.
+     */
+    private static final byte[] PLACEHOLDER = Bson.encode(new Document());
+
     private final StoreFile file;
     private final MVMap<Long, byte[]> documents;
     private final MVMap<String, Long> facts;
@@ -56,7 +63,12 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
         this.facts = file.facts();
         this.sizeKey = sizeOf(mapName);
         Long last = documents.lastKey();
-        this.next = last == null ? 1 : last + 1;
+        this.next = last == null ? 1 : endsWithPlaceholder() ? last : last + 1;
+    }
+
+    private boolean endsWithPlaceholder() {
+        Long last = documents.lastKey();
+        return last != null && Arrays.equals(documents.get(last), PLACEHOLDER);
     }
 
     static String sizeOf(String mapName) {
@@ -124,7 +136,7 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
                 Deadline.check();
             }
             byte[] bson = documents.get(position);
-            if (bson != null) {
+            if (bson != null && !Arrays.equals(bson, PLACEHOLDER)) {
                 out.accept(new Found(Bson.decode(bson), position, bson.length));
             }
         });
@@ -154,6 +166,9 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
         long position = next++;
         byte[] bson = Bson.encode(document);
         documents.put(position, bson);
+        if (bson.length > OrderedFileStore.PAGE_BYTES) {
+            documents.put(next, PLACEHOLDER);
+        }
         grow(bson.length);
         return position;
     }
@@ -252,7 +267,7 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
 
     @Override
     public int count() {
-        return documents.size();
+        return documents.size() - (endsWithPlaceholder() ? 1 : 0);
     }
 
     @Override

@@ -31,7 +31,7 @@ final class StoreFile implements AutoCloseable {
     /** Changed pages wait in memory for the next commit; more than this is committed at once. */
     private static final int MOST_UNSAVED_BYTES = 8 << 20;
     /** Below this share of live data in its chunks the file is rewritten, a bounded piece at a time. */
-    private static final int FILL_PERCENT = 60;
+    private static final int FILL_PERCENT = 50;
 
     private static final int REWRITE_BYTES = 2 << 20;
     /**
@@ -40,16 +40,20 @@ final class StoreFile implements AutoCloseable {
      */
     private static final int NO_RETENTION = -1;
 
-    private static final int COMMITS_PER_REWRITE = 2;
+    /** Bytes written from one rewrite to the next. So rewriting at most doubles the writes, and stops at rest. */
+    private static final long REWRITE_EVERY = 2L * REWRITE_BYTES;
 
     private final MVStore store;
+    private final OrderedFileStore disk;
     private final ReentrantLock writing = new ReentrantLock();
     private final Thread committer;
     private final Consumer<Throwable> onFailure;
     private volatile boolean closed;
+    private long rewrittenAt;
 
-    private StoreFile(MVStore store, StoreOptions options, Consumer<Throwable> onFailure) {
+    private StoreFile(MVStore store, OrderedFileStore disk, StoreOptions options, Consumer<Throwable> onFailure) {
         this.store = store;
+        this.disk = disk;
         this.onFailure = onFailure;
         this.committer = Thread.ofPlatform().daemon().name("commit").unstarted(() -> commitEvery(options));
     }
@@ -75,7 +79,7 @@ final class StoreFile implements AutoCloseable {
             if (data != null) {
                 store.setRetentionTime(NO_RETENTION);
             }
-            StoreFile file = new StoreFile(store, options, onFailure);
+            StoreFile file = new StoreFile(store, disk, options, onFailure);
             file.committer.start();
             return file;
         } catch (IOException | MVStoreException e) {
@@ -97,7 +101,9 @@ final class StoreFile implements AutoCloseable {
     MVMap<Long, byte[]> documents(String name) {
         return store.openMap(
                 name,
-                new MVMap.Builder<Long, byte[]>().keyType(LongDataType.INSTANCE).valueType(ByteArrayDataType.INSTANCE));
+                new MVMap.Builder<Long, byte[]>()
+                        .keyType(new ExactSize<>(LongDataType.INSTANCE))
+                        .valueType(new ExactSize<>(ByteArrayDataType.INSTANCE)));
     }
 
     /** Small facts about collections and indexes: sizes, marks. */
@@ -169,12 +175,16 @@ final class StoreFile implements AutoCloseable {
     }
 
     private void commit() {
+        if (disk.written() - rewrittenAt >= REWRITE_EVERY) {
+            rewrittenAt = disk.written();
+            store.compact(disk.isScattered() ? 100 : FILL_PERCENT, REWRITE_BYTES);
+        }
         store.commit();
         store.sync();
     }
 
     private void commitEvery(StoreOptions options) {
-        for (long round = 1; !closed; round++) {
+        while (!closed) {
             try {
                 Thread.sleep(options.commitEvery());
                 writing.lock();
@@ -185,11 +195,7 @@ final class StoreFile implements AutoCloseable {
                     if (store.hasUnsavedChanges()) {
                         commit();
                     }
-                    if (round % COMMITS_PER_REWRITE == 0
-                            && store.getFileStore() != null
-                            && store.compact(FILL_PERCENT, REWRITE_BYTES)) {
-                        commit();
-                    }
+
                 } finally {
                     writing.unlock();
                 }

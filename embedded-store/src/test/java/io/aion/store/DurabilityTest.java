@@ -192,6 +192,26 @@ class DurabilityTest {
     }
 
     @Test
+    void largeDocumentsAreWrittenOnceAndCountedRightOverARestart() {
+        Random random = new Random(1);
+        for (int start = 1; start <= 2; start++) {
+            try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.in(folder));
+                    MongoClient client = MongoClients.create(store.url())) {
+                MongoCollection<Document> large =
+                        client.getDatabase("log").getCollection("large").withWriteConcern(WriteConcern.JOURNALED);
+                for (int i = 0; i < 10; i++) {
+                    byte[] bytes = new byte[100_000];
+                    random.nextBytes(bytes);
+                    large.insertOne(new Document("data", bytes));
+                }
+                assertThat(large.estimatedDocumentCount()).isEqualTo(10L * start);
+                assertThat(large.find().into(new ArrayList<>())).hasSize(10 * start);
+                assertThat(store.fileBytes()).isLessThan(1_300_000L * start);
+            }
+        }
+    }
+
+    @Test
     void aSecondStoreOnTheSameDataIsRefusedWithTheReason() {
         try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.in(folder))) {
             assertThatThrownBy(() -> EmbeddedStore.open(StoreOptions.in(folder)))

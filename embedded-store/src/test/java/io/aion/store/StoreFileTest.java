@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -122,6 +124,32 @@ class StoreFileTest {
             syncs.set(0);
         }
         assertThat(syncs).hasValueLessThan(20);
+    }
+
+    @Test
+    void smallCommitsAreJoinedAndThatAtMostDoublesTheWrites() {
+        OrderedFileStore disk = new OrderedFileStore(1) {
+            @Override
+            public void sync() {}
+        };
+        try (StoreFile file = StoreFile.open(StoreOptions.in(folder), disk, failure::set)) {
+            MVMap<Long, byte[]> documents = file.documents("d");
+            Random random = new Random(1);
+            for (long id = 0; id < 2_000; id++) {
+                byte[] bytes = new byte[20_000];
+                random.nextBytes(bytes);
+                long key = id;
+                file.write(true, () -> {
+                    documents.put(key, bytes);
+                    return documents.put(key + 1, new byte[0]);
+                });
+            }
+            Map<String, String> facts = new HashMap<>();
+            disk.populateInfo(facts::put);
+            assertThat(facts.get("info.CHUNK_COUNT")).asInt().isLessThan(800);
+            // A commit of one document takes up to 8 blocks.
+            assertThat(disk.written()).isLessThan(2 * 2_000L * 8 * OrderedFileStore.BLOCK);
+        }
     }
 
     private static boolean isCommitting() {

@@ -1,0 +1,49 @@
+package io.aion.store;
+
+import java.nio.ByteBuffer;
+import org.h2.mvstore.WriteBuffer;
+import org.h2.mvstore.type.BasicDataType;
+import org.h2.mvstore.type.DataType;
+
+/**
+ * One of H2's types, with exact sizes. Unless both keys and values have them, H2 estimates a page's size, and may put many large documents
+ * on one page.
+ */
+final class ExactSize<T> extends BasicDataType<T> {
+
+    private final DataType<T> type;
+
+    ExactSize(DataType<T> type) {
+        this.type = type;
+    }
+
+    @Override
+    public boolean isMemoryEstimationAllowed() {
+        return false;
+    }
+
+    @Override
+    public int getMemory(T value) {
+        return type.getMemory(value);
+    }
+
+    @Override
+    public int compare(T one, T other) {
+        return type.compare(one, other);
+    }
+
+    @Override
+    public void write(WriteBuffer out, T value) {
+        type.write(out, value);
+    }
+
+    @Override
+    public T read(ByteBuffer in) {
+        return type.read(in);
+    }
+
+    @Override
+    public T[] createStorage(int size) {
+        return type.createStorage(size);
+    }
+}
