@@ -1,5 +1,6 @@
 package io.aion.avis.series;
 
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
@@ -19,15 +20,27 @@ public final class Series {
             steps(Duration.ofMinutes(10), LONGEST));
 
     /**
-     * Reads what {@link #text} wrote.
+     * Reads a line from {@link #text}, and any further ones from {@link #changes}.
      *
-     * @throws RuntimeException if the text is damaged
+     * @throws RuntimeException if the first line is damaged
      */
     static Series of(String text) {
         Series series = new Series();
-        ByteBuffer bytes = ByteBuffer.wrap(Base64.getDecoder().decode(text.strip()));
-        series.levels.forEach(level -> level.read(bytes));
+        List<String> lines = text.lines().toList();
+        series.read(lines.getFirst());
+        for (String line : lines.subList(1, lines.size())) {
+            try {
+                series.read(line);
+            } catch (IllegalArgumentException | BufferUnderflowException e) {
+                // A power cut has torn it. The log has supplied its values again.
+            }
+        }
         return series;
+    }
+
+    private void read(String line) {
+        ByteBuffer bytes = ByteBuffer.wrap(Base64.getDecoder().decode(line));
+        levels.forEach(level -> level.read(bytes));
     }
 
     /** Values may come in any order. Times are milliseconds since the epoch, and {@code at} is not after {@code now}. */
@@ -44,11 +57,21 @@ public final class Series {
                 .curve(span.toMillis(), now);
     }
 
+    /** All steps, in one line. */
     String text() {
+        return line(true);
+    }
+
+    /** The steps that have changed since the last line was made. */
+    String changes() {
+        return line(false);
+    }
+
+    private String line(boolean all) {
         ByteBuffer bytes = ByteBuffer.allocate(levels.stream()
                 .mapToInt(level -> Integer.BYTES + level.size() * Steps.BYTES)
                 .sum());
-        levels.forEach(level -> level.write(bytes));
+        levels.forEach(level -> level.write(bytes, all));
         return Base64.getEncoder().encodeToString(Arrays.copyOf(bytes.array(), bytes.position()));
     }
 

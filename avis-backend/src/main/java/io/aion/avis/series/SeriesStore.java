@@ -4,30 +4,41 @@ import io.aion.services.ShowItem.FieldPath;
 import io.aion.spring.OwnFile;
 import io.aion.spring.Problem;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The series of all curves, in memory and in a file each. */
+/** The series of all curves, in memory and in a file each. A save appends only the steps that have changed. */
 public final class SeriesStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(SeriesStore.class);
+
+    /** A file of this size is written anew. It is three times a full series, so that happens about three times a day. */
+    private static final long MOST_FILE_BYTES = 450_000;
 
     private final Path folder;
     private final Clock clock;
     private final Map<FieldPath, Series> series = new HashMap<>();
     private final Set<FieldPath> changed = new HashSet<>();
+    /** Those whose file has all but the latest changes. */
+    private final Set<FieldPath> appendable = new HashSet<>();
 
     /** @param folder made with the first file */
     public SeriesStore(Path folder, Clock clock) {
@@ -39,6 +50,7 @@ public final class SeriesStore {
     public synchronized void keepOnly(Set<FieldPath> fields) {
         series.keySet().retainAll(fields);
         changed.retainAll(fields);
+        appendable.retainAll(fields);
         fields.forEach(field -> series.computeIfAbsent(field, this::load));
     }
 
@@ -77,12 +89,24 @@ public final class SeriesStore {
 
     /** Writes the series that have changed, and deletes files that hold only values older than 7 days. */
     public synchronized void save() throws IOException {
-        for (Map.Entry<FieldPath, Series> one : series.entrySet()) {
-            if (changed.contains(one.getKey())) {
-                new OwnFile(file(one.getKey())).write(one.getValue().text());
-                changed.remove(one.getKey());
+        List<Path> appended = new ArrayList<>();
+        for (FieldPath field : changed) {
+            Series one = Objects.requireNonNull(series.get(field));
+            Path file = file(field);
+            if (appendable.remove(field) && Files.exists(file) && Files.size(file) < MOST_FILE_BYTES) {
+                Files.writeString(file, "\n" + one.changes(), StandardOpenOption.APPEND, LinkOption.NOFOLLOW_LINKS);
+                appended.add(file);
+            } else {
+                new OwnFile(file).write(one.text());
+            }
+            appendable.add(field);
+        }
+        for (Path file : appended) {
+            try (FileChannel written = FileChannel.open(file, StandardOpenOption.WRITE)) {
+                written.force(false);
             }
         }
+        changed.clear();
         if (Files.isDirectory(folder)) {
             Instant oldest = clock.instant().minus(Series.LONGEST);
             try (Stream<Path> files = Files.list(folder)) {

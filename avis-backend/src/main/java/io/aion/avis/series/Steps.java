@@ -2,6 +2,7 @@ package io.aion.avis.series;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -21,6 +22,7 @@ final class Steps {
     private final double[] least;
     private final double[] means;
     private final double[] most;
+    private final BitSet unsaved = new BitSet();
 
     Steps(long step, long span) {
         this.step = step;
@@ -46,6 +48,7 @@ final class Steps {
             return;
         }
         int slot = slot(at);
+        unsaved.set(slot);
         if (starts[slot] != start(at) || counts[slot] == 0) {
             set(start(at), 1, value, value, value);
             return;
@@ -85,14 +88,17 @@ final class Steps {
         return sorted[(sorted.length - 1) / 2];
     }
 
-    void write(ByteBuffer out) {
-        out.putInt((int) IntStream.of(counts).filter(count -> count > 0).count());
-        for (int slot = 0; slot < size(); slot++) {
-            if (counts[slot] > 0) {
-                out.putLong(starts[slot]).putInt(counts[slot]);
-                out.putDouble(least[slot]).putDouble(means[slot]).putDouble(most[slot]);
-            }
+    /** @param all false: only the steps that have changed since the last call */
+    void write(ByteBuffer out, boolean all) {
+        int[] slots = IntStream.range(0, size())
+                .filter(slot -> all ? counts[slot] > 0 : unsaved.get(slot))
+                .toArray();
+        out.putInt(slots.length);
+        for (int slot : slots) {
+            out.putLong(starts[slot]).putInt(counts[slot]);
+            out.putDouble(least[slot]).putDouble(means[slot]).putDouble(most[slot]);
         }
+        unsaved.clear();
     }
 
     void read(ByteBuffer in) {

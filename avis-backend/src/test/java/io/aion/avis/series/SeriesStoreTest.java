@@ -1,0 +1,70 @@
+package io.aion.avis.series;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.services.ShowItem.FieldPath;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SeriesStoreTest {
+
+    private static final FieldPath BAR = new FieldPath("press", "bar");
+    private static final long NOW = Duration.ofDays(20_000).toMillis();
+    private static final String HOUR = "3600000";
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void aSaveAppendsOnlyWhatIsNewAndATornOneCostsNoHistory() throws IOException {
+        SeriesStore store = open();
+        for (int second = 10; second < 3_000; second++) {
+            store.add(BAR, NOW - second * 1_000L, second);
+        }
+        store.save();
+        String before = Files.readString(file());
+
+        store.add(BAR, NOW, 240);
+        store.save();
+
+        assertThat(Files.readString(file())).startsWith(before).hasSizeLessThan(before.length() + 200);
+        Files.writeString(file(), "\nAAAAAQ\0\0", StandardOpenOption.APPEND);
+        assertThat(open().curve(BAR, HOUR)).isEqualTo(store.curve(BAR, HOUR));
+    }
+
+    @Test
+    void aFileStaysInBounds() throws IOException {
+        SeriesStore store = open();
+        for (int save = 0; save < 30; save++) {
+            for (int step = 0; step < 700; step++) {
+                store.add(BAR, NOW - step * 5_000L, save);
+            }
+            store.save();
+        }
+
+        assertThat(Files.size(file())).isLessThan(500_000);
+        assertThat(open().curve(BAR, HOUR)).isEqualTo(store.curve(BAR, HOUR));
+    }
+
+    private SeriesStore open() {
+        SeriesStore store = new SeriesStore(folder, Clock.fixed(Instant.ofEpochMilli(NOW), ZoneOffset.UTC));
+        store.keepOnly(Set.of(BAR));
+        return store;
+    }
+
+    private Path file() throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.findFirst().orElseThrow();
+        }
+    }
+}
