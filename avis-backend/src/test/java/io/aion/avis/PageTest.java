@@ -110,7 +110,7 @@ class PageTest {
 
     @Test
     void actuatorIsNotThePage() throws Exception {
-        assertThat(Service.send(HttpRequest.newBuilder(service.actuator("/actuator/health")))
+        assertThat(Service.send(HttpRequest.newBuilder(service.actuator("/actuator/health/liveness")))
                         .body())
                 .contains("UP");
         assertThat(Service.send(HttpRequest.newBuilder(service.actuator("/"))).statusCode())

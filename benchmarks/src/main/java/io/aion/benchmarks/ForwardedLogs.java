@@ -5,11 +5,11 @@ import io.aion.avis.logs.forward.ForwardSettings;
 import io.aion.avis.logs.lines.BlockIndex;
 import io.aion.avis.logs.lines.Retention;
 import io.aion.avis.logs.store.LogStore;
-import io.aion.avis.logs.store.LogStoreSettings;
 import io.aion.avis.logs.store.LogWriter;
 import io.aion.avis.picks.LineFeed;
 import io.aion.avis.picks.Picker;
 import io.aion.avis.picks.state.PickLimits;
+import io.aion.spring.mongo.StoreDatabase;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -41,7 +41,7 @@ final class ForwardedLogs {
     /** Takes and stores them until it is ended, and picks those that matter if asked to; writes its port into a file. */
     static void serve(String mongodb, Path ready, boolean picks) throws InterruptedException, IOException {
         Clock clock = Clock.systemUTC();
-        LogStore store = new LogStore(new LogStoreSettings(mongodb, Duration.ofSeconds(10)));
+        LogStore store = new LogStore(StoreDatabase.connect(mongodb, Duration.ofSeconds(10)));
         BlockIndex index = new BlockIndex();
         LineFeed feed = new LineFeed();
         LogWriter writer =

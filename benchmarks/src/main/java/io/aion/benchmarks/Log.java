@@ -12,7 +12,7 @@ import io.aion.replicator.query.KanbanLog;
 import io.aion.replicator.store.Extent;
 import io.aion.replicator.store.KanbanDocument;
 import io.aion.replicator.store.KanbanStore;
-import io.aion.replicator.store.StoreSettings;
+import io.aion.spring.mongo.StoreDatabase;
 import io.aion.topology.Names;
 import java.io.IOException;
 import java.time.Clock;
@@ -48,7 +48,7 @@ final class Log {
 
     /** Opens a database, with limits that suit a store that reads all of it for one trace. */
     static KanbanStore open(String url) {
-        return new KanbanStore(new StoreSettings(url, Duration.ofSeconds(30), Duration.ofSeconds(90), 8 << 20));
+        return new KanbanStore(StoreDatabase.connect(url, Duration.ofMinutes(2)), Duration.ofSeconds(90), 8 << 20);
     }
 
     /** Prints one row. @param restart puts the store into its cold state */
@@ -147,6 +147,7 @@ final class Log {
                 }
                 if (batch.size() >= BATCH || flow == flows - 1) {
                     store.write(batch);
+                    store.flush();
                     batch.clear();
                 }
                 if (System.nanoTime() - told

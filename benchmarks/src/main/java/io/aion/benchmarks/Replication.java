@@ -66,7 +66,8 @@ final class Replication {
                             _ -> {},
                             Clock.systemUTC())) {
                 replicator.start();
-                BoundedWait.until(() -> progress.written() >= kanban, PATIENCE, kanban + " kanban are in " + label);
+                BoundedWait.until(() -> progress.read() >= kanban, PATIENCE, kanban + " kanban are in " + label);
+                store.flush();
                 double seconds = (System.nanoTime() - start) / 1e9;
                 System.out.printf("| %s | %,d | %d B | %.0f /s |%n", label, kanban, bytes, kanban / seconds);
             } finally {

@@ -23,8 +23,12 @@ public interface LogHandler {
     /** The stream was deleted and made again since the position of {@link Start.Behind}: what it had until then may not have been read. */
     default void madeAnew() {}
 
-    /** Nothing has come for a moment. */
-    default void idle() {}
+    /**
+     * Nothing has come for a moment.
+     *
+     * @throws IOException as for {@link #handle}
+     */
+    default void idle() throws IOException {}
 
     /**
      * Deals with the next entries, at least one, in their order.

@@ -11,7 +11,6 @@ import io.aion.replicator.query.KanbanLogController;
 import io.aion.replicator.retention.RetentionLimits;
 import io.aion.replicator.retention.RetentionTask;
 import io.aion.replicator.store.KanbanStore;
-import io.aion.replicator.store.StoreSettings;
 import io.aion.replicator.trace.Collector;
 import io.aion.replicator.trace.SpanExport;
 import io.aion.replicator.trace.SpanSink;
@@ -20,6 +19,9 @@ import io.aion.spring.AionProperties;
 import io.aion.spring.ApiToken;
 import io.aion.spring.CommonConfiguration;
 import io.aion.spring.DataLinks;
+import io.aion.spring.mongo.StoreConfiguration;
+import io.aion.spring.mongo.StoreDatabase;
+import io.aion.spring.mongo.StoreTimeouts;
 import io.aion.topology.Names;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -36,16 +38,20 @@ import org.springframework.core.env.Environment;
 /** Everything of the kanban-replicator; what composes it imports this class. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(KanbanReplicatorProperties.class)
-@Import(CommonConfiguration.class)
+@Import({CommonConfiguration.class, StoreConfiguration.class})
 public class KanbanReplicatorConfiguration {
 
     @Bean
-    KanbanStore kanbanStore(AionProperties aion, KanbanReplicatorProperties properties) {
-        return new KanbanStore(new StoreSettings(
-                aion.mongodb().url(),
-                properties.storeTimeout(),
-                properties.queryTimeout(),
-                properties.queryBytes().toBytes()));
+    StoreTimeouts kanbanStoreTimeouts(KanbanReplicatorProperties properties) {
+        return new StoreTimeouts(
+                properties.storeTimeout(), properties.queryTimeout().plus(properties.storeTimeout()));
+    }
+
+    /** Not closed, because other services may share its database. */
+    @Bean(destroyMethod = "")
+    KanbanStore kanbanStore(StoreDatabase database, KanbanReplicatorProperties properties) {
+        return new KanbanStore(
+                database, properties.queryTimeout(), properties.queryBytes().toBytes());
     }
 
     /** Nothing where no collector is named: then nothing of it is loaded either. */

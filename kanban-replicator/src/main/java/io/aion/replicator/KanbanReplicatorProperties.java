@@ -12,9 +12,9 @@ import org.springframework.util.unit.DataSize;
  *     (1 MiB) fit into the heap
  * @param gather how long messages collect before the replicator reads them, and up to five times as long while few come.
  *     5 ms: it reads many at once, after the kanban itself has arrived, and 64 in 5 ms are still 12,800 a second
- * @param batchKanban most kanban in one write. 500: a larger batch is no faster
- * @param batchBytes most bytes in one write. 4 MB: a few of the largest kanban
- * @param linger how long a batch waits for more kanban. 250 ms: at most four writes a second under low load, and a
+ * @param batchKanban most kanban in one batch. 500: a larger batch is no faster
+ * @param batchBytes most bytes in one batch. 4 MB: a few of the largest kanban
+ * @param linger how long a batch waits for more kanban. 250 ms: at most four batches a second under low load, and a
  *     trace is complete before anyone has typed its flow
  * @param firstPause pause before the replicator tries again after a failure. 100 ms: a lost connection is usually
  *     back at once

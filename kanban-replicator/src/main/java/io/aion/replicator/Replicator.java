@@ -1,6 +1,5 @@
 package io.aion.replicator;
 
-import com.mongodb.MongoException;
 import io.aion.log.LogEntry;
 import io.aion.log.LogFollower;
 import io.aion.log.LogHandler;
@@ -14,28 +13,29 @@ import io.aion.messaging.message.TrailHeaders;
 import io.aion.replicator.query.LogLag;
 import io.aion.replicator.store.KanbanDocument;
 import io.aion.replicator.store.KanbanStore;
-import io.aion.replicator.store.Refused;
-import io.aion.replicator.store.Written;
 import java.io.IOException;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.bson.Document;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
+import org.springframework.dao.DataAccessException;
 
 /**
- * Stream to store: read a batch, write it, note the position, again. Whatever fails on either side, it begins anew from
+ * Copies the stream into the store, and flushes that every few seconds. Whatever fails on either side, it begins anew from
  * the stored position; what was written twice is there once, by its id.
  */
 public final class Replicator implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Replicator.class);
 
-    /** Attempts to store a kanban as it is, before the database's refusal is taken for the kanban's fault. */
-    private static final int REFUSALS = 3;
+    /** How long a kanban waits in memory. RabbitMQ does not sync its stream, so with the batch on its way a power cut takes 10 s. */
+    private static final Duration FLUSH_AFTER = Duration.ofMillis(9_500);
 
     private final String stream;
     private final KanbanStore store;
@@ -44,12 +44,12 @@ public final class Replicator implements AutoCloseable {
     private final Clock clock;
     private final LogFollower follower;
     private final StoredUntil until;
-    private String refusedId = "";
-    private int refusals;
+    /** When the next flush is due, by {@link System#nanoTime}; null while nothing waits. */
+    private @Nullable Long flushAt;
 
     /**
      * @param reader of the stream; closed with this
-     * @param stored is told each batch that is in the store; returns at once
+     * @param stored is told each batch that searches can find; returns at once
      */
     public Replicator(
             String stream,
@@ -89,9 +89,10 @@ public final class Replicator implements AutoCloseable {
         public Start start() throws IOException {
             try {
                 store.prepare();
+                flush();
                 Position last = store.position(stream);
                 return last == null ? new Start.Oldest() : new Start.Behind(last, new Start.Oldest());
-            } catch (MongoException e) {
+            } catch (DataAccessException e) {
                 throw unanswered(e);
             }
         }
@@ -104,16 +105,29 @@ public final class Replicator implements AutoCloseable {
         @Override
         public void handle(List<LogEntry> batch) throws IOException {
             try {
-                write(batch);
+                boolean full = write(batch);
                 store.position(stream, Position.of(batch.getLast()));
-            } catch (MongoException e) {
+                if (flushAt == null) {
+                    flushAt = System.nanoTime() + FLUSH_AFTER.toNanos();
+                }
+                if (full || isFlushDue()) {
+                    flush();
+                }
+            } catch (DataAccessException e) {
                 throw unanswered(e);
             }
             stored.accept(batch);
         }
 
         @Override
-        public void idle() {
+        public void idle() throws IOException {
+            try {
+                if (isFlushDue()) {
+                    flush();
+                }
+            } catch (DataAccessException e) {
+                throw unanswered(e);
+            }
             until.idle(Micros.now(clock));
         }
 
@@ -123,17 +137,36 @@ public final class Replicator implements AutoCloseable {
             progress.attempt();
         }
 
-        private static IOException unanswered(MongoException e) {
+        @Override
+        public void stopped() {
+            try {
+                flush();
+            } catch (DataAccessException e) {
+                log.info("the end of the log is not stored, and is read again at the next start: {}", e.getMessage());
+            }
+        }
+
+        private static IOException unanswered(DataAccessException e) {
             return new IOException("MongoDB does not answer as it should: " + e.getMessage(), e);
         }
     }
 
-    private void write(List<LogEntry> batch) throws IOException {
+    private boolean isFlushDue() {
+        return flushAt != null && System.nanoTime() - flushAt >= 0;
+    }
+
+    private void flush() {
+        progress.flushed(store.flush());
+        flushAt = null;
+    }
+
+    /** Returns whether the store must be flushed. */
+    private boolean write(List<LogEntry> batch) {
         long now = Micros.now(clock);
         List<Document> documents = new ArrayList<>(batch.size());
         int bad = 0;
         long newest = 0;
-        List<LogEntry> sources = new ArrayList<>(batch.size());
+
         for (LogEntry entry : batch) {
             for (KanbanDocument made : KanbanDocument.of(entry, now)) {
                 if (!made.bad().isEmpty()) {
@@ -141,7 +174,6 @@ public final class Replicator implements AutoCloseable {
                     about(entry).log("kanban {}: stored without its body: {}", entry.id(), made.bad());
                 }
                 documents.add(made.document());
-                sources.add(entry);
                 newest = Math.max(newest, made.at());
             }
         }
@@ -149,38 +181,19 @@ public final class Replicator implements AutoCloseable {
             // Only reports of progress, which are not stored.
             long sent = TrailHeaders.read(batch.getLast().properties(), clock).sent();
             until.stored(sent > 0 ? sent : now, now);
-            return;
+            return false;
         }
-        Written written = store.write(documents);
-        for (Refused refused : written.refused()) {
-            writeWithoutBody(sources.get(refused.index()), now, refused.reason());
-        }
-        int refused = written.refused().size();
-        progress.batch(documents.size(), written.added() + refused, written.known(), bad + refused);
+        boolean full = store.write(documents);
+        progress.batch(documents.size(), bad);
         until.stored(newest, now);
+        return full;
     }
 
     private static LoggingEventBuilder about(LogEntry entry) {
         return KanbanLogLine.about(log.atWarn(), entry.id(), entry.properties().getCorrelationId());
     }
 
-    private void writeWithoutBody(LogEntry entry, long now, String reason) throws IOException {
-        refusals = refusedId.equals(entry.id()) ? refusals + 1 : 1;
-        refusedId = entry.id();
-        if (refusals < REFUSALS) {
-            throw new IOException("MongoDB refuses kanban " + entry.id() + ": " + reason);
-        }
-        about(entry).log("kanban {}: stored without its body, MongoDB refuses it: {}", entry.id(), reason);
-        Document document =
-                KanbanDocument.bad(entry, now, "MongoDB refuses it: " + reason).document();
-        Written written = store.write(List.of(document));
-        if (!written.refused().isEmpty()) {
-            throw new IOException("MongoDB refuses even the plainest kanban: "
-                    + written.refused().getFirst().reason());
-        }
-    }
-
-    /** Finishes the batch in work, then stops; what is not stored by then is read again at the next start. */
+    /** Flushes, then stops; what is not stored by then is read again at the next start. */
     @Override
     public void close() {
         follower.close();

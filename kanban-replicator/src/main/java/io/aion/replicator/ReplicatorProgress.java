@@ -1,5 +1,6 @@
 package io.aion.replicator;
 
+import io.aion.replicator.store.Written;
 import io.aion.spring.AionMeter;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
@@ -27,11 +28,14 @@ public final class ReplicatorProgress {
         AionMeter.BEHIND.gauge(registry, () -> behindSeconds.getAsDouble());
     }
 
-    void batch(int size, int added, int known, int unreadable) {
+    void batch(int size, int unreadable) {
         batches.record(size);
-        written.increment(added);
-        repeated.increment(known);
         bad.increment(unreadable);
+    }
+
+    void flushed(Written kanban) {
+        written.increment(kanban.added());
+        repeated.increment(kanban.known());
     }
 
     void behind(DoubleSupplier seconds) {
@@ -44,6 +48,11 @@ public final class ReplicatorProgress {
 
     void attempt() {
         attempts.increment();
+    }
+
+    /** Kanban that were read from the stream, whether or not they are flushed. */
+    public long read() {
+        return (long) batches.totalAmount();
     }
 
     public long written() {

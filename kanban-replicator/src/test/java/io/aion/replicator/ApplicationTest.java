@@ -137,11 +137,14 @@ class ApplicationTest {
                         + application.getEnvironment().getProperty("local.management.port")
                         + "/actuator/prometheus"))
                 .build();
-        // Counted a moment after it is stored.
+        assertThat(get("local.management.port", "/actuator/health").status())
+                .as("with Boot's check of MongoDB")
+                .isEqualTo(200);
+        // Counted at the flush, which comes without a further kanban.
         await().atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertThat(HTTP.send(metrics, HttpResponse.BodyHandlers.ofString())
                                 .body())
                         .contains("aion_replicator_written_total 30.0")
-                        .contains("aion_replicator_behind_seconds"));
+                        .contains("aion_replicator_behind_seconds", "mongodb_driver_commands_seconds"));
     }
 }

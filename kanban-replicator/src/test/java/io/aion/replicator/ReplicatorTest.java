@@ -3,9 +3,6 @@ package io.aion.replicator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.mongodb.client.MongoClient;
-import com.mongodb.client.MongoClients;
-import com.mongodb.client.MongoDatabase;
 import com.rabbitmq.client.AMQP;
 import io.aion.log.LogState;
 import io.aion.log.Position;
@@ -26,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
-import org.bson.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -92,8 +88,8 @@ class ReplicatorTest {
         try (Running running = start()) {
             awaitStored(running, 1_500);
             assertAll(running, 1_500);
-            // Counted a moment after it is stored.
-            await().atMost(LIMIT).until(() -> running.progress().written() == 300);
+            running.replicator().close();
+            assertThat(running.progress().written()).isEqualTo(300);
             assertThat(running.progress().repeated()).isZero();
             assertThat(running.progress().missed()).isZero();
         }
@@ -118,9 +114,12 @@ class ReplicatorTest {
         try (Running other = start()) {
             other.replicator().close();
             other.store().position(Names.LOG, early);
+            other.store().flush();
         }
         try (Running running = start()) {
-            await().atMost(LIMIT).until(() -> running.progress().repeated() == 300);
+            await().atMost(LIMIT).until(() -> running.progress().read() == 300);
+            running.replicator().close();
+            assertThat(running.progress().repeated()).isEqualTo(300);
             assertThat(running.progress().written()).isZero();
             assertAll(running, 400);
         }
@@ -201,11 +200,13 @@ class ReplicatorTest {
             awaitStored(running, 100);
             int port = embedded.port();
             embedded.close();
-            stream.publish(100, 400);
+            // More than wait in memory.
+            stream.publish(100, 2_100);
             await().atMost(LIMIT).until(() -> running.replicator().state() instanceof LogState.Waiting);
             embedded = EmbeddedStore.open(StoreOptions.in(folder).onPort(port));
-            awaitStored(running, 400);
-            assertAll(running, 400);
+            await().atMost(LIMIT).until(() -> running.replicator().state() instanceof LogState.Reading);
+            awaitStored(running, 2_100);
+            assertAll(running, 2_100);
         }
     }
 
@@ -219,7 +220,7 @@ class ReplicatorTest {
         stream.publish(10, 1_010, 1_000);
         await().atMost(LIMIT).until(() -> {
             try (Running running = Running.start(host.amqp(), Stores.newDatabase(embedded.url()))) {
-                await().atMost(LIMIT).until(() -> running.store().position(Names.LOG) != null);
+                await().atMost(LIMIT).until(() -> running.progress().read() > 0);
                 return running.store().byId(List.of("k10")).kanban().isEmpty();
             }
         });
@@ -259,27 +260,17 @@ class ReplicatorTest {
     }
 
     @Test
-    void aKanbanTheDatabaseRefusesIsStoredWithoutItsBody() throws Exception {
+    void aKillWhileKanbanAreOnlyInMemoryLosesNone() throws Exception {
         stream.make(Map.of());
-        try (MongoClient client = MongoClients.create(embedded.url())) {
-            // Something in the way that only one document meets: an index that must stay unique.
-            MongoDatabase database = client.getDatabase(url.substring(url.lastIndexOf('/') + 1));
-            database.getCollection("kanban").createIndex(new Document("metadata.a", 1).append("metadata.b", 1));
+        stream.publish(0, 100);
+        try (Running killed = start()) {
+            awaitStored(killed, 100);
+            // Without its connection, its end can store nothing.
+            killed.store().close();
         }
-        AMQP.BasicProperties json = new AMQP.BasicProperties.Builder()
-                .contentType("application/json")
-                .messageId("parallel")
-                .build();
-        stream.publish(0, 5);
-        // MongoDB can't index two arrays at once, and says so.
-        stream.publish(json, "{\"metadata\": {\"a\": [1, 2], \"b\": [3, 4]}}".getBytes(StandardCharsets.UTF_8));
-        stream.publish(5, 10);
         try (Running running = start()) {
-            awaitStored(running, 11);
-            StoredKanban refused =
-                    running.store().byId(List.of("parallel")).kanban().getFirst();
-            assertThat(refused.bad()).contains("refuses");
-            await().atMost(LIMIT).until(() -> running.progress().bad() == 1);
+            awaitStored(running, 100);
+            assertAll(running, 100);
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.aion.replicator;
 
 import io.aion.replicator.store.KanbanStore;
-import io.aion.replicator.store.StoreSettings;
+import io.aion.spring.mongo.StoreDatabase;
 import java.time.Duration;
 import java.util.UUID;
 
@@ -15,6 +15,6 @@ public final class Stores {
     }
 
     public static KanbanStore open(String url) {
-        return new KanbanStore(new StoreSettings(url, Duration.ofSeconds(5), Duration.ofSeconds(60), 8 << 20));
+        return new KanbanStore(StoreDatabase.connect(url, Duration.ofSeconds(10)), Duration.ofSeconds(60), 8 << 20);
     }
 }

@@ -19,25 +19,34 @@ import io.aion.avis.logs.search.LogSearch;
 import io.aion.avis.logs.search.Surroundings;
 import io.aion.avis.logs.store.LineErasure;
 import io.aion.avis.logs.store.LogStore;
-import io.aion.avis.logs.store.LogStoreSettings;
 import io.aion.avis.logs.store.LogWriter;
-import io.aion.spring.AionProperties;
 import io.aion.spring.Watchers;
+import io.aion.spring.mongo.StoreConfiguration;
+import io.aion.spring.mongo.StoreDatabase;
+import io.aion.spring.mongo.StoreTimeouts;
 import java.time.Clock;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Logs: what takes them in, keeps them and finds them. */
 @Configuration(proxyBeanMethods = false)
+@Import(StoreConfiguration.class)
 public class LogsConfiguration {
 
     @Bean
-    LogStore logStore(AionProperties aion, LogSettings settings) {
-        return new LogStore(new LogStoreSettings(aion.mongodb().url(), settings.storeTimeout()));
+    StoreTimeouts logStoreTimeouts(LogSettings settings) {
+        return new StoreTimeouts(settings.storeTimeout(), settings.storeTimeout());
+    }
+
+    /** Not closed, because other services may share its database. */
+    @Bean(destroyMethod = "")
+    LogStore logStore(StoreDatabase database) {
+        return new LogStore(database);
     }
 
     @Bean

@@ -1,6 +1,5 @@
 package io.aion.avis.picks;
 
-import com.mongodb.MongoException;
 import io.aion.avis.logs.lines.Block;
 import io.aion.avis.logs.lines.BlockIndex;
 import io.aion.avis.logs.lines.StoredLine;
@@ -18,6 +17,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 
 /** Lines that are stored, for who has to look back. */
 final class LineHistory {
@@ -77,7 +77,7 @@ final class LineHistory {
         return List.copyOf(blocks);
     }
 
-    /** The lines of a block, oldest first. @throws MongoException the store is away */
+    /** The lines of a block, oldest first. @throws DataAccessException the store is away */
     List<StoredLine> lines(Block block) {
         List<StoredLine> lines = new ArrayList<>(block.lines());
         try {
@@ -98,7 +98,7 @@ final class LineHistory {
      * The last lines of an instance that ended then, oldest first.
      *
      * @param date in milliseconds since 1970
-     * @throws MongoException the store is away
+     * @throws DataAccessException the store is away
      */
     List<StoredLine> beforeEnd(String service, int number, long date) {
         // Kubernetes leaves out the fraction of the second.

@@ -1,9 +1,8 @@
 package io.aion.avis.picks;
 
-import com.mongodb.client.MongoCollection;
-import com.mongodb.client.model.Filters;
-import com.mongodb.client.model.ReplaceOptions;
-import com.mongodb.client.model.Sorts;
+import static org.springframework.data.mongodb.core.query.Criteria.where;
+import static org.springframework.data.mongodb.core.query.Query.query;
+
 import io.aion.avis.logs.store.LogStore;
 import io.aion.avis.picks.state.StoredService;
 import java.io.ByteArrayInputStream;
@@ -15,10 +14,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import org.bson.Document;
-import org.bson.types.Binary;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.data.domain.Sort;
+import org.springframework.data.mongodb.core.BulkOperations;
+import org.springframework.data.mongodb.core.BulkOperations.BulkMode;
+import org.springframework.data.mongodb.core.FindAndReplaceOptions;
+import org.springframework.data.mongodb.core.MongoOperations;
+import org.springframework.data.mongodb.core.mapping.Document;
+import org.springframework.data.mongodb.core.mapping.FieldType;
+import org.springframework.data.mongodb.core.mapping.MongoId;
+import org.springframework.data.mongodb.core.query.Query;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.DeserializationFeature;
@@ -32,8 +39,7 @@ final class PickStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(PickStore.class);
 
-    private static final String ID = "_id";
-    private static final String DATA = "data";
+    private static final String ID = "name";
     private static final int PIECE = 100;
     /** As long as picks are kept. */
     private static final long LONGEST = Duration.ofDays(31).toMillis();
@@ -46,23 +52,25 @@ final class PickStore {
             .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
             .build();
 
-    private final MongoCollection<Document> services;
+    @Document("picks")
+    private record PackedService(@MongoId(FieldType.STRING) String name, byte[] data) {}
+
+    private final MongoOperations mongo;
 
     PickStore(LogStore logs) {
-        this.services = logs.beside("picks");
+        mongo = logs.database().durable();
     }
 
-    /** All that is stored, without services that have said nothing for a month. @throws MongoException the store is away */
+    /** All that is stored, without services that have said nothing for a month. @throws DataAccessException the store is away */
     List<StoredService> load() {
         List<StoredService> all = new ArrayList<>();
         String last = "";
         int read;
         do {
             read = 0;
-            for (Document document : services.find(Filters.gt(ID, last))
-                    .sort(Sorts.ascending(ID))
-                    .limit(PIECE)) {
-                last = document.getString(ID);
+            Query piece = query(where(ID).gt(last)).with(Sort.by(ID)).limit(PIECE);
+            for (PackedService document : mongo.find(piece, PackedService.class)) {
+                last = document.name();
                 read(document, all);
                 read++;
             }
@@ -74,29 +82,30 @@ final class PickStore {
                 .map(StoredService::name)
                 .toList();
         if (!old.isEmpty()) {
-            services.deleteMany(Filters.in(ID, old));
+            mongo.remove(query(where(ID).in(old)), PackedService.class);
             all.removeIf(one -> old.contains(one.name()));
         }
         return all;
     }
 
-    private static void read(Document document, List<StoredService> out) {
-        try (GZIPInputStream in = new GZIPInputStream(
-                new ByteArrayInputStream(document.get(DATA, Binary.class).getData()))) {
+    private static void read(PackedService document, List<StoredService> out) {
+        try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(document.data()))) {
             out.add(JSON.readValue(in, StoredService.class));
         } catch (IOException | JacksonException e) {
-            LOG.warn("what was picked of {} can't be read, and begins anew: {}", document.get(ID), e.toString());
+            LOG.warn("what was picked of {} can't be read, and begins anew: {}", document.name(), e.toString());
         }
     }
 
-    /** Writes services; on the disk when this returns. @throws MongoException the store is away */
+    /** Writes at least one service, all in one commit; on the disk when this returns. @throws DataAccessException the store is away */
     void write(List<StoredService> changed) {
+        BulkOperations writes = mongo.bulkOps(BulkMode.ORDERED, PackedService.class);
         for (StoredService one : changed) {
-            services.replaceOne(
-                    Filters.eq(one.name()),
-                    new Document(ID, one.name()).append(DATA, new Binary(packed(one))),
-                    new ReplaceOptions().upsert(true));
+            writes.replaceOne(
+                    query(where(ID).is(one.name())),
+                    new PackedService(one.name(), packed(one)),
+                    FindAndReplaceOptions.options().upsert());
         }
+        writes.execute();
     }
 
     private static byte[] packed(StoredService service) {

@@ -1,6 +1,5 @@
 package io.aion.avis.picks;
 
-import com.mongodb.MongoException;
 import io.aion.avis.logs.lines.Block;
 import io.aion.avis.logs.lines.BlockIndex;
 import io.aion.avis.logs.lines.StoredLine;
@@ -20,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 
 /**
  * The one that reads all lines and keeps what is picked. What is known counts only stored lines, and says up to which one; so after a kill each
@@ -122,7 +122,7 @@ public final class Picker implements AutoCloseable {
                 }
                 loaded = true;
                 problem = "";
-            } catch (MongoException e) {
+            } catch (DataAccessException e) {
                 failed("what was picked before can't be read", e);
             }
         }
@@ -147,7 +147,7 @@ public final class Picker implements AutoCloseable {
             if (urgent || now.steady() - saved >= SAVE_MILLIS || linesSince >= SAVE_LINES) {
                 save();
             }
-        } catch (MongoException e) {
+        } catch (DataAccessException e) {
             feed.miss();
             failed("lines can't be read again", e);
         }
@@ -207,7 +207,7 @@ public final class Picker implements AutoCloseable {
                 written = true;
                 problem = "";
             }
-        } catch (MongoException e) {
+        } catch (DataAccessException e) {
             failed("what was picked can't be stored", e);
         } finally {
             if (!written) {
@@ -218,7 +218,7 @@ public final class Picker implements AutoCloseable {
         }
     }
 
-    private void failed(String what, MongoException e) throws InterruptedException {
+    private void failed(String what, DataAccessException e) throws InterruptedException {
         if (problem.isEmpty()) {
             LOG.warn("{}: {}", what, e.getMessage());
         }

@@ -1,9 +1,9 @@
 package io.aion.avis.picks;
 
-import com.mongodb.MongoException;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 
 /** Looks around again and again: for other rules, for microservices that have ended or miss their cycles, for a stopped roll-out, and for whom to tell. */
 public final class Rounds implements AutoCloseable {
@@ -84,7 +84,7 @@ public final class Rounds implements AutoCloseable {
                 handOn.look();
             }
             seen = version;
-        } catch (MongoException e) {
+        } catch (DataAccessException e) {
             LOG.warn("the last lines of a microservice can't be read: {}", e.getMessage());
         }
     }

@@ -1,6 +1,5 @@
 package io.aion.avis.picks;
 
-import com.mongodb.MongoException;
 import io.aion.avis.logs.lines.Block;
 import io.aion.avis.logs.lines.BlockIndex;
 import io.aion.avis.logs.lines.StoredLine;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.springframework.dao.DataAccessException;
 
 /** Tries rules on the lines of the last day, without any effect. */
 public final class RuleTrial {
@@ -63,7 +63,7 @@ public final class RuleTrial {
         history.isSettled();
         try {
             return run(rules, now, faults);
-        } catch (MongoException e) {
+        } catch (DataAccessException e) {
             throw Problem.unavailable(
                     "MongoDB does not answer, so there are no lines to try rules on; ask again later");
         }

@@ -5,8 +5,8 @@ import io.aion.avis.logs.lines.LogLine;
 import io.aion.avis.logs.lines.Retention;
 import io.aion.avis.logs.lines.StoredLine;
 import io.aion.avis.logs.store.LogStore;
-import io.aion.avis.logs.store.LogStoreSettings;
 import io.aion.avis.logs.store.LogWriter;
+import io.aion.spring.mongo.StoreDatabase;
 import io.aion.store.EmbeddedStore;
 import java.time.Clock;
 import java.time.Duration;
@@ -31,7 +31,7 @@ final class Logs implements AutoCloseable {
     }
 
     Logs(String url, Clock clock) {
-        store = new LogStore(new LogStoreSettings(url, Duration.ofSeconds(10)));
+        store = new LogStore(StoreDatabase.connect(url, Duration.ofSeconds(10)));
         writer = new LogWriter(store, index, new Retention(Duration.ofDays(1).toMillis(), 100 << 20), clock, this::add);
         writer.start();
     }

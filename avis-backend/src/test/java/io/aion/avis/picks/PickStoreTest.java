@@ -3,7 +3,7 @@ package io.aion.avis.picks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.avis.logs.store.LogStore;
-import io.aion.avis.logs.store.LogStoreSettings;
+import io.aion.spring.mongo.StoreDatabase;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
 import java.io.ByteArrayOutputStream;
@@ -38,9 +38,11 @@ class PickStoreTest {
             out.write(EARLIER.getBytes(StandardCharsets.UTF_8));
         }
         try (EmbeddedStore server = EmbeddedStore.open(StoreOptions.inMemory());
-                LogStore logs = new LogStore(new LogStoreSettings(server.url() + "/earlier", Duration.ofSeconds(10)))) {
-            logs.beside("picks")
-                    .insertOne(new Document("_id", "reader").append("data", new Binary(packed.toByteArray())));
+                LogStore logs =
+                        new LogStore(StoreDatabase.connect(server.url() + "/earlier", Duration.ofSeconds(10)))) {
+            logs.database()
+                    .template()
+                    .insert(new Document("_id", "reader").append("data", new Binary(packed.toByteArray())), "picks");
             PickStore store = new PickStore(logs);
             assertThat(store.load()).singleElement().satisfies(service -> {
                 assertThat(service.quiet()).isEmpty();

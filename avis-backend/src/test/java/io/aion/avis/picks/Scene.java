@@ -6,10 +6,10 @@ import io.aion.avis.logs.lines.LogLine;
 import io.aion.avis.logs.lines.Output;
 import io.aion.avis.logs.lines.Retention;
 import io.aion.avis.logs.store.LogStore;
-import io.aion.avis.logs.store.LogStoreSettings;
 import io.aion.avis.logs.store.LogWriter;
 import io.aion.avis.picks.state.PickLimits;
 import io.aion.avis.picks.state.PickView;
+import io.aion.spring.mongo.StoreDatabase;
 import io.aion.store.EmbeddedStore;
 import java.time.Clock;
 import java.time.Duration;
@@ -34,7 +34,7 @@ final class Scene implements AutoCloseable {
     /** @param timeout until MongoDB counts as away */
     Scene(EmbeddedStore server, String database, Duration timeout) {
         Clock clock = Clock.systemUTC();
-        store = new LogStore(new LogStoreSettings(server.url() + "/" + database, timeout));
+        store = new LogStore(StoreDatabase.connect(server.url() + "/" + database, timeout));
         writer = new LogWriter(store, index, new Retention(Duration.ofDays(1).toMillis(), 100 << 20), clock, feed);
         picker = new Picker(feed, writer, index, store, new PickLimits(1_000, 0, false), clock);
         writer.start();

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.dao.DataAccessException;
 
 /**
  * Finds what an erasure is about: kanban that match, those that were made from them, and what came later of those that are erased
@@ -63,7 +64,7 @@ public final class LogErasure {
         this.clock = clock;
     }
 
-    /** The next kanban. @throws MongoException the store is away */
+    /** The next kanban. @throws DataAccessException the store is away */
     Answer find(Question question) {
         Answer answer = next(question);
         return question.next().isEmpty() && question.wanted().person() != null
@@ -209,7 +210,7 @@ public final class LogErasure {
         return "Data/" + payload.of() + "/payload/" + payload.key();
     }
 
-    /** Notes them first: what a kill leaves in the log is then found again. @throws MongoException the store is away */
+    /** Notes them first: what a kill leaves in the log is then found again. @throws DataAccessException the store is away */
     long take(Chosen chosen) {
         // Another device may name many that were never here.
         Set<String> waiting = chosen.remove() ? Set.of() : store.known(chosen.kanban());
@@ -217,7 +218,7 @@ public final class LogErasure {
         return chosen.remove() ? store.remove(chosen.kanban()) : 0;
     }
 
-    /** Removes kanban of a microservice by their age alone. @throws MongoException the store is away */
+    /** Removes kanban of a microservice by their age alone. @throws DataAccessException the store is away */
     long removeOld(Span span) {
         Selection old = selection(span);
         long removed = 0;
@@ -227,7 +228,7 @@ public final class LogErasure {
         return removed;
     }
 
-    /** Forgets the kanban of erasures that are over. @throws MongoException the store is away */
+    /** Forgets the kanban of erasures that are over. @throws DataAccessException the store is away */
     void forget(List<String> open) {
         store.erased().forget(open);
     }

@@ -1,6 +1,6 @@
 package io.aion.replicator.erase;
 
-import com.mongodb.MongoException;
+import io.aion.replicator.store.LogConverting;
 import io.aion.spring.Problem;
 import io.aion.spring.erase.Erased;
 import io.aion.spring.erase.LogCalls;
@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
@@ -59,7 +60,9 @@ public final class LogErasureController {
     private static <T> T answer(Supplier<T> question) {
         try {
             return question.get();
-        } catch (MongoException e) {
+        } catch (LogConverting e) {
+            throw Problem.unavailable(String.valueOf(e.getMessage()));
+        } catch (DataAccessException e) {
             log.warn("nothing can be erased from the log now: {}", e.getMessage());
             throw Problem.unavailable("MongoDB does not answer");
         }

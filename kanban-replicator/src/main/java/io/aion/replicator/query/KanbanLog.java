@@ -1,6 +1,5 @@
 package io.aion.replicator.query;
 
-import com.mongodb.MongoException;
 import io.aion.messaging.message.Micros;
 import io.aion.replicator.store.Found;
 import io.aion.replicator.store.KanbanStore;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
 
 /** Answers to the questions about the log. */
 public final class KanbanLog {
@@ -125,7 +125,7 @@ public final class KanbanLog {
      * read too, as far as {@link #MOST_HOPS} allows.
      *
      * @return empty where no kanban of the flow is stored
-     * @throws MongoException the store is away
+     * @throws DataAccessException the store is away
      */
     public Optional<Trace> trace(String flow) {
         TraceGraph graph = new TraceGraph();

@@ -1,12 +1,14 @@
 package io.aion.replicator.query;
 
-import com.mongodb.MongoException;
 import com.mongodb.MongoExecutionTimeoutException;
+import io.aion.replicator.store.LogConverting;
 import io.aion.spring.Problem;
 import io.aion.spring.QueryNames;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.dao.QueryTimeoutException;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -89,9 +91,12 @@ public final class KanbanLogController {
             return question.get();
         } catch (BadQuery e) {
             throw Problem.badRequest(e.reason());
-        } catch (MongoExecutionTimeoutException e) {
-            throw Problem.unavailable("the search took too long; narrow it with flow, service, from or to");
-        } catch (MongoException e) {
+        } catch (LogConverting e) {
+            throw Problem.unavailable(String.valueOf(e.getMessage()));
+        } catch (DataAccessException e) {
+            if (e instanceof QueryTimeoutException || e.getCause() instanceof MongoExecutionTimeoutException) {
+                throw Problem.unavailable("the search took too long; narrow it with flow, service, from or to");
+            }
             log.warn("the log can't be asked: {}", e.getMessage());
             throw Problem.unavailable("MongoDB does not answer; the kanban are not lost, ask again later");
         }

@@ -1,6 +1,5 @@
 package io.aion.replicator.retention;
 
-import com.mongodb.MongoException;
 import io.aion.messaging.message.Micros;
 import io.aion.replicator.store.KanbanStore;
 import io.aion.replicator.store.Selection;
@@ -16,8 +15,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 
-/** Packs single kanban into buckets and removes what is over the limits. It works in pieces, so that writers and readers get their turn in between. */
+/** Converts the log of an earlier AION, and removes what is over the limits. It works in pieces, so that writers and readers get their turn in between. */
 public final class RetentionTask implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(RetentionTask.class);
@@ -25,12 +25,6 @@ public final class RetentionTask implements AutoCloseable {
     private static final int PIECE = 1_000;
     /** Of one sweep: twice what comes in a minute at 5,000 kanban/s. */
     private static final int MOST_PIECES = 600;
-
-    /** Buckets made before one sweep. The full log of an earlier AION is then packed within an hour, beside the usual work. */
-    private static final int MOST_PACKED = 100;
-
-    /** Single kanban that are not packed: the newest, which people look at most, and a full bucket. */
-    private static final int STAY_SINGLE = 1_000;
 
     private final KanbanStore store;
     private final RetentionLimits limits;
@@ -68,12 +62,12 @@ public final class RetentionTask implements AutoCloseable {
             try {
                 while (!closed.await(every.toMillis(), TimeUnit.MILLISECONDS)) {
                     try {
-                        pack();
+                        convert();
                         long gone = sweep();
                         if (gone > 0) {
                             log.info("removed {} kanban that are older or more than is kept", gone);
                         }
-                    } catch (MongoException e) {
+                    } catch (DataAccessException e) {
                         log.debug("no sweep this time: {}", e.getMessage());
                     }
                 }
@@ -83,10 +77,10 @@ public final class RetentionTask implements AutoCloseable {
         });
     }
 
-    private void pack() {
-        int packed = 0;
-        while (packed < MOST_PACKED && closed.getCount() > 0 && store.pack(STAY_SINGLE)) {
-            packed++;
+    private void convert() {
+        boolean more = true;
+        while (more && closed.getCount() > 0) {
+            more = store.convertSome();
         }
     }
 
@@ -94,7 +88,7 @@ public final class RetentionTask implements AutoCloseable {
      * One sweep.
      *
      * @return how many kanban were removed
-     * @throws MongoException the store is away
+     * @throws DataAccessException the store is away
      */
     public long sweep() {
         Sweep sweep = Sweep.plan(store.extent(), limits, today());

@@ -12,31 +12,36 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
-import org.bson.Document;
-import org.bson.types.Binary;
+import java.util.stream.Stream;
 import org.bson.types.ObjectId;
+import org.jspecify.annotations.Nullable;
+import org.springframework.data.annotation.Id;
+import org.springframework.data.mongodb.core.mapping.Document;
 
 /**
  * The header of a bucket: many kanban of at most one minute, which are stored together. The header says which kanban the bucket may
  * have, with a few index entries for all of them. An entry for each kanban would cost more than storing it.
  *
- * @param id the time of its newest kanban as ISO 8601, and a unique rest. So the index of ids has buckets in the order of time
+ * @param id a time that none of its kanban exceeds, as ISO 8601, and a unique rest. So the index of ids has buckets in the order of time
  * @param from the {@link Fields#AT} of its oldest kanban
  * @param bytes of header and compressed kanban
- * @param idHashes a hash of 32 bits for each kanban's id
+ * @param ids a hash of 32 bits for each kanban's id
+ * @param services the microservices of its kanban. This and the next two are for the indexes, and are not read back
+ * @param flows the {@link #flowKey}s of its kanban
+ * @param links the {@link Fields#LINKS} of its kanban; null if there are none
  */
-record Bucket(String id, long from, int count, long bytes, ByteBuffer idHashes) {
+@Document(Bucket.HEADERS)
+record Bucket(
+        @Id String id,
+        long from,
+        int count,
+        long bytes,
+        byte[] ids,
+        @Nullable List<String> services,
+        @Nullable List<Object> flows,
+        @Nullable List<String> links) {
 
-    static final String FROM = "from";
-
-    /** The microservices of its kanban. */
-    static final String SERVICES = "services";
-
-    /** The {@link #flowKey}s of its kanban. */
-    static final String FLOWS = "flows";
-
-    /** The {@link Fields#LINKS} of its kanban; missing if there are none. */
-    static final String LINKS = "links";
+    static final String HEADERS = "bucketHeaders";
 
     /** More compress little better, and a trace has to read all of them. */
     static final int MOST_KANBAN = 500;
@@ -47,9 +52,10 @@ record Bucket(String id, long from, int count, long bytes, ByteBuffer idHashes) 
     /** The longest time from its oldest to its newest kanban, in microseconds. A search by time looks so much further. */
     static final long SPAN = Duration.ofMinutes(1).toNanos() / 1_000;
 
-    private static final String COUNT = "count";
-    private static final String BYTES = "bytes";
-    private static final String IDS = "ids";
+    /** What a header takes without its lists, and what each element takes beside its text. */
+    private static final int HEADER_BYTES = 150;
+
+    private static final int ELEMENT_BYTES = 8;
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'").withZone(ZoneOffset.UTC);
@@ -62,10 +68,12 @@ record Bucket(String id, long from, int count, long bytes, ByteBuffer idHashes) 
         List<List<RawKanban>> contents = new ArrayList<>();
         List<RawKanban> open = List.of();
         long bytes = 0;
+        // Equal shares: a small rest would compress badly.
+        int share = Math.ceilDiv(kanban.size(), Math.max(1, Math.ceilDiv(kanban.size(), MOST_KANBAN)));
         for (RawKanban next :
                 kanban.stream().sorted(Comparator.comparingLong(RawKanban::at)).toList()) {
             if (open.isEmpty()
-                    || open.size() == MOST_KANBAN
+                    || open.size() == share
                     || bytes >= MOST_BYTES
                     || next.at() - open.getFirst().at() > SPAN) {
                 open = new ArrayList<>();
@@ -73,14 +81,14 @@ record Bucket(String id, long from, int count, long bytes, ByteBuffer idHashes) 
                 bytes = 0;
             }
             open.add(next);
-            bytes += next.bytes().remaining();
+            bytes += next.size();
         }
         return contents;
     }
 
-    /** An id for a new bucket with these sorted kanban. */
-    static String newId(List<RawKanban> content) {
-        return firstId(content.getLast().at()) + " " + new ObjectId();
+    /** An id for a new bucket whose kanban are at most {@link #SPAN} older than this time. */
+    static String newId(long latest) {
+        return firstId(latest) + " " + new ObjectId();
     }
 
     /** Sorts before the ids of all buckets that end at this time or later, and behind all others. */
@@ -118,44 +126,35 @@ record Bucket(String id, long from, int count, long bytes, ByteBuffer idHashes) 
         return true;
     }
 
-    /** The document of the header of these sorted kanban, which have so many bytes when they are compressed. */
-    static Document header(String id, List<RawKanban> content, int compressedBytes) {
+    /** The header of these sorted kanban, which have so many bytes when they are compressed. */
+    static Bucket of(String id, List<RawKanban> content, int compressedBytes) {
         int[] sorted = hashes(content.stream().map(RawKanban::id).toList());
         ByteBuffer hashes = ByteBuffer.allocate(sorted.length * Integer.BYTES);
         hashes.asIntBuffer().put(sorted);
-        Document header = new Document(Fields.ID, id)
-                .append(FROM, content.getFirst().at())
-                .append(COUNT, content.size())
-                .append(
-                        SERVICES,
-                        content.stream().map(RawKanban::service).distinct().toList())
-                .append(
-                        FLOWS,
-                        content.stream()
-                                .map(kanban -> flowKey(kanban.flow()))
-                                .distinct()
-                                .toList())
-                .append(IDS, new Binary(hashes.array()));
+        List<String> services =
+                content.stream().map(RawKanban::service).distinct().toList();
+        List<Object> flows = content.stream()
+                .map(kanban -> flowKey(kanban.flow()))
+                .distinct()
+                .toList();
         List<String> links = content.stream()
                 .flatMap(kanban -> kanban.links().stream())
                 .distinct()
                 .toList();
-        if (!links.isEmpty()) {
-            header.append(LINKS, links);
-        }
-        return header.append(
-                BYTES,
-                (long) compressedBytes
-                        + new BsonBuffer().encode(header).getByteBuffer().remaining());
-    }
-
-    static Bucket of(Document header) {
+        long listed = Stream.of(services, flows, links)
+                .flatMap(List::stream)
+                .mapToLong(element -> ELEMENT_BYTES + element.toString().length())
+                .sum();
+        long bytes = listed + HEADER_BYTES + hashes.capacity() + compressedBytes;
         return new Bucket(
-                header.getString(Fields.ID),
-                header.get(FROM, Number.class).longValue(),
-                header.get(COUNT, Number.class).intValue(),
-                header.get(BYTES, Number.class).longValue(),
-                ByteBuffer.wrap(header.get(IDS, Binary.class).getData()));
+                id,
+                content.getFirst().at(),
+                content.size(),
+                bytes,
+                hashes.array(),
+                services,
+                flows,
+                links.isEmpty() ? null : links);
     }
 
     /** The time in its id. No kanban of this bucket, or of one with a lower id, is newer. */
@@ -170,6 +169,7 @@ record Bucket(String id, long from, int count, long bytes, ByteBuffer idHashes) 
 
     /** Whether it may have a kanban with one of these {@link #hashes}. For one id it errs once in 8 million buckets. */
     boolean mayHaveAny(int[] wanted) {
+        ByteBuffer idHashes = ByteBuffer.wrap(ids);
         for (int at = 0; at < idHashes.limit(); at += Integer.BYTES) {
             if (Arrays.binarySearch(wanted, idHashes.getInt(at)) >= 0) {
                 return true;

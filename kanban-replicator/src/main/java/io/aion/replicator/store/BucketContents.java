@@ -1,9 +1,10 @@
 package io.aion.replicator.store;
 
+import static org.springframework.data.mongodb.core.query.Criteria.where;
+import static org.springframework.data.mongodb.core.query.Query.query;
+
 import com.mongodb.MongoCommandException;
 import com.mongodb.MongoWriteException;
-import com.mongodb.WriteConcern;
-import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.CreateCollectionOptions;
 import com.mongodb.client.model.Filters;
@@ -25,6 +26,8 @@ import org.bson.Document;
 import org.bson.RawBsonDocument;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.data.mongodb.core.MongoOperations;
 
 /**
  * The collection {@code buckets}: the kanban of each {@link Bucket}, under its id. MongoDB compresses well by itself, so there they
@@ -43,30 +46,34 @@ final class BucketContents {
     /** The first level at which zlib looks for a longer match before it takes one. */
     private static final int LEVEL = 4;
 
-    private final MongoDatabase database;
-    private final MongoCollection<BsonDocument> contents;
+    private final MongoOperations mongo;
     private volatile boolean readable;
 
-    BucketContents(MongoDatabase database, WriteConcern concern) {
-        this.database = database;
-        contents = database.getCollection(COLLECTION, BsonDocument.class).withWriteConcern(concern);
+    BucketContents(MongoOperations mongo) {
+        this.mongo = mongo;
     }
 
     /** On MongoDB: makes the collection with zstd, because the default compression takes about twice the room. */
-    void prepareReadable() {
+    void prepare() {
+        readable =
+                mongo.executeCommand(new Document("collStats", Bucket.HEADERS)).containsKey("wiredTiger")
+                        && Boolean.TRUE.equals(mongo.execute(BucketContents::createWithZstd));
+    }
+
+    private static boolean createWithZstd(MongoDatabase database) {
         Document zstd = new Document("wiredTiger", new Document("configString", "block_compressor=zstd"));
         try {
             database.createCollection(COLLECTION, new CreateCollectionOptions().storageEngineOptions(zstd));
-            readable = true;
+            return true;
         } catch (MongoCommandException e) {
-            readable = e.getErrorCode() == NAMESPACE_EXISTS;
+            return e.getErrorCode() == NAMESPACE_EXISTS;
         }
     }
 
     /** The kanban in a row, compressed. The limits of the log count this size in every store. */
     static byte[] compress(List<RawKanban> content) {
-        ByteBuffer row = ByteBuffer.allocate(
-                content.stream().mapToInt(kanban -> kanban.bytes().remaining()).sum());
+        ByteBuffer row =
+                ByteBuffer.allocate(content.stream().mapToInt(RawKanban::size).sum());
         content.forEach(kanban -> row.put(kanban.bytes()));
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();
         byte[] piece = new byte[16 << 10];
@@ -91,7 +98,10 @@ final class BucketContents {
                                 new BsonArray(
                                         content.stream().map(RawKanban::bson).toList())));
                 return;
-            } catch (MongoWriteException e) {
+            } catch (DataAccessException e) {
+                if (!(e.getCause() instanceof MongoWriteException)) {
+                    throw e;
+                }
                 log.warn("MongoDB takes bucket {} only in compressed form: {}", id, e.getMessage());
             }
         }
@@ -99,14 +109,20 @@ final class BucketContents {
     }
 
     private void put(String id, BsonDocument content) {
-        contents.replaceOne(
-                Filters.eq(id), content.append(Fields.ID, new BsonString(id)), new ReplaceOptions().upsert(true));
+        mongo.execute(
+                COLLECTION,
+                contents -> contents.withDocumentClass(BsonDocument.class)
+                        .replaceOne(
+                                Filters.eq(id),
+                                content.append(Fields.ID, new BsonString(id)),
+                                new ReplaceOptions().upsert(true)));
     }
 
     /** The kanban of a bucket, oldest first. Empty if it is gone or damaged, or if a crash came between its header and them. */
     List<RawKanban> get(String id) {
-        RawBsonDocument found =
-                contents.find(Filters.eq(id), RawBsonDocument.class).first();
+        RawBsonDocument found = mongo.execute(
+                COLLECTION,
+                contents -> contents.find(Filters.eq(id), RawBsonDocument.class).first());
         if (found == null) {
             return List.of();
         }
@@ -136,6 +152,6 @@ final class BucketContents {
     }
 
     void remove(String id) {
-        contents.deleteOne(Filters.eq(id));
+        mongo.remove(query(where(Fields.ID).is(id)), COLLECTION);
     }
 }

@@ -1,24 +1,21 @@
 package io.aion.replicator.store;
 
-import com.mongodb.WriteConcern;
-import com.mongodb.client.MongoCollection;
-import com.mongodb.client.MongoDatabase;
-import com.mongodb.client.model.Filters;
-import com.mongodb.client.model.IndexOptions;
-import com.mongodb.client.model.Indexes;
-import com.mongodb.client.model.Projections;
-import com.mongodb.client.model.ReplaceOptions;
-import com.mongodb.client.model.Sorts;
+import static org.springframework.data.mongodb.core.query.Criteria.where;
+import static org.springframework.data.mongodb.core.query.Query.query;
+
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import org.bson.Document;
-import org.bson.conversions.Bson;
+import org.springframework.data.domain.Sort;
+import org.springframework.data.domain.Sort.Direction;
+import org.springframework.data.mongodb.core.MongoOperations;
+import org.springframework.data.mongodb.core.index.Index;
+import org.springframework.data.mongodb.core.index.IndexOperations;
+import org.springframework.data.mongodb.core.query.Criteria;
+import org.springframework.data.mongodb.core.query.Query;
 
 /**
  * The collection {@code bucketHeaders}: finds the {@link Bucket}s that may have certain kanban. Each search calls a visitor for one
@@ -26,27 +23,28 @@ import org.bson.conversions.Bson;
  */
 final class BucketHeaders {
 
-    static final String COLLECTION = "bucketHeaders";
-
     /** Most searches end within a few buckets, so the pieces begin small and grow. */
-    private static final int FIRST_PIECE = 8;
+    static final int FIRST_PIECE = 8;
 
     private static final int LARGEST_PIECE = 512;
 
-    private static final Bson NEEDED = Projections.exclude(Bucket.SERVICES, Bucket.FLOWS, Bucket.LINKS);
+    private static final String SERVICES = "services";
+    private static final String FLOWS = "flows";
+    private static final String LINKS = "links";
 
-    private final MongoCollection<Document> headers;
+    private final MongoOperations mongo;
     private final Duration timeout;
 
-    BucketHeaders(MongoDatabase database, WriteConcern concern, Duration timeout) {
-        headers = database.getCollection(COLLECTION).withWriteConcern(concern);
+    BucketHeaders(MongoOperations mongo, Duration timeout) {
+        this.mongo = mongo;
         this.timeout = timeout;
     }
 
     void prepare() {
-        headers.createIndex(Indexes.ascending(Bucket.FLOWS, Fields.ID));
-        headers.createIndex(Indexes.ascending(Bucket.SERVICES, Fields.ID));
-        headers.createIndex(Indexes.ascending(Bucket.LINKS), new IndexOptions().sparse(true));
+        IndexOperations indexes = mongo.indexOps(Bucket.class);
+        indexes.createIndex(new Index(FLOWS, Direction.ASC).on(Fields.ID, Direction.ASC));
+        indexes.createIndex(new Index(SERVICES, Direction.ASC).on(Fields.ID, Direction.ASC));
+        indexes.createIndex(new Index(LINKS, Direction.ASC).sparse());
     }
 
     boolean newestFirst(Selection selection, Predicate<Bucket> visitor) {
@@ -62,31 +60,38 @@ final class BucketHeaders {
         Set<String> visited = new HashSet<>();
         Predicate<Bucket> once = bucket -> !visited.add(bucket.id()) || visitor.test(bucket);
         // Key by key, because only then the index has them in order.
-        return keys(flows).stream().allMatch(key -> visit(Filters.eq(Bucket.FLOWS, key), Selection.ALL, false, once));
+        return keys(flows).stream().allMatch(key -> visit(where(FLOWS).is(key), Selection.ALL, false, once));
     }
 
     /** In one query, up to a limit that only a flow without an end reaches. */
     List<Bucket> someOfFlows(Collection<String> flows) {
-        Bson filter = SingleKanban.oneOf(Bucket.FLOWS, keys(flows));
-        return Fitting.most(LARGEST_PIECE, most -> read(filter, new Document(), most));
+        Criteria filter = oneOf(FLOWS, keys(flows));
+        return Fitting.most(LARGEST_PIECE, most -> read(filter, Sort.unsorted(), most));
     }
 
     /** Those with kanban that have one of these as a parent, but not as their first. */
     boolean linkedTo(Collection<String> ids, Predicate<Bucket> visitor) {
-        return visit(SingleKanban.oneOf(Bucket.LINKS, ids), Selection.ALL, false, visitor);
+        return visit(oneOf(LINKS, ids), Selection.ALL, false, visitor);
     }
 
     /** How many there are, as far as the store knows without counting. */
     long estimatedCount() {
-        return headers.estimatedDocumentCount();
+        return mongo.estimatedCount(Bucket.class);
     }
 
-    void put(Document header) {
-        headers.replaceOne(Filters.eq(header.get(Fields.ID)), header, new ReplaceOptions().upsert(true));
+    void put(Bucket header) {
+        mongo.save(header);
     }
 
     void remove(String id) {
-        headers.deleteOne(Filters.eq(id));
+        mongo.remove(query(where(Fields.ID).is(id)), Bucket.class);
+    }
+
+    /** A plain equality, which is the usual case, is what every engine answers best. */
+    private static Criteria oneOf(String field, Collection<?> values) {
+        return values.size() == 1
+                ? where(field).is(values.iterator().next())
+                : where(field).in(values);
     }
 
     private static List<Object> keys(Collection<String> flows) {
@@ -94,25 +99,22 @@ final class BucketHeaders {
     }
 
     /** No condition on several services: the built-in store would sort all their buckets in memory. */
-    private static Bson filter(Selection selection) {
-        Bson begun = Filters.lt(Bucket.FROM, selection.to());
+    private static Criteria filter(Selection selection) {
+        Criteria begun = where("from").lt(selection.to());
         if (!selection.flow().isEmpty()) {
-            return Filters.and(begun, Filters.eq(Bucket.FLOWS, Bucket.flowKey(selection.flow())));
+            return begun.and(FLOWS).is(Bucket.flowKey(selection.flow()));
         }
         return selection.services().size() == 1
-                ? Filters.and(
-                        begun,
-                        Filters.eq(
-                                Bucket.SERVICES, selection.services().iterator().next()))
+                ? begun.and(SERVICES).is(selection.services().iterator().next())
                 : begun;
     }
 
-    private boolean visit(Bson filter, Selection times, boolean newestFirst, Predicate<Bucket> visitor) {
+    private boolean visit(Criteria filter, Selection times, boolean newestFirst, Predicate<Bucket> visitor) {
         String low = Bucket.firstId(times.from());
         String high = Bucket.endId(times.to());
-        Bson order = newestFirst ? Sorts.descending(Fields.ID) : Sorts.ascending(Fields.ID);
+        Sort order = Sort.by(newestFirst ? Direction.DESC : Direction.ASC, Fields.ID);
         for (int size = FIRST_PIECE; ; size = Math.min(4 * size, LARGEST_PIECE)) {
-            Bson rest = Filters.and(filter, Filters.gt(Fields.ID, low), Filters.lt(Fields.ID, high));
+            Criteria rest = where(Fields.ID).gt(low).lt(high).andOperator(filter);
             Piece piece = Fitting.most(size, most -> new Piece(read(rest, order, most), most));
             if (!piece.buckets().stream().allMatch(visitor)) {
                 return false;
@@ -130,14 +132,10 @@ final class BucketHeaders {
 
     private record Piece(List<Bucket> buckets, int limit) {}
 
-    private List<Bucket> read(Bson filter, Bson order, int limit) {
-        return headers.find(filter)
-                .sort(order)
-                .projection(NEEDED)
-                .limit(limit)
-                .batchSize(limit)
-                .maxTime(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                .map(Bucket::of)
-                .into(new ArrayList<>());
+    private List<Bucket> read(Criteria filter, Sort order, int limit) {
+        Query query =
+                query(filter).with(order).limit(limit).cursorBatchSize(limit).maxTime(timeout);
+        query.fields().exclude(SERVICES, FLOWS, LINKS);
+        return mongo.find(query, Bucket.class);
     }
 }

@@ -1,6 +1,5 @@
 package io.aion.replicator.store;
 
-import com.mongodb.MongoExecutionTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -9,11 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.springframework.dao.QueryTimeoutException;
 
 /** Answers questions from the buckets. A bucket may be rewritten or removed meanwhile; it is then read as it is. */
 final class BucketSearch {
-
-    private static final int MAX_TIME_EXPIRED = 50;
 
     private final BucketHeaders headers;
     private final BucketContents contents;
@@ -32,11 +30,7 @@ final class BucketSearch {
             if (!page.wants(bucket.latest())) {
                 return false;
             }
-            for (RawKanban kanban : contents.get(bucket.id()).reversed()) {
-                if (page.wants(kanban.at()) && kanban.place().compareTo(before) < 0 && selection.matches(kanban)) {
-                    page.add(kanban.place(), () -> StoredKanban.of(kanban.document()));
-                }
-            }
+            page.addAll(contents.get(bucket.id()), selection, before);
             return true;
         }));
     }
@@ -92,15 +86,13 @@ final class BucketSearch {
     /** The time of the oldest kanban. Buckets may overlap, so it can be up to a minute late. */
     Optional<Long> begin() {
         List<Long> first = new ArrayList<>();
-        headers.oldestFirst(Selection.ALL, bucket -> !first.add(bucket.from()));
-        return first.stream().findFirst();
+        headers.oldestFirst(
+                Selection.ALL, bucket -> first.add(bucket.from()) && first.size() < BucketHeaders.FIRST_PIECE);
+        return first.stream().min(Long::compare);
     }
 
     private boolean add(Bucket bucket, Predicate<RawKanban> wanted, Matches matches) {
-        return matches.complete()
-                && contents.get(bucket.id()).stream()
-                        .filter(wanted)
-                        .allMatch(kanban -> matches.add(StoredKanban.of(kanban.document())));
+        return matches.complete() && matches.addAll(contents.get(bucket.id()), wanted);
     }
 
     /** A search through many buckets ends as a query that takes the database too long. */
@@ -108,7 +100,7 @@ final class BucketSearch {
         long deadline = System.nanoTime() + timeout.toNanos();
         return bucket -> {
             if (System.nanoTime() - deadline > 0) {
-                throw new MongoExecutionTimeoutException(MAX_TIME_EXPIRED, "the search took more than " + timeout);
+                throw new QueryTimeoutException("the search took more than " + timeout);
             }
             return visitor.test(bucket);
         };

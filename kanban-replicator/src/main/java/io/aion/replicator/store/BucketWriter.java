@@ -1,20 +1,27 @@
 package io.aion.replicator.store;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.bson.Document;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Adds kanban to the buckets and removes them, one change at a time. A header and its kanban are two documents. The header is
+ * Adds kanban to the buckets and removes them. Not thread-safe. A header and its kanban are two documents. The header is
  * written first and removed last, so a crash leaves no kanban that an erasure can't find. The next change that meets a header
  * without its kanban corrects it.
  */
 final class BucketWriter {
+
+    /** A write below both limits joins the others of its minute. Else a search on a quiet device would read a bucket for each kanban. */
+    private static final int FEW_KANBAN = 64;
+
+    private static final int FEW_BYTES = 32 << 10;
 
     private final BucketHeaders headers;
     private final BucketContents contents;
@@ -27,29 +34,65 @@ final class BucketWriter {
     /** How many headers the store should report while the sums are right; -1 before the first count. */
     private long buckets = -1;
 
+    /** The bucket that takes small writes. */
+    private @Nullable Bucket growing;
+
     BucketWriter(BucketHeaders headers, BucketContents contents) {
         this.headers = headers;
         this.contents = contents;
     }
 
     /** Adds the kanban that no bucket has yet, and returns their number. */
-    synchronized int add(List<RawKanban> all) {
+    int add(List<RawKanban> all) {
         Map<String, RawKanban> fresh = new LinkedHashMap<>();
         all.forEach(one -> fresh.putIfAbsent(one.id(), one));
         fresh.keySet().removeAll(known(all));
         for (List<RawKanban> content : Bucket.cut(fresh.values())) {
-            String id = Bucket.newId(content);
-            byte[] compressed = BucketContents.compress(content);
-            Document header = Bucket.header(id, content, compressed.length);
-            headers.put(header);
-            count(Bucket.of(header), 1);
-            contents.put(id, content, compressed);
+            if (content.size() < FEW_KANBAN
+                    && content.stream().mapToInt(RawKanban::size).sum() < FEW_BYTES) {
+                grow(content);
+            } else {
+                put(Bucket.newId(content.getLast().at()), content);
+            }
         }
         return fresh.size();
     }
 
+    private void grow(List<RawKanban> more) {
+        Bucket before = growing;
+        growing = null;
+        if (before == null
+                || before.count() + more.size() > Bucket.MOST_KANBAN
+                || before.bytes() > FEW_BYTES
+                || more.getFirst().at() < before.from()
+                || more.getLast().at() > before.latest()) {
+            growing = put(Bucket.newId(more.getFirst().at() + Bucket.SPAN), more);
+            return;
+        }
+        List<RawKanban> all = new ArrayList<>(contents.get(before.id()));
+        all.addAll(more);
+        all.sort(Comparator.comparingLong(RawKanban::at));
+        count(before, -1);
+        growing = put(before.id(), all);
+    }
+
+    private Bucket put(String id, List<RawKanban> content) {
+        byte[] compressed = BucketContents.compress(content);
+        Bucket header = Bucket.of(id, content, compressed.length);
+        headers.put(header);
+        count(header, 1);
+        contents.put(id, content, compressed);
+        return header;
+    }
+
+    /** After a failed write, the store may have any part of it. */
+    void forgetSums() {
+        buckets = -1;
+        growing = null;
+    }
+
     /** The ids of those that a bucket has. */
-    synchronized Set<String> known(List<RawKanban> all) {
+    Set<String> known(List<RawKanban> all) {
         Set<String> known = new HashSet<>();
         if (all.isEmpty()) {
             return known;
@@ -67,7 +110,7 @@ final class BucketWriter {
     }
 
     /** Removes the kanban with these ids, which belong to these flows. Returns how many were there. */
-    synchronized long remove(Set<String> ids, Collection<String> flows) {
+    long remove(Set<String> ids, Collection<String> flows) {
         int[] hashes = Bucket.hashes(ids);
         long[] removed = {0};
         headers.ofFlows(flows, bucket -> {
@@ -79,7 +122,7 @@ final class BucketWriter {
     }
 
     /** Removes up to so many of the oldest matches, and returns how many. */
-    synchronized int removeOldest(Selection selection, Set<String> except, int most) {
+    int removeOldest(Selection selection, Set<String> except, int most) {
         int[] removed = {0};
         if (most > 0) {
             headers.oldestFirst(selection, bucket -> {
@@ -92,7 +135,7 @@ final class BucketWriter {
     }
 
     /** The sums. It counts anew if the number of headers is not what its own changes explain, as after a kill of the store. */
-    synchronized Extent extent() {
+    Extent extent() {
         long reported = headers.estimatedCount();
         if (reported != buckets) {
             buckets = -1;
@@ -120,17 +163,21 @@ final class BucketWriter {
 
     /** Makes a bucket have only these of its kanban. */
     private void keep(Bucket bucket, List<RawKanban> content, List<RawKanban> kept) {
+        if (kept.size() == content.size() && kept.size() == bucket.count()) {
+            return;
+        }
+        growing = null;
         if (kept.isEmpty()) {
             contents.remove(bucket.id());
             headers.remove(bucket.id());
             count(bucket, -1);
-        } else if (kept.size() != content.size() || kept.size() != bucket.count()) {
+        } else {
             byte[] compressed = BucketContents.compress(kept);
             contents.put(bucket.id(), kept, compressed);
-            Document header = Bucket.header(bucket.id(), kept, compressed.length);
+            Bucket header = Bucket.of(bucket.id(), kept, compressed.length);
             headers.put(header);
             count(bucket, -1);
-            count(Bucket.of(header), 1);
+            count(header, 1);
         }
     }
 

@@ -1,22 +1,27 @@
 package io.aion.replicator.store;
 
-import com.mongodb.WriteConcern;
-import com.mongodb.client.MongoCollection;
-import com.mongodb.client.MongoDatabase;
-import com.mongodb.client.model.Filters;
-import com.mongodb.client.model.IndexOptions;
-import com.mongodb.client.model.Indexes;
-import com.mongodb.client.model.Projections;
-import com.mongodb.client.model.ReplaceOneModel;
-import com.mongodb.client.model.ReplaceOptions;
-import com.mongodb.client.model.Sorts;
+import static org.springframework.data.mongodb.core.query.Criteria.where;
+import static org.springframework.data.mongodb.core.query.Query.query;
+
 import io.aion.spring.erase.LogCalls.Ref;
-import java.util.ArrayList;
+import io.aion.spring.mongo.StoreDatabase;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.bson.Document;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
+import org.springframework.data.annotation.Id;
+import org.springframework.data.domain.Sort;
+import org.springframework.data.domain.Sort.Direction;
+import org.springframework.data.mongodb.core.BulkOperations;
+import org.springframework.data.mongodb.core.BulkOperations.BulkMode;
+import org.springframework.data.mongodb.core.FindAndReplaceOptions;
+import org.springframework.data.mongodb.core.MongoOperations;
+import org.springframework.data.mongodb.core.index.Index;
+import org.springframework.data.mongodb.core.index.IndexOperations;
+import org.springframework.data.mongodb.core.mapping.Document;
+import org.springframework.data.mongodb.core.query.Query;
 
 /**
  * Ids of erased kanban, in the collection {@code erased}: what was made from them may come later, and RabbitMQ's log may bring them once
@@ -24,67 +29,70 @@ import org.bson.Document;
  */
 public final class ErasedKanban {
 
-    private static final String ERASED = "erased";
     private static final String ERASURE = "erasure";
     private static final String KANBAN = "kanban";
-    /** {@code true}: it may still be in the log, because its files are needed. */
+
     private static final String WAITS = "waits";
 
-    private final MongoCollection<Document> erased;
+    /** @param waits true if it may still be in the log, because its files are needed; else null, for a sparse index */
+    @Document("erased")
+    private record Note(
+            @Id String id,
+            String erasure,
+            String kanban,
+            String flow,
+            @Nullable Boolean waits) {}
 
-    ErasedKanban(MongoDatabase database) {
-        this.erased = database.getCollection(ERASED).withWriteConcern(WriteConcern.MAJORITY.withJournal(true));
+    private final MongoOperations mongo;
+
+    ErasedKanban(StoreDatabase database) {
+        mongo = database.durable();
     }
 
     /**
      * Notes them; on the disk when this returns.
      *
      * @param waiting ids of those that stay in the log for now. Retention passes over them, because only the log names their files
-     * @throws MongoException the store is away; the same call again has the same effect
+     * @throws DataAccessException the store is away; the same call again has the same effect
      */
     public void remember(String erasure, Collection<Ref> refs, Set<String> waiting) {
         if (refs.isEmpty()) {
             return;
         }
-        erased.createIndex(Indexes.ascending(ERASURE, KANBAN));
-        erased.createIndex(Indexes.ascending(WAITS), new IndexOptions().sparse(true));
-        List<ReplaceOneModel<Document>> writes = new ArrayList<>();
+        IndexOperations indexes = mongo.indexOps(Note.class);
+        indexes.createIndex(new Index(ERASURE, Direction.ASC).on(KANBAN, Direction.ASC));
+        indexes.createIndex(new Index(WAITS, Direction.ASC).sparse());
+        BulkOperations writes = mongo.bulkOps(BulkMode.ORDERED, Note.class);
         for (Ref ref : refs) {
-            String id = erasure + "/" + ref.id();
-            Document document = new Document("_id", id)
-                    .append(ERASURE, erasure)
-                    .append(KANBAN, ref.id())
-                    .append(Fields.FLOW, ref.flow());
-            if (waiting.contains(ref.id())) {
-                document.append(WAITS, true);
-            }
-            writes.add(new ReplaceOneModel<>(Filters.eq(id), document, new ReplaceOptions().upsert(true)));
+            Note note = new Note(
+                    erasure + "/" + ref.id(), erasure, ref.id(), ref.flow(), waiting.contains(ref.id()) ? true : null);
+            writes.replaceOne(
+                    query(where(Fields.ID).is(note.id())),
+                    note,
+                    FindAndReplaceOptions.options().upsert());
         }
-        erased.bulkWrite(writes);
+        writes.execute();
     }
 
-    /** Ids of those that stay in the log until their files can go. @throws MongoException the store is away */
+    /** Ids of those that stay in the log until their files can go. @throws DataAccessException the store is away */
     Set<String> waiting() {
-        Set<String> ids = new HashSet<>();
-        erased.find(Filters.eq(WAITS, true))
-                .projection(Projections.include(KANBAN))
-                .forEach(found -> ids.add(String.valueOf(found.get(KANBAN))));
-        return ids;
+        return mongo.find(query(where(WAITS).is(true)), Note.class).stream()
+                .map(Note::kanban)
+                .collect(Collectors.toSet());
     }
 
-    /** Those of an erasure in the order of their ids, from behind one on. @throws MongoException the store is away */
+    /** Those of an erasure in the order of their ids, from behind one on. @throws DataAccessException the store is away */
     public List<Ref> of(String erasure, String after, int limit) {
-        List<Ref> refs = new ArrayList<>();
-        erased.find(Filters.and(Filters.eq(ERASURE, erasure), Filters.gt(KANBAN, after)))
-                .sort(Sorts.ascending(KANBAN))
-                .limit(limit)
-                .forEach(found ->
-                        refs.add(new Ref(String.valueOf(found.get(KANBAN)), String.valueOf(found.get(Fields.FLOW)))));
-        return refs;
+        Query next = query(where(ERASURE).is(erasure).and(KANBAN).gt(after))
+                .with(Sort.by(KANBAN))
+                .limit(limit);
+        return mongo.find(next, Note.class).stream()
+                .map(note -> new Ref(note.kanban(), note.flow()))
+                .toList();
     }
 
-    /** Forgets those of all erasures but these. @throws MongoException the store is away */
+    /** Forgets those of all erasures but these. @throws DataAccessException the store is away */
     public void forget(Collection<String> open) {
-        erased.deleteMany(Filters.nin(ERASURE, open));
+        mongo.remove(query(where(ERASURE).nin(open)), Note.class);
     }
 }

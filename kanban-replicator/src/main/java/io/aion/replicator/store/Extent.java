@@ -1,4 +1,5 @@
 package io.aion.replicator.store;
 
-/** How much is stored: kanban, and their bytes, which are compressed for those in buckets. */
+
+/** How much is stored: kanban, and the compressed bytes of their buckets. */
 public record Extent(long kanban, long bytes) {}

@@ -1,86 +1,70 @@
 package io.aion.replicator.store;
 
-import com.mongodb.ConnectionString;
-import com.mongodb.MongoClientSettings;
-import com.mongodb.MongoException;
-import com.mongodb.WriteConcern;
-import com.mongodb.client.MongoClient;
-import com.mongodb.client.MongoClients;
-import com.mongodb.client.MongoCollection;
-import com.mongodb.client.MongoDatabase;
-import com.mongodb.client.model.Filters;
-import com.mongodb.client.model.ReplaceOptions;
 import io.aion.log.Position;
 import io.aion.messaging.message.Micros;
 import io.aion.spring.erase.LogCalls.Ref;
+import io.aion.spring.mongo.StoreDatabase;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bson.Document;
-import org.bson.conversions.Bson;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
+import org.springframework.dao.DataAccessResourceFailureException;
 
 /**
- * The log in MongoDB. Most kanban are in {@link Bucket}s, and the rest are {@link SingleKanban}. The collection {@code position} says
- * how far the stream is stored. A kanban is never changed, and one that is there already stays as it is.
+ * The log. Its kanban are in {@link Bucket}s in MongoDB, but the newest stay in memory until {@link #flush}. RabbitMQ's stream is their
+ * write-ahead log: after a kill it brings them again, from the stored position. A kanban is never changed, and one that is there already
+ * stays as it is.
  *
- * <p>Kanban move only from single documents into buckets. So each search reads the single ones first, and misses none that moves
- * meanwhile. All methods throw {@link MongoException} while the store is away.
+ * <p>Each search reads the memory first, so it misses no kanban that is flushed meanwhile. Methods throw {@link DataAccessException} while
+ * the store is away.
  */
 public final class KanbanStore implements AutoCloseable {
 
-    static final String POSITION = "position";
-
-    private static final int CONNECTIONS = 8;
-
-    /** A write of so many kanban makes a bucket at once. Fewer would compress badly. */
-    private static final int FOR_A_BUCKET = 64;
-
-    private final StoreSettings settings;
-    private final CollectionStats stats = new CollectionStats(SingleKanban.COLLECTION);
-    private final MongoClient client;
-    private final MongoDatabase database;
-    private final MongoCollection<Document> position;
-    private final SingleKanban singles;
+    private final StoreDatabase database;
+    private final Duration queryTimeout;
+    private final long queryBytes;
     private final BucketHeaders headers;
     private final BucketContents contents;
     private final BucketSearch buckets;
     private final ErasedKanban erased;
+    private final SingleKanban singles;
+    private volatile boolean converted;
 
-    /** Also the lock of all changes: a kanban that is erased while it is packed would come back. */
+    /** Guards all below. Fair, so that a long conversion or clean-up lets new kanban in between its pieces. */
+    private final ReentrantLock lock = new ReentrantLock(true);
+
     private final BucketWriter writer;
+    private final PendingKanban pending = new PendingKanban();
+    private @Nullable StoredPosition pendingPosition;
+    private int received;
+    private int added;
 
-    public KanbanStore(StoreSettings settings) {
-        ConnectionString url = new ConnectionString(settings.url());
-        String name = url.getDatabase() == null ? "aion" : url.getDatabase();
-        int millis = (int) settings.timeout().toMillis();
-        this.settings = settings;
-        this.client = MongoClients.create(MongoClientSettings.builder()
-                .applyConnectionString(url)
-                .applicationName("kanban-replicator")
-                .applyToClusterSettings(cluster -> cluster.serverSelectionTimeout(millis, TimeUnit.MILLISECONDS))
-                .applyToSocketSettings(socket -> socket.connectTimeout(millis, TimeUnit.MILLISECONDS)
-                        .readTimeout(
-                                (int) settings.queryTimeout().plusMillis(millis).toMillis(), TimeUnit.MILLISECONDS))
-                .applyToConnectionPoolSettings(pool -> pool.maxSize(CONNECTIONS).addConnectionPoolListener(stats))
-                .build());
-        this.database = client.getDatabase(name);
-        // A majority of replicas has the kanban before the position is written, so a new primary rolls back neither.
-        // Each journal keeps both in order, so only the position has to wait for it.
-        WriteConcern majority = WriteConcern.MAJORITY.withJournal(false);
-        this.position = database.getCollection(POSITION).withWriteConcern(majority.withJournal(true));
-        this.singles = new SingleKanban(database, majority, settings);
-        this.headers = new BucketHeaders(database, majority, settings.queryTimeout());
-        this.contents = new BucketContents(database, majority);
-        this.buckets = new BucketSearch(headers, contents, settings.queryTimeout());
-        this.writer = new BucketWriter(headers, contents);
-        this.erased = new ErasedKanban(database);
+    /**
+     * @param database closed with this
+     * @param queryTimeout how long a search may take
+     * @param queryBytes the most bytes of kanban in an answer
+     */
+    public KanbanStore(StoreDatabase database, Duration queryTimeout, long queryBytes) {
+        this.database = database;
+        this.queryTimeout = queryTimeout;
+        this.queryBytes = queryBytes;
+        singles = new SingleKanban(database.template());
+        headers = new BucketHeaders(database.template(), queryTimeout);
+        contents = new BucketContents(database.template());
+        buckets = new BucketSearch(headers, contents, queryTimeout);
+        writer = new BucketWriter(headers, contents);
+        erased = new ErasedKanban(database);
     }
 
     /** Which kanban were erased. */
@@ -90,72 +74,69 @@ public final class KanbanStore implements AutoCloseable {
 
     /** Makes the collections and indexes that are missing. */
     public void prepare() {
-        singles.prepare();
         headers.prepare();
-        if (stats.isWiredTiger(database)) {
-            contents.prepareReadable();
-        }
+        contents.prepare();
     }
 
-    /** How far a stream is stored; {@code null} where nothing of it is. */
+    /** How far a stream is on the disk; {@code null} where nothing of it is. */
     public @Nullable Position position(String stream) {
-        Document found = position.find(Filters.eq(stream)).first();
-        return found == null ? null : new Position(number(found, "offset"), String.valueOf(found.get("id")));
+        StoredPosition found = database.template().findById(stream, StoredPosition.class);
+        return found == null ? null : new Position(found.offset(), found.entry());
     }
 
-    /** Notes how far a stream is stored; on the disk when this returns. */
+    /** Notes how far a stream is written. The next flush stores that after the kanban. */
     public void position(String stream, Position reached) {
-        position.replaceOne(
-                Filters.eq(stream),
-                new Document("_id", stream).append("offset", reached.offset()).append("id", reached.id()),
-                new ReplaceOptions().upsert(true));
+        locked(() -> pendingPosition = new StoredPosition(stream, reached.offset(), reached.id()));
     }
 
-    /** Adds the kanban that are not there yet. After an exception, any part of them may have been written. */
-    public Written write(List<Document> documents) {
+    /** Adds kanban in memory, where searches find them at once. Returns true if so many wait there that the caller must flush. */
+    public boolean write(List<Document> documents) {
         List<RawKanban> all = RawKanban.of(documents);
-        synchronized (writer) {
-            if (all.size() >= FOR_A_BUCKET) {
-                Set<String> single = singles.mayHaveAny(all)
-                        ? singles.known(all.stream().map(RawKanban::id).toList())
-                        : Set.of();
-                int added = writer.add(all.stream()
-                        .filter(kanban -> !single.contains(kanban.id()))
-                        .toList());
-                return new Written(added, all.size() - added, List.of());
-            }
-            Set<String> packed = writer.known(all);
-            List<Integer> fresh = IntStream.range(0, all.size())
-                    .filter(i -> !packed.contains(all.get(i).id()))
-                    .boxed()
-                    .toList();
-            Written written = fresh.isEmpty()
-                    ? new Written(0, 0, List.of())
-                    : singles.write(fresh.stream().map(documents::get).toList());
-            return new Written(
-                    written.added(),
-                    written.known() + all.size() - fresh.size(),
-                    written.refused().stream()
-                            .map(one -> new Refused(fresh.get(one.index()), one.reason()))
-                            .toList());
-        }
+        return locked(() -> {
+            all.forEach(pending::add);
+            received += all.size();
+            return pending.isFull();
+        });
     }
 
     /**
-     * Moves the oldest single kanban into buckets, as many as fit into one.
+     * Moves the kanban from memory into buckets, and then stores the position durably. After an exception they are still in memory.
      *
-     * @param leave so many single kanban may stay
-     * @return false if there were no more than that
+     * @return what became of the kanban since the last call
      */
-    public boolean pack(int leave) {
-        synchronized (writer) {
-            if (number(stats.read(database), "count") <= leave) {
-                return false;
-            }
-            List<RawKanban> oldest = singles.oldestForBucket();
-            writer.add(oldest);
-            return singles.remove(oldest.stream().map(RawKanban::id).toList()) > 0;
+    public Written flush() {
+        return locked(() -> {
+            storePending();
+            Written written = new Written(added, received - added);
+            added = 0;
+            received = 0;
+            return written;
+        });
+    }
+
+    private void storePending() {
+        int fresh = writer.add(pending.all());
+        if (pendingPosition != null) {
+            database.durable().save(pendingPosition);
         }
+        added += fresh;
+        pendingPosition = null;
+        pending.clear();
+    }
+
+    /** Moves one bucket's worth of an earlier AION's single documents into buckets. Returns false if there were none. */
+    public boolean convertSome() {
+        return !converted
+                && locked(() -> {
+                    List<RawKanban> oldest = singles.oldestForBucket();
+                    converted = oldest.isEmpty();
+                    if (!converted) {
+                        prepare();
+                        writer.add(oldest);
+                        singles.remove(oldest);
+                    }
+                    return !converted;
+                });
     }
 
     /** The newest kanban that match, newest first. */
@@ -165,16 +146,26 @@ public final class KanbanStore implements AutoCloseable {
 
     /** The newest kanban before a place that match, newest first. Page by page it leaves none out, also while others go. */
     public Found find(Selection selection, PageCursor before, int limit) {
-        NewestFirst page = new NewestFirst(limit, settings.queryBytes());
-        page.add(singles.newest(selection, before, limit));
+        NewestFirst page = new NewestFirst(limit, queryBytes);
+        page.addAll(inMemory(), selection, before);
         buckets.newest(selection, before, page);
         return page.found();
     }
 
     /** Kanban of flows, in no order. */
     public Found ofFlows(Collection<String> flows, int limit) {
-        Matches matches = singles(SingleKanban.oneOf(Fields.FLOW, flows), limit);
-        buckets.ofFlows(Set.copyOf(flows), _ -> true, matches);
+        return ofFlows(Set.copyOf(flows), _ -> true, limit);
+    }
+
+    /** Kanban of these flows that have one of these as a parent. */
+    public Found childrenOf(Collection<String> ids, Collection<String> flows, int limit) {
+        Set<String> parents = Set.copyOf(ids);
+        return ofFlows(Set.copyOf(flows), kanban -> kanban.parents().stream().anyMatch(parents::contains), limit);
+    }
+
+    private Found ofFlows(Set<String> flows, Predicate<RawKanban> wanted, int limit) {
+        Matches matches = inMemory(kanban -> flows.contains(kanban.flow()) && wanted.test(kanban), limit);
+        buckets.ofFlows(flows, wanted, matches);
         return matches.found();
     }
 
@@ -185,62 +176,60 @@ public final class KanbanStore implements AutoCloseable {
 
     /** The same, but it looks only into the buckets of this selection. */
     public Found byId(Collection<String> ids, Selection likely) {
-        Matches matches = singles(Filters.in(Fields.ID, ids), ids.size());
-        buckets.byId(Set.copyOf(ids), likely, matches);
+        Set<String> wanted = Set.copyOf(ids);
+        Matches matches = inMemory(kanban -> wanted.contains(kanban.id()), ids.size());
+        buckets.byId(wanted, likely, matches);
         return matches.found();
     }
 
     /** Kanban by their ids and flows, in no order. */
     public Found byRef(Collection<Ref> refs) {
-        Matches matches = singles(Filters.in(Fields.ID, ids(refs)), refs.size());
-        buckets.byId(ids(refs), flows(refs), matches);
+        Set<String> ids = ids(refs);
+        Matches matches = inMemory(kanban -> ids.contains(kanban.id()), refs.size());
+        buckets.byId(ids, flows(refs), matches);
         return matches.found();
     }
 
     /** The ids of those that are in the log. */
     public Set<String> known(Collection<Ref> refs) {
-        return Stream.concat(singles.known(ids(refs)).stream(), buckets.known(ids(refs), flows(refs)).stream())
+        Set<String> ids = ids(refs);
+        return Stream.concat(
+                        inMemory().stream().map(RawKanban::id).filter(ids::contains),
+                        buckets.known(ids, flows(refs)).stream())
                 .collect(Collectors.toSet());
     }
 
     /** Kanban of any flow that have one of these as a parent, but not as their first. */
     public Found linkedTo(Collection<String> ids, int limit) {
-        Matches matches = singles(Filters.in(Fields.LINKS, ids), limit);
-        buckets.linkedTo(Set.copyOf(ids), matches);
-        return matches.found();
-    }
-
-    /** Kanban of these flows that have one of these as a parent. */
-    public Found childrenOf(Collection<String> ids, Collection<String> flows, int limit) {
-        Matches matches = singles(Filters.and(Filters.in(Fields.FLOW, flows), Filters.in(Fields.PARENTS, ids)), limit);
         Set<String> parents = Set.copyOf(ids);
-        buckets.ofFlows(Set.copyOf(flows), kanban -> kanban.parents().stream().anyMatch(parents::contains), matches);
+        Matches matches = inMemory(kanban -> kanban.links().stream().anyMatch(parents::contains), limit);
+        buckets.linkedTo(parents, matches);
         return matches.found();
     }
 
-    /** How many kanban there are, and their bytes: compressed for those in buckets. */
+    /** How many kanban there are, and the bytes of their buckets. */
     public Extent extent() {
-        synchronized (writer) {
-            Document single = stats.read(database);
-            Extent packed = writer.extent();
-            return new Extent(number(single, "count") + packed.kanban(), number(single, "size") + packed.bytes());
-        }
+        return onWholeLog(() -> {
+            int waiting = inMemory().size();
+            Extent stored = writer.extent();
+            return new Extent(stored.kanban() + waiting, stored.bytes());
+        });
     }
 
     /** When the oldest kanban happened; empty if the log has none. */
     public Optional<Instant> begin() {
-        return Stream.concat(
-                        singles.oldest(Selection.ALL, Set.of(), 1).stream().map(PageCursor::at),
-                        buckets.begin().stream())
+        return Stream.concat(inMemory().stream().map(RawKanban::at), buckets.begin().stream())
                 .min(Long::compare)
                 .map(Micros::toInstant);
     }
 
     /** Removes these kanban, and returns how many were there. */
     public long remove(Collection<Ref> refs) {
-        synchronized (writer) {
-            return singles.remove(ids(refs)) + writer.remove(ids(refs), flows(refs));
-        }
+        return onWholeLog(() -> {
+            // The position must be past them, or the stream would bring them back after a kill.
+            storePending();
+            return writer.remove(ids(refs), flows(refs));
+        });
     }
 
     /**
@@ -249,32 +238,59 @@ public final class KanbanStore implements AutoCloseable {
      * @return how many were removed: fewer than wanted if there are no more
      */
     public long removeOldest(Selection selection, int most) {
-        synchronized (writer) {
+        return onWholeLog(() -> {
             Set<String> waiting = erased.waiting();
-            int removed = 0;
-            while (removed < most) {
-                List<PageCursor> single = singles.oldest(selection, waiting, most - removed);
-                Selection older = single.isEmpty()
-                        ? selection
-                        : selection.before(single.getFirst().at());
-                removed += writer.removeOldest(older, waiting, most - removed);
-                long gone = singles.remove(single.stream()
-                        .limit(most - removed)
-                        .map(PageCursor::id)
-                        .toList());
-                if (gone == 0) {
-                    break;
-                }
-                removed += (int) gone;
+            int removed = writer.removeOldest(selection, waiting, most);
+            if (removed < most && pending.all().stream().anyMatch(selection::matches)) {
+                storePending();
+                removed += writer.removeOldest(selection, waiting, most - removed);
             }
             return removed;
-        }
+        });
     }
 
-    private Matches singles(Bson filter, int limit) {
-        Matches matches = new Matches(limit, settings.queryBytes());
-        matches.add(singles.unordered(filter, limit));
+    private Matches inMemory(Predicate<RawKanban> wanted, int limit) {
+        Matches matches = new Matches(limit, queryBytes);
+        matches.addAll(inMemory(), wanted);
         return matches;
+    }
+
+    private List<RawKanban> inMemory() {
+        return onWholeLog(() -> {
+            pending.dropRepeated(writer::known);
+            return pending.all();
+        });
+    }
+
+    /** Finishes the conversion first, or throws {@link LogConverting} if that takes too long. */
+    private <T> T onWholeLog(Supplier<T> work) {
+        long deadline = System.nanoTime() + queryTimeout.toNanos() / 2;
+        while (convertSome()) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new LogConverting();
+            }
+        }
+        return locked(work);
+    }
+
+    /** The wait has a limit: while the store is away, each holder keeps the lock until its own time-out. */
+    private <T> T locked(Supplier<T> work) {
+        try {
+            if (!lock.tryLock(queryTimeout.toNanos(), TimeUnit.NANOSECONDS)) {
+                throw new DataAccessResourceFailureException("an earlier call still waits for the store");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new DataAccessResourceFailureException("interrupted while waiting for the store", e);
+        }
+        try {
+            return work.get();
+        } catch (DataAccessException e) {
+            writer.forgetSums();
+            throw e;
+        } finally {
+            lock.unlock();
+        }
     }
 
     private static Set<String> ids(Collection<Ref> refs) {
@@ -285,12 +301,8 @@ public final class KanbanStore implements AutoCloseable {
         return refs.stream().map(Ref::flow).collect(Collectors.toSet());
     }
 
-    private static long number(Document document, String field) {
-        return document.get(field) instanceof Number number ? number.longValue() : 0;
-    }
-
     @Override
     public void close() {
-        client.close();
+        database.close();
     }
 }

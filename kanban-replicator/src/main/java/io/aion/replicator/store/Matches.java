@@ -3,6 +3,7 @@ package io.aion.replicator.store;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Collects an answer in no order: each kanban once, up to a number and a size. */
 final class Matches {
@@ -18,14 +19,8 @@ final class Matches {
         this.maxBytes = maxBytes;
     }
 
-    /** Adds the answer of one source. */
-    void add(Found found) {
-        found.kanban().forEach(this::add);
-        complete &= found.complete();
-    }
-
     /** Returns false if it is beyond a limit. */
-    boolean add(StoredKanban next) {
+    private boolean add(StoredKanban next) {
         if (complete && !kanban.containsKey(next.id())) {
             bytes += next.storedSize();
             complete = kanban.size() < limit && (bytes <= maxBytes || kanban.isEmpty());
@@ -34,6 +29,11 @@ final class Matches {
             }
         }
         return complete;
+    }
+
+    /** Adds the wanted ones, and returns false if they are beyond a limit. */
+    boolean addAll(List<RawKanban> some, Predicate<RawKanban> wanted) {
+        return some.stream().filter(wanted).allMatch(one -> add(StoredKanban.of(one.document())));
     }
 
     boolean has(String id) {

@@ -4,7 +4,6 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Objects;
 import org.bson.Document;
-import org.bson.conversions.Bson;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,10 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param path names of fields with dots between them, as {@link MetadataKeys#path} writes them
  */
 public record MetadataCondition(String path, List<@Nullable Object> values) {
-
-    Bson filter() {
-        return SingleKanban.oneOf(Fields.METADATA + "." + path, values);
-    }
 
     boolean matches(Document kanban) {
         return matches(kanban.get(Fields.METADATA), List.of(path.split("\\.", -1)));

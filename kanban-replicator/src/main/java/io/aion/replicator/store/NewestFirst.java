@@ -2,7 +2,6 @@ package io.aion.replicator.store;
 
 import java.util.List;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Collects one page from several sources: the newest kanban, up to a number and a size. It holds little more than the page. */
@@ -21,20 +20,21 @@ final class NewestFirst {
         this.maxBytes = maxBytes;
     }
 
-    /** Adds the newest kanban of one source. If that has more, this page ends where they do. */
-    void add(Found newest) {
-        newest.kanban().forEach(kanban -> add(PageCursor.of(kanban), () -> kanban));
-        if (floor == null && !newest.complete() && !page.isEmpty()) {
-            floor = page.firstKey();
+    /** Adds the matches before a place. It decodes the fewest if they are given oldest first. */
+    void addAll(List<RawKanban> some, Selection selection, PageCursor before) {
+        for (RawKanban kanban : some.reversed()) {
+            if (wants(kanban.at()) && kanban.place().compareTo(before) < 0 && selection.matches(kanban)) {
+                add(kanban);
+            }
         }
     }
 
-    /** @param kanban called only if it may belong to the page */
-    void add(PageCursor place, Supplier<StoredKanban> kanban) {
+    private void add(RawKanban kanban) {
+        PageCursor place = kanban.place();
         if ((floor != null && place.compareTo(floor) < 0) || page.containsKey(place)) {
             return;
         }
-        StoredKanban added = kanban.get();
+        StoredKanban added = StoredKanban.of(kanban.document());
         page.put(place, added);
         bytes += added.storedSize();
         while (page.size() > limit || (bytes > maxBytes && page.size() > 1)) {

@@ -68,6 +68,10 @@ record RawKanban(RawBsonDocument bson, String id, String flow, String service, l
         return hasLinks ? texts(Fields.LINKS) : List.of();
     }
 
+    int size() {
+        return bson.getByteBuffer().remaining();
+    }
+
     ByteBuffer bytes() {
         return bson.getByteBuffer().asNIO();
     }

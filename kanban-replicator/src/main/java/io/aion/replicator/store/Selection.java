@@ -1,16 +1,12 @@
 package io.aion.replicator.store;
 
-import com.mongodb.client.model.Filters;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bson.Document;
-import org.bson.conversions.Bson;
 
 /**
- * The kanban that a question is about; all conditions must hold. The database tests them on single kanban, and the replicator on
- * those in buckets.
+ * The kanban that a question is about; all conditions must hold.
  *
  * @param flow empty for any
  * @param services empty for any
@@ -58,28 +54,6 @@ public record Selection(
                 to,
                 receipts,
                 Stream.concat(metadata.stream(), Stream.of(condition)).toList());
-    }
-
-    /** As a filter on the collection of single kanban. */
-    Bson filter() {
-        List<Bson> all = new ArrayList<>();
-        if (!flow.isEmpty()) {
-            all.add(Filters.eq(Fields.FLOW, flow));
-        }
-        if (!services.isEmpty()) {
-            all.add(SingleKanban.oneOf(Fields.SERVICE, services));
-        }
-        if (from != Long.MIN_VALUE) {
-            all.add(Filters.gte(Fields.AT, from));
-        }
-        if (to != Long.MAX_VALUE) {
-            all.add(Filters.lt(Fields.AT, to));
-        }
-        if (!receipts) {
-            all.add(Filters.exists(Fields.KEY));
-        }
-        metadata.forEach(condition -> all.add(condition.filter()));
-        return all.isEmpty() ? new Document() : Filters.and(all);
     }
 
     boolean matches(RawKanban kanban) {

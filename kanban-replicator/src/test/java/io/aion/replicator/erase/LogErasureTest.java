@@ -93,7 +93,7 @@ class LogErasureTest {
                 kanban("b", "a", 2, Map.of("person", Map.of("id", ODD)), "a"),
                 kanban("c", "a", 3, Map.of("count", 1), "b")));
         // The first are in a bucket, and the rest are single.
-        store.pack(0);
+        store.flush();
         store.write(List.of(
                 kanban("d", "a", 3, Map.of("other", 1), "a"),
                 kanban("e", "f2", 4, Map.of("person", Map.of("id", "somebody else"))),
@@ -187,7 +187,7 @@ class LogErasureTest {
             for (int i = 0; i < 19; i++) {
                 store.write(List.of(kanban("k" + i, "k" + i, i / 5, Map.of("names", List.of(i), "text", text))));
             }
-            store.pack(0);
+            store.flush();
             store.write(List.of(Entries.document(Entries.trail("later", "later", "door", 200_000_000_000L), Map.of())));
             LogErasure erasure = new LogErasure(store, AT_END);
             assertThat(ids(found(erasure, person("7")))).containsExactly("k7");

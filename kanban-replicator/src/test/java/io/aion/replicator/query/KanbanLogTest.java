@@ -139,7 +139,7 @@ class KanbanLogTest {
                 trail("x2", "x", 8, "x1", "ab1"),
                 trail("x3", "x", 9, "x2"),
                 trail("other", "other", 10));
-        store.pack(0);
+        store.flush();
         // What a's kanban were made from, and what was made from them: not b3, which only shares an ancestor, nor x1,
         // which only shares a descendant.
         assertThat(ids("a")).containsExactly("a1", "b1", "b2", "ab", "ab1", "x2", "x3");
@@ -174,7 +174,7 @@ class KanbanLogTest {
     void aPageSaysHowFarBackTheLogReaches() {
         assertThat(log.find(Map.of()).oldest()).isNull();
         write(trail("packed", "f", 1_000));
-        store.pack(0);
+        store.flush();
         write(trail("single", "g", 2_000));
         assertThat(log.find(Map.of("flow", List.of("g"))).oldest()).isEqualTo("2026-01-01T00:00:00.001000Z");
     }

@@ -2,10 +2,12 @@ package io.aion.replicator.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aion.log.Position;
 import io.aion.replicator.Stores;
 import io.aion.replicator.store.KanbanStore;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
+import io.aion.topology.Names;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The log of each release in {@code system-tests/stored} answers as it did then, also when it is packed into buckets. */
+/** The log of each release in {@code system-tests/stored} answers as it did then. */
 class ReleasedLogsTest {
 
     private static final JsonMapper JSON = JsonMapper.shared();
@@ -32,7 +34,7 @@ class ReleasedLogsTest {
 
     @ParameterizedTest
     @MethodSource("releases")
-    void itIsWholeBeforeAndAfterPacking(Path release, @TempDir Path taken) throws Exception {
+    void itIsWhole(Path release, @TempDir Path taken) throws Exception {
         Process tar = new ProcessBuilder("tar", "-xzf", release.toString(), "-C", taken.toString()).start();
         assertThat(tar.waitFor()).isZero();
         JsonNode answers = JSON.readTree(Files.readString(taken.resolve("answers.json")));
@@ -41,20 +43,16 @@ class ReleasedLogsTest {
                 KanbanStore store = Stores.open(embedded.url() + "/aion")) {
             store.prepare();
             KanbanLog log = new KanbanLog(store, Clock.systemUTC());
-            List<KanbanView> single = all(log);
-            assertThat(single).hasSize(then.size()).isNotEmpty();
+            List<KanbanView> all = all(log);
+            assertThat(all).hasSize(then.size()).isNotEmpty();
             for (JsonNode kanban : then) {
                 KanbanView view =
                         KanbanView.of(log.get(kanban.path("id").asString(), "").orElseThrow());
                 assertThat(JSON.readTree(JSON.writeValueAsString(view)).properties())
                         .containsAll(kanban.properties());
             }
-            List<Trace> traces = traces(log, single);
-
-            assertThat(store.pack(0)).isTrue();
-            assertThat(store.pack(0)).as("single kanban are left").isFalse();
-            assertThat(all(log)).isEqualTo(single);
-            assertThat(traces(log, single)).isEqualTo(traces);
+            assertThat(traces(log, all)).allMatch(Trace::complete);
+            assertThat(store.position(Names.LOG)).extracting(Position::id).isNotNull();
         }
     }
 

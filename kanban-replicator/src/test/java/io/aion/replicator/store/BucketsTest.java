@@ -2,6 +2,7 @@ package io.aion.replicator.store;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.mongodb.ConnectionString;
@@ -12,16 +13,19 @@ import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Filters;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
+import io.aion.log.Position;
 import io.aion.messaging.message.Micros;
 import io.aion.replicator.Entries;
 import io.aion.replicator.Stores;
 import io.aion.spring.erase.LogCalls.Ref;
+import io.aion.spring.mongo.StoreDatabase;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
 import io.aion.testing.OnMongoDb;
 import io.aion.testing.Seeds;
 import io.aion.testing.TestMongo;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -36,7 +40,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A log in buckets answers as one of single documents does, where the database itself tests each condition. */
+/** A log in buckets answers as one in memory does. */
 @OnMongoDb
 class BucketsTest {
 
@@ -45,21 +49,21 @@ class BucketsTest {
     private final EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inMemory());
     private final String url = Stores.newDatabase(TestMongo.insteadOf(embedded.url()));
     private final KanbanStore packed = Stores.open(url);
-    private final KanbanStore single = Stores.open(Stores.newDatabase(TestMongo.insteadOf(embedded.url())));
+    private final KanbanStore inMemory = Stores.open(Stores.newDatabase(TestMongo.insteadOf(embedded.url())));
     private final MongoClient client = MongoClients.create(url);
     private final MongoDatabase database = client.getDatabase(requireNonNull(new ConnectionString(url).getDatabase()));
 
     @BeforeEach
     void prepare() {
         packed.prepare();
-        single.prepare();
+        inMemory.prepare();
     }
 
     @AfterEach
     void close() {
         client.close();
         packed.close();
-        single.close();
+        inMemory.close();
         embedded.close();
     }
 
@@ -67,17 +71,19 @@ class BucketsTest {
     void everyQuestionHasTheSameAnswerAlsoAfterRemovals() {
         Seeds.once(random -> {
             List<Document> all = log(random, 900);
-            writeSingly(single, all);
+            inMemory.write(all);
             for (int from = 0; from < all.size(); ) {
                 int to = Math.min(all.size(), from + 1 + random.nextInt(128));
                 // Some come twice.
-                assertThat(packed.write(all.subList(Math.max(0, from - 5), to)).added())
-                        .isEqualTo(to - from);
-                packed.pack(random.nextInt(200));
+                packed.write(all.subList(Math.max(0, from - 5), to));
+                if (random.nextInt(4) > 0) {
+                    packed.flush();
+                }
                 from = to;
             }
             assertSameAnswers(random, all);
 
+            assertMetadataMatchAsInTheDatabase(all);
             List<Ref> erased = random.ints(40, 0, all.size())
                     .mapToObj(i -> ref(all.get(i)))
                     .toList();
@@ -94,16 +100,56 @@ class BucketsTest {
     }
 
     @Test
-    void theLogOfAnEarlierAionIsPackedWholeAndTakesLessRoom() {
-        List<Document> all = log(new Random(1), 1_200);
-        database.getCollection("kanban").insertMany(all);
-        List<StoredKanban> before = pages(packed, Selection.ALL, 1_000);
-        long bytes = packed.extent().bytes();
+    void aKanbanThatComesAgainLaterIsShownOnce() {
+        store(List.of(reading("a", 1)));
+        packed.write(List.of(reading("a", 2)));
 
-        assertThat(List.of(packed.pack(0), packed.pack(0), packed.pack(0), packed.pack(0)))
-                .containsExactly(true, true, true, false);
-        assertThat(pages(packed, Selection.ALL, 1_000)).hasSize(1_200).isEqualTo(before);
-        assertThat(packed.extent().bytes()).isLessThan(bytes / 3);
+        assertThat(packed.find(Selection.ALL, 10).kanban())
+                .extracting(StoredKanban::at)
+                .containsExactly(Entries.START + SECOND);
+    }
+
+    @Test
+    void aQuietDeviceMakesOneBucketAMinute() {
+        for (int i = 0; i < 12; i++) {
+            store(List.of(reading("k" + i, i * 11)));
+        }
+
+        assertThat(buckets().countDocuments()).isEqualTo(2);
+        assertThat(pages(packed, Selection.ALL, 5)).hasSize(12);
+        assertThat(pages(packed, Selection.ALL.before(Entries.START + 1), 5)).hasSize(1);
+    }
+
+    @Test
+    void anErasedKanbanIsBehindTheStoredPosition() {
+        packed.write(List.of(reading("a", 1)));
+        packed.position("log", new Position(7, "a"));
+        assertThat(packed.position("log")).isNull();
+
+        assertThat(packed.remove(List.of(new Ref("a", "a")))).isOne();
+        assertThat(database.getCollection("position").find())
+                .containsExactly(new Document("_id", "log").append("offset", 7L).append("id", "a"));
+    }
+
+    @Test
+    void aSearchDuringALongConversionIsRefusedRatherThanIncomplete() {
+        database.getCollection("kanban").insertMany(log(new Random(1), 600));
+        try (KanbanStore hasty =
+                new KanbanStore(StoreDatabase.connect(url, Duration.ofSeconds(30)), Duration.ZERO, 1 << 20)) {
+            assertThatThrownBy(() -> hasty.find(Selection.ALL, 1)).isInstanceOf(LogConverting.class);
+        }
+        assertThat(packed.extent().kanban()).isEqualTo(600);
+    }
+
+    @Test
+    void theLogOfAnEarlierAionIsConvertedWhole() {
+        List<Document> all = log(new Random(1), 1_199);
+        all.add(reading("0123456789abcdef01234567", 1));
+        database.getCollection("kanban").insertMany(all);
+        inMemory.write(all);
+
+        assertSame(store -> pages(store, Selection.ALL, 1_000));
+        assertThat(database.getCollection("kanban").countDocuments()).isZero();
         try (KanbanStore restarted = Stores.open(url)) {
             assertThat(restarted.extent()).isEqualTo(packed.extent());
         }
@@ -112,30 +158,30 @@ class BucketsTest {
     @Test
     void aCrashBetweenAHeaderAndItsKanbanLosesNone() {
         List<Document> all = log(new Random(2), 100);
-        packed.write(all);
+        store(all);
         buckets().deleteMany(new Document());
 
         assertThat(packed.find(Selection.ALL, 10).kanban()).isEmpty();
-        assertThat(packed.write(all).added()).isEqualTo(100);
+        assertThat(store(all)).isEqualTo(100);
         assertThat(packed.extent().kanban()).isEqualTo(100);
     }
 
     @Test
-    void aCrashWhilePackingShowsNoKanbanTwiceAndAnErasureTakesBothCopies() {
+    void aCrashWhileConvertingShowsNoKanbanTwiceAndAnErasureTakesBothCopies() {
         List<Document> all = log(new Random(3), 100);
-        packed.write(all);
+        store(all);
         database.getCollection("kanban").insertMany(all);
 
         assertThat(pages(packed, Selection.ALL, 30)).hasSize(100);
         packed.remove(List.of(ref(all.getFirst())));
         assertThat(packed.byId(List.of(ref(all.getFirst()).id())).kanban()).isEmpty();
-        packed.pack(0);
+
         assertThat(packed.extent().kanban()).isEqualTo(99);
     }
 
     @Test
     void aDamagedBucketStopsNeitherSearchesNorRetention() {
-        packed.write(log(new Random(4), 100));
+        store(log(new Random(4), 100));
         for (Document bucket : buckets().find().into(new ArrayList<>())) {
             buckets().replaceOne(Filters.eq(bucket.get("_id")), new Document("zlib", new byte[] {1, 2, 3}));
         }
@@ -147,9 +193,10 @@ class BucketsTest {
     /** With the query that the manual gives for Mongo Express. */
     @Test
     void onMongoDbAPersonFindsAKanbanInItsBucket() {
-        assumeTrue(database.runCommand(new Document("collStats", "kanban")).containsKey("wiredTiger"));
+        assumeTrue(
+                database.runCommand(new Document("collStats", "bucketHeaders")).containsKey("wiredTiger"));
         List<Document> all = log(new Random(5), 100);
-        packed.write(all);
+        store(all);
         Document found =
                 buckets().find(Filters.eq("kanban._id", all.get(7).get("_id"))).first();
         assertThat(requireNonNull(found).getList("kanban", Document.class)).contains(all.get(7));
@@ -185,8 +232,20 @@ class BucketsTest {
         assertSame(store -> store.ofFlows(flows, 5).complete());
     }
 
+    private void assertMetadataMatchAsInTheDatabase(List<Document> all) {
+        MongoCollection<Document> plain = database.getCollection("plain");
+        plain.insertMany(all);
+        for (String path : List.of("value", "value.deep", "value.0")) {
+            for (Object value : List.of("1", 0L, 1L, 9_007_199_254_740_992L, true)) {
+                assertThat(pages(packed, where(path, value), 1_000))
+                        .as("%s = %s", path, value)
+                        .hasSize((int) plain.countDocuments(Filters.eq("metadata." + path, value)));
+            }
+        }
+    }
+
     private <T> void assertSame(Function<KanbanStore, T> question) {
-        assertThat(question.apply(packed)).isEqualTo(question.apply(single));
+        assertThat(question.apply(packed)).isEqualTo(question.apply(inMemory));
     }
 
     /** Flows that overlap and join, with ids of AION and of others, equal times, and a clock that jumps. */
@@ -229,10 +288,9 @@ class BucketsTest {
         return documents;
     }
 
-    private static void writeSingly(KanbanStore store, List<Document> all) {
-        for (int from = 0; from < all.size(); from += 50) {
-            store.write(all.subList(from, Math.min(all.size(), from + 50)));
-        }
+    private int store(List<Document> kanban) {
+        packed.write(kanban);
+        return packed.flush().added();
     }
 
     private static List<StoredKanban> pages(KanbanStore store, Selection selection, int limit) {
@@ -254,6 +312,10 @@ class BucketsTest {
 
     private static Selection where(String path, Object... values) {
         return Selection.ALL.with(new MetadataCondition(path, Arrays.asList(values)));
+    }
+
+    private static Document reading(String id, int second) {
+        return Entries.document(Entries.trail(id, id, "s", second * SECOND), Map.of());
     }
 
     private static Ref ref(Document kanban) {

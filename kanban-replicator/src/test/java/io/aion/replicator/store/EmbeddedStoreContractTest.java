@@ -48,7 +48,8 @@ class EmbeddedStoreContractTest extends StoreContract {
             assertThat(store.position("log")).isNull();
             tap.forget();
             store.write(List.of(new Document("_id", "k1")));
-            assertThat(tap.seen()).contains("insert", "k1", "majority");
+            store.flush();
+            assertThat(tap.seen()).contains("update", "buckets", "majority").doesNotContain("_class");
         }
     }
 
@@ -63,6 +64,7 @@ class EmbeddedStoreContractTest extends StoreContract {
                 ids.add("k" + i);
                 store.write(
                         List.of(Entries.document(Entries.trail("k" + i, "f", "s", i, "a", "b"), Map.of("text", text))));
+                store.flush();
             }
             assertThat(List.of(
                             store.ofFlows(List.of("f"), 100),

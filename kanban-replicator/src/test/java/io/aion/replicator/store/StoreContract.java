@@ -50,16 +50,19 @@ abstract class StoreContract {
     @Test
     void writingTwiceIsWritingOnce() {
         List<Document> documents = some(10);
-        assertThat(store.write(documents)).isEqualTo(new Written(10, 0, List.of()));
+        store.write(documents);
+        store.write(documents);
+        assertThat(store.flush()).isEqualTo(new Written(10, 10));
         List<Document> more = new ArrayList<>(some(12));
-        assertThat(store.write(more)).isEqualTo(new Written(2, 10, List.of()));
+        store.write(more);
+        assertThat(store.flush()).isEqualTo(new Written(2, 10));
         assertThat(store.extent().kanban()).isEqualTo(12);
         assertThat(store.extent().bytes()).isPositive();
     }
 
     @Test
     void preparingAgainChangesNothing() {
-        store.write(some(3));
+        write(some(3));
         store.prepare();
         assertThat(store.find(Selection.ALL, 10).kanban()).hasSize(3);
     }
@@ -68,7 +71,9 @@ abstract class StoreContract {
     void aPositionIsReplaced() {
         assertThat(store.position("log")).isNull();
         store.position("log", new Position(5_000_000_000L, "a"));
+        store.flush();
         store.position("log", new Position(5_000_000_001L, "b"));
+        store.flush();
         assertThat(store.position("log")).isEqualTo(new Position(5_000_000_001L, "b"));
         assertThat(store.position("other")).isNull();
     }
@@ -84,7 +89,7 @@ abstract class StoreContract {
         metadata.put("100%", false);
         metadata.put("nul\0", null);
         metadata.put("list", Arrays.asList(1L, null, 2.5, "\uD800"));
-        store.write(List.of(Entries.document(Entries.trail("odd", "odd", "s", 1), metadata)));
+        write(List.of(Entries.document(Entries.trail("odd", "odd", "s", 1), metadata)));
         metadata.put("list", Arrays.asList(1L, null, 2.5, "\uFFFD"));
         // Not every store has a number for it.
         metadata.put("large", "18446744073709551615");
@@ -93,7 +98,7 @@ abstract class StoreContract {
 
     @Test
     void findsByServiceAndTimeNewestFirst() {
-        store.write(some(40));
+        write(some(40));
         Found found = store.find(Selection.ALL.ofServices(Set.of("s1")), 5);
         assertThat(found.complete()).isFalse();
         assertThat(found.kanban()).extracting(StoredKanban::id).containsExactly("k39", "k37", "k35", "k33", "k31");
@@ -104,7 +109,7 @@ abstract class StoreContract {
 
     @Test
     void findsByAFieldOfTheMetadata() {
-        store.write(List.of(
+        write(List.of(
                 Entries.document(Entries.trail("a", "a", "s", 1), Map.of("load", 1, "deep", Map.of("x.y", "in"))),
                 Entries.document(Entries.trail("b", "b", "s", 2), Map.of("load", "1")),
                 Entries.document(Entries.trail("c", "c", "s", 3), Map.of("load", List.of(0, 1))),
@@ -122,7 +127,7 @@ abstract class StoreContract {
 
     @Test
     void findsWhatIsLinked() {
-        store.write(List.of(
+        write(List.of(
                 Entries.document(Entries.trail("a", "a", "s", 1), Map.of()),
                 Entries.document(Entries.trail("b", "b", "s", 2), Map.of()),
                 Entries.document(Entries.trail("joined", "a", "join", 3, "a", "b", "c"), Map.of())));
@@ -137,7 +142,7 @@ abstract class StoreContract {
     void anAnswerHasALimitOfBytesToo() {
         String text = "x".repeat(900_000);
         for (int i = 0; i < 12; i++) {
-            store.write(List.of(Entries.document(Entries.trail("k" + i, "f", "s", i), Map.of("text", text))));
+            write(List.of(Entries.document(Entries.trail("k" + i, "f", "s", i), Map.of("text", text))));
         }
         Found found = store.find(Selection.ALL, 100);
         assertThat(found.complete()).isFalse();
@@ -148,7 +153,7 @@ abstract class StoreContract {
     void anAnswerOfLargeKanbanComesInPages() {
         String text = "x".repeat(900_000);
         for (int i = 0; i < 25; i++) {
-            store.write(List.of(Entries.document(Entries.trail("k" + i, "f", "s", i), Map.of("text", text))));
+            write(List.of(Entries.document(Entries.trail("k" + i, "f", "s", i), Map.of("text", text))));
         }
         assertThat(pages(100)).hasSize(25).startsWith("k24").endsWith("k0");
     }
@@ -159,7 +164,7 @@ abstract class StoreContract {
         for (int i = 0; i < 30; i++) {
             documents.add(Entries.document(Entries.trail("k" + i, "f", "s", i / 20), Map.of()));
         }
-        store.write(documents);
+        write(documents);
         assertThat(pages(7)).hasSize(30).doesNotHaveDuplicates();
     }
 
@@ -180,7 +185,7 @@ abstract class StoreContract {
 
     @Test
     void theSweepRemovesTheOldestByAgeThenByNumberAndSize() {
-        store.write(some(3_000));
+        write(some(3_000));
         Instant end = Instant.EPOCH.plus(Entries.START + 3_000_000, ChronoUnit.MICROS);
         Clock clock = Clock.fixed(end, ZoneOffset.UTC);
         assertThat(sweep(new RetentionLimits(Duration.ofMillis(2_500), 10_000, 1L << 30), clock))
@@ -274,7 +279,7 @@ abstract class StoreContract {
 
         void log(String id) {
             long sent = ChronoUnit.MICROS.between(Instant.EPOCH, wall) - Entries.START;
-            store.write(List.of(Entries.document(Entries.trail(id, id, "s", sent), Map.of())));
+            write(List.of(Entries.document(Entries.trail(id, id, "s", sent), Map.of())));
         }
 
         long sweep() {
@@ -284,6 +289,11 @@ abstract class StoreContract {
 
     private long sweep(RetentionLimits limits, Clock clock) {
         return new RetentionTask(store, limits, Duration.ofMinutes(1), clock).sweep();
+    }
+
+    private void write(List<Document> documents) {
+        store.write(documents);
+        store.flush();
     }
 
     private String oldest() {

@@ -1,12 +1,12 @@
 package io.aion.avis.logs.search;
 
-import com.mongodb.MongoException;
 import io.aion.avis.logs.lines.Block;
 import io.aion.avis.logs.lines.LineCopies;
 import io.aion.avis.logs.lines.LogLine;
 import io.aion.avis.logs.lines.VisibleText;
 import io.aion.avis.logs.store.LineErasure;
 import io.aion.avis.logs.store.LogWriter;
+import io.aion.services.shape.Shape.Choice;
 import io.aion.spring.Problem;
 import io.aion.spring.erase.Erased;
 import io.aion.spring.erase.Span;
@@ -18,6 +18,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
@@ -58,7 +59,7 @@ public final class LineErasureController {
                 }
             }
             return new Erased(gone, "");
-        } catch (MongoException | ExecutionException | TimeoutException e) {
+        } catch (DataAccessException | ExecutionException | TimeoutException e) {
             LOG.warn("no lines can be erased now: {}", e.getMessage());
             throw Problem.unavailable("MongoDB does not answer");
         }

@@ -1,6 +1,5 @@
 package io.aion.avis.logs.search;
 
-import com.mongodb.MongoException;
 import io.aion.avis.logs.lines.BlockIndex;
 import io.aion.avis.logs.store.LogWriter;
 import io.aion.spring.Answers;
@@ -17,6 +16,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -116,7 +116,7 @@ public final class LogController {
         untilStored();
         try {
             return question.get();
-        } catch (MongoException e) {
+        } catch (DataAccessException e) {
             LOG.warn("logs can't be read: {}", e.getMessage());
             throw away("");
         }

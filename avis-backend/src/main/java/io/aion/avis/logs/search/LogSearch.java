@@ -1,6 +1,5 @@
 package io.aion.avis.logs.search;
 
-import com.mongodb.MongoException;
 import io.aion.avis.logs.lines.Block;
 import io.aion.avis.logs.lines.BlockIndex;
 import io.aion.avis.logs.lines.StoredLine;
@@ -12,6 +11,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.PriorityQueue;
+import org.springframework.dao.DataAccessException;
 
 /** Finds stored lines. */
 public final class LogSearch {
@@ -31,7 +31,7 @@ public final class LogSearch {
      * The newest lines that fit, newest first. Blocks of several services overlap, so those are open together that may have
      * the next line.
      *
-     * @throws MongoException the store is away
+     * @throws DataAccessException the store is away
      */
     LineView.Page find(LogQuery query) {
         List<Block> blocks = index.find(query::mayBeIn);

@@ -1,6 +1,5 @@
 package io.aion.avis.logs.search;
 
-import com.mongodb.MongoException;
 import io.aion.avis.logs.lines.Block;
 import io.aion.avis.logs.lines.BlockIndex;
 import io.aion.avis.logs.lines.StoredLine;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.springframework.dao.DataAccessException;
 
 /** The lines around one, whatever they say: of its service, or of all at that moment. */
 public final class Surroundings {
@@ -35,7 +35,7 @@ public final class Surroundings {
      * @param most on each side
      * @param all whether those of other services too
      * @return empty where the line is not stored any more
-     * @throws MongoException the store is away
+     * @throws DataAccessException the store is away
      */
     Optional<LineView.Around> around(LineId hit, int most, boolean all) {
         Optional<StoredLine> line = lines(hit.block()).stream()

@@ -2,68 +2,59 @@ package io.aion.avis.logs.store;
 
 import io.aion.avis.logs.lines.Block;
 import io.aion.avis.logs.lines.Level;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.bson.Document;
+import java.util.stream.Collectors;
+import org.springframework.data.annotation.Id;
+import org.springframework.data.mongodb.core.mapping.Document;
 
 /** A {@link Block} as MongoDB has it. */
-final class BlockDocument {
+@Document("logs")
+record BlockDocument(
+        @Id long id,
+        long last,
+        String service,
+        int lines,
+        long bytes,
+        long arrived,
+        long from,
+        long to,
+        String worst,
+        List<OutputPosition> reached) {
 
-    static final String ID = "_id";
+    /** In a list, because the name of an instance may have a dot, which the name of a field should not. */
+    record OutputPosition(String instance, String position) {}
 
-    private static final String LAST = "last";
-    private static final String SERVICE = "service";
-    private static final String LINES = "lines";
-    private static final String BYTES = "bytes";
-    private static final String ARRIVED = "arrived";
-    private static final String FROM = "from";
-    private static final String TO = "to";
-    private static final String WORST = "worst";
-    private static final String REACHED = "reached";
-    private static final String INSTANCE = "instance";
-    private static final String POSITION = "position";
-
-    private BlockDocument() {}
-
-    static Document write(Block block) {
-        // Names of instances may have a dot, which a field had better not have, and FerretDB takes no lists in lists.
-        List<Document> reached = new ArrayList<>();
-        block.reached()
-                .forEach((instance, position) ->
-                        reached.add(new Document(INSTANCE, instance).append(POSITION, position)));
-        return new Document(ID, block.id())
-                .append(LAST, block.last())
-                .append(SERVICE, block.service())
-                .append(LINES, block.lines())
-                .append(BYTES, block.bytes())
-                .append(ARRIVED, block.arrived())
-                .append(FROM, block.from())
-                .append(TO, block.to())
-                .append(WORST, block.worst().word())
-                .append(REACHED, reached);
-    }
-
-    static Block read(Document document) {
-        Map<String, String> reached = new HashMap<>();
-        for (Document one : document.getList(REACHED, Document.class, List.of())) {
-            reached.put(String.valueOf(one.get(INSTANCE)), String.valueOf(one.get(POSITION)));
-        }
-        return new Block(
-                number(document, ID),
-                number(document, LAST),
-                String.valueOf(document.get(SERVICE)),
-                (int) number(document, LINES),
-                number(document, BYTES),
-                number(document, ARRIVED),
-                number(document, FROM),
-                number(document, TO),
-                Level.ofWord(String.valueOf(document.get(WORST))).orElse(Level.NONE),
+    static BlockDocument of(Block block) {
+        List<OutputPosition> reached = block.reached().entrySet().stream()
+                .map(one -> new OutputPosition(one.getKey(), one.getValue()))
+                .toList();
+        return new BlockDocument(
+                block.id(),
+                block.last(),
+                block.service(),
+                block.lines(),
+                block.bytes(),
+                block.arrived(),
+                block.from(),
+                block.to(),
+                block.worst().word(),
                 reached);
     }
 
-    private static long number(Document document, String field) {
-        return document.get(field) instanceof Number number ? number.longValue() : 0;
+    Block block() {
+        Map<String, String> positions =
+                reached.stream().collect(Collectors.toMap(OutputPosition::instance, OutputPosition::position));
+        return new Block(
+                id,
+                last,
+                service,
+                lines,
+                bytes,
+                arrived,
+                from,
+                to,
+                Level.ofWord(worst).orElse(Level.NONE),
+                positions);
     }
 }

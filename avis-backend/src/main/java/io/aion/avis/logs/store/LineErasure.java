@@ -1,6 +1,5 @@
 package io.aion.avis.logs.store;
 
-import com.mongodb.MongoException;
 import io.aion.avis.logs.lines.Block;
 import io.aion.avis.logs.lines.BlockBuilder;
 import io.aion.avis.logs.lines.BlockIndex;
@@ -15,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
+import org.springframework.dao.DataAccessException;
 
 /**
  * Erases single lines: it looks for their blocks, which are then written anew while {@link LogWriter} writes nothing. An erased line says
@@ -44,7 +44,7 @@ public final class LineErasure {
      * @param blocks that may have some
      * @param goes says it of each line; for one thread at a time
      * @return how many
-     * @throws MongoException the store is away; any part of them may have gone
+     * @throws DataAccessException the store is away; any part of them may have gone
      */
     public long erase(Predicate<Block> blocks, Predicate<LogLine> goes, boolean dryRun)
             throws InterruptedException, ExecutionException, TimeoutException {

@@ -1,6 +1,5 @@
 package io.aion.avis.logs.store;
 
-import com.mongodb.MongoException;
 import io.aion.avis.logs.lines.BlockBuilder;
 import io.aion.avis.logs.lines.BlockIndex;
 import io.aion.avis.logs.lines.LogLine;
@@ -19,6 +18,7 @@ import org.bson.BSONException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 
 /**
  * The one that writes lines and removes them. A line gets its place, and is shown to those who watch, at once. What comes while
@@ -246,7 +246,7 @@ public final class LogWriter implements AutoCloseable {
                 }
                 problem = "";
                 return;
-            } catch (MongoException | BSONException e) {
+            } catch (DataAccessException | BSONException e) {
                 // The second: the answer is not MongoDB's. Another version of the store may take it.
                 if (closed) {
                     throw new InterruptedException();

@@ -11,7 +11,7 @@ final class WriteBatch {
     /** The same while nobody waits for it: a kill takes what nobody wanted to have acknowledged. */
     private static final long LONG_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
     /** The same for the output of microservices alone, which is read again after a kill, but not after a power cut. */
-    private static final long LONGEST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long LONGEST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     final CompletableFuture<Void> stored = new CompletableFuture<>();
     int weight;

@@ -1,0 +1,19 @@
+package io.aion.spring.mongo;
+
+import java.time.Duration;
+
+/**
+ * How long a service waits for the log store. Each service that uses the store has one such bean.
+ *
+ * @param connect the longest wait for a connection
+ * @param read the longest wait for an answer
+ */
+public record StoreTimeouts(Duration connect, Duration read) {
+
+    /** Services in one process share a client, which must be patient enough for each. */
+    StoreTimeouts longest(StoreTimeouts other) {
+        return new StoreTimeouts(
+                connect.compareTo(other.connect) > 0 ? connect : other.connect,
+                read.compareTo(other.read) > 0 ? read : other.read);
+    }
+}
