@@ -20,3 +20,19 @@ microservices:
     always: yes
     command: [sleep, "1000000"]
   report: {}
+  gauge:
+    always: yes
+    command: [sleep, "1000000"]
+    nextService:
+      default: [{name: too-high}, {name: per-minute}]
+  too-high:
+    readyMade: {alarm: {when: bar > 180}}
+    nextService: {default: [{name: results}]}
+  per-minute:
+    readyMade: {window: {every: 1m, wait: 5m, fields: {bar: [max, count]}}}
+    nextService: {default: [{name: results}]}
+  results: {}
+pages:
+  press:
+    port: 13081
+    show: [{curve: gauge.bar}]

@@ -19,3 +19,19 @@ microservices:
     always: yes
     command: [worker]
   report: {}
+  gauge:
+    always: yes
+    command: [worker]
+    nextService:
+      default: [{name: too-high}, {name: per-minute}]
+  too-high:
+    readyMade: {alarm: {when: bar > 180}}
+    nextService: {default: [{name: results}]}
+  per-minute:
+    readyMade: {window: {every: 1m, wait: 5m, fields: {bar: [max, count]}}}
+    nextService: {default: [{name: results}]}
+  results: {}
+pages:
+  press:
+    port: 13081
+    show: [{curve: gauge.bar}]

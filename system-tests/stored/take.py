@@ -70,6 +70,9 @@ def fill(file: Path) -> None:
     until("/api/dead?queue=unrouted", 1)
     # A finished kanban each, and a receipt of the archive.
     until("/api/kanban?limit=500", 7)
+    # Enough at once for a bucket. They leave a raised alarm, an open window, a curve and a handler's state.
+    send("gauge", readings=100)
+    until("/api/kanban?limit=500", 300)
     for topic, value in (("recipes", 1), ("recipes", 2), ("米", 3)):
         call(f"/api/static/{urllib.parse.quote(topic)}", "POST", json.dumps({"metadata": {"recipe": value, **UNUSUAL}}).encode())
     workers = pids()
@@ -85,6 +88,7 @@ def fill(file: Path) -> None:
     for revision in json.loads(call("/api/file/revisions")):
         path = f"/api/file/revisions/{revision['id']}"
         answers[path] = call(path).decode()
+    file.with_name("curve.json").write_bytes(call("/api/curve?service=gauge&field=bar"))
     file.write_text(json.dumps(answers, indent=1, ensure_ascii=False) + "\n", "utf-8")
 
 

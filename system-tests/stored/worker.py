@@ -8,7 +8,12 @@ def handle(work: aion.Work) -> None:
     metadata = work.kanban.metadata
     if "fault" in metadata:
         raise aion.GiveUp(str(metadata["fault"]))
-    if work.here.service != "archive":
+    if "readings" in metadata:
+        work.state["readings"] = metadata["readings"]
+        print("ERROR the gauge sticks", flush=True)
+        for bar in range(int(str(metadata["readings"]))):
+            work.finish({"bar": 101 + bar})
+    elif work.here.service != "archive":
         work.finish({**metadata, "seen": work.here.service}, key=str(metadata["key"]), files=["images/0001.png"])
 
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.aion.client.InstanceEnvironment;
 import io.aion.client.MicroserviceClient;
+import io.aion.kanban.Kanban;
 import io.aion.messaging.SenderSettings;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestBroker;
@@ -20,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -51,8 +53,8 @@ class StoredStateTest {
     /** The stored kanban grow older than the log keeps them by default. */
     private static final String KEEP_ALL = "--aion.kanban-replicator.retention.max-age=36500d";
 
-    /** A key of static kanban, with its length before it. */
-    private static final Pattern KEY = Pattern.compile("\\$\\d+\\r\\n(aion:\\{static:)default(\\}[^\\r]*)");
+    /** A key of static kanban or of a rule, with its length before it. */
+    private static final Pattern KEY = Pattern.compile("\\$\\d+\\r\\n(aion:\\{(?:static|rules):)default(\\}[^\\r]*)");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
@@ -80,7 +82,7 @@ class StoredStateTest {
         byte[] file = Files.readAllBytes(state.resolve("home/config/services.yml"));
         try (Device device = new Device(state, TestBroker.own(), (host, redis) -> fill(taken, host, redis), KEEP_ALL)) {
             for (Map.Entry<String, JsonNode> answer : answers.properties()) {
-                String path = answer.getKey();
+                String path = withoutNewerKanban(answer.getKey(), answer.getValue());
                 JsonNode then = path.startsWith("/api/kanban?") ? inTodaysOrder(answer.getValue()) : answer.getValue();
                 await(path).atMost(Progress.LIMIT).untilAsserted(() -> {
                     JsonNode now = then.isString() ? StringNode.valueOf(device.text(path)) : device.get(path);
@@ -101,7 +103,47 @@ class StoredStateTest {
                     .endsWith(parked);
             waiting = waiting(taken, "before.report.001");
             assertThat(received(device, "report", waiting.size())).isEqualTo(waiting);
+            if (Files.exists(state.resolve("home/Data/gauge_1"))) {
+                statesGoOn(device);
+            }
         }
+    }
+
+    /** A handler has counted 100 readings, which have raised an alarm and lie in an open window. Now a low one follows. */
+    private static void statesGoOn(Device device) {
+        List<JsonNode> results = new CopyOnWriteArrayList<>();
+        try (MicroserviceClient gauge = connect(device, "gauge");
+                MicroserviceClient sink = connect(device, "results")) {
+            gauge.receive(work -> work.finish(
+                    Kanban.of(Map.of("bar", Objects.requireNonNull(work.state().get("readings"))))));
+            sink.receive(work ->
+                    results.add(JsonMapper.shared().valueToTree(work.kanban().metadata())));
+            device.change("POST", "/api/services/gauge/1/kanban", "{\"metadata\": {}}");
+            await("the alarm and the window")
+                    .atMost(Progress.LIMIT)
+                    .untilAsserted(() -> assertThat(results)
+                            .extracting(one -> one.at("/alarm/state").asString("window") + " " + one.path("bar"))
+                            .contains("raised 181", "cleared 100", "window {\"max\":200,\"count\":100}"));
+        }
+    }
+
+    /** A stored window may close at the start, and add its kanban to the log. */
+    private static String withoutNewerKanban(String path, JsonNode then) {
+        return path.startsWith("/api/kanban?")
+                ? path + "&to="
+                        + Instant.parse(then.at("/kanban/0/at").asString()).plusSeconds(1)
+                : path;
+    }
+
+    private static MicroserviceClient connect(Device device, String service) {
+        InstanceEnvironment environment = InstanceEnvironment.of(Map.of(
+                "AION_AMQP_URL",
+                device.amqp(),
+                "SERVICE_NAME",
+                service,
+                "AION_HOME",
+                device.home().toString()));
+        return MicroserviceClient.connect(environment, SenderSettings.DEFAULT, Clock.systemUTC());
     }
 
     /** Whether all that was there still is; there may be more. The virtual host is this test's own. */
@@ -146,10 +188,7 @@ class StoredStateTest {
 
     private static List<String> received(Device device, String service, int count) {
         List<String> ids = new CopyOnWriteArrayList<>();
-        InstanceEnvironment environment =
-                InstanceEnvironment.of(Map.of("AION_AMQP_URL", device.amqp(), "SERVICE_NAME", service));
-        try (MicroserviceClient client =
-                MicroserviceClient.connect(environment, SenderSettings.DEFAULT, Clock.systemUTC())) {
+        try (MicroserviceClient client = connect(device, service)) {
             client.receive(work -> {
                 assertThat(work.kanban().metadata()).isNotEmpty();
                 ids.add(work.trail().id());

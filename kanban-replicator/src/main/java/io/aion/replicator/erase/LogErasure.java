@@ -30,7 +30,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.springframework.dao.DataAccessException;
 
 /**
  * Finds what an erasure is about: kanban that match, those that were made from them, and what came later of those that are erased

@@ -1,6 +1,5 @@
 package io.aion.replicator.store;
 
-
 /**
  * What became of the kanban that were written.
  *

@@ -1,0 +1,79 @@
+package io.aion.avis.picks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.avis.logs.lines.BlockIndex;
+import io.aion.avis.logs.lines.Retention;
+import io.aion.avis.logs.store.LogStore;
+import io.aion.avis.logs.store.LogWriter;
+import io.aion.avis.picks.state.StoredService;
+import io.aion.avis.series.Curve;
+import io.aion.avis.series.SeriesStore;
+import io.aion.services.ShowItem.FieldPath;
+import io.aion.spring.mongo.StoreDatabase;
+import io.aion.store.EmbeddedStore;
+import io.aion.store.StoreOptions;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Log lines, picks and curves of a release in {@code system-tests/stored}. They age, so these tests go by the time of that release. */
+class ReleasedStateTest {
+
+    @TempDir
+    static Path taken;
+
+    private static Curve curve;
+    private static Clock then;
+
+    @BeforeAll
+    static void unpack() throws Exception {
+        Process tar = new ProcessBuilder(
+                        "tar", "-xzf", "../system-tests/stored/a26fb969.tar.gz", "-C", taken.toString())
+                .start();
+        assertThat(tar.waitFor()).isZero();
+        curve = JsonMapper.shared().readValue(taken.resolve("curve.json"), Curve.class);
+        then = Clock.fixed(Instant.ofEpochMilli(curve.to()), ZoneOffset.UTC);
+    }
+
+    @Test
+    void aCurveIsAsItWas() {
+        FieldPath bar = new FieldPath("gauge", "bar");
+        SeriesStore series = new SeriesStore(taken.resolve("state/home/avis/pages/curves"), then);
+        series.keepOnly(Set.of(bar));
+
+        assertThat(series.curve(bar, "3600000").points()).isNotEmpty().isEqualTo(curve.points());
+    }
+
+    @Test
+    void linesAndPicksAreThere() throws Exception {
+        BlockIndex index = new BlockIndex();
+        try (EmbeddedStore server = EmbeddedStore.open(StoreOptions.in(taken.resolve("state/store")));
+                LogStore logs = new LogStore(StoreDatabase.connect(server.url() + "/aion", Duration.ofSeconds(30)));
+                LogWriter writer = new LogWriter(
+                        logs, index, new Retention(Duration.ofDays(1).toMillis(), 1 << 20), then, _ -> {})) {
+            writer.start();
+            writer.loaded().get(60, TimeUnit.SECONDS);
+            List<String> texts = new ArrayList<>();
+            index.find(_ -> true)
+                    .forEach(block ->
+                            logs.read(block, line -> texts.add(line.line().text())));
+
+            assertThat(texts).contains("ERROR the gauge sticks");
+            assertThat(index.reached()).containsKey("gauge-001");
+            assertThat(new PickStore(logs).load())
+                    .extracting(StoredService::name)
+                    .contains("gauge");
+        }
+    }
+}
