@@ -13,7 +13,6 @@ import io.aion.messaging.SenderSettings;
 import io.aion.messaging.SenderStats;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.handling.KanbanReceiver;
-import io.aion.messaging.handling.Receipts;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.messaging.sending.OutputSender;
 import io.aion.topology.InMemoryKeys;
@@ -153,14 +152,7 @@ public final class MicroserviceClient implements AutoCloseable {
             throw new IllegalStateException("this client receives already; one queue has one handler");
         }
         receiver = KanbanReceiver.open(
-                receiving,
-                outputs,
-                environment.queue(),
-                settings,
-                logged(handler),
-                payloads,
-                clock,
-                Receipts.after(gatherReceipts()));
+                receiving, outputs, environment.queue(), settings, logged(handler), payloads, clock, gatherReceipts());
     }
 
     private Duration gatherReceipts() {

@@ -76,7 +76,7 @@ public final class KanbanReceiver implements AutoCloseable {
             Handler handler,
             Payloads payloads,
             Clock clock,
-            Receipts receipts) {
+            Duration gather) {
         this.sender = sender;
         this.settings = settings;
         this.handler = handler;
@@ -86,7 +86,7 @@ public final class KanbanReceiver implements AutoCloseable {
         progress = new ProgressSender(sender.sender(), settings);
         marks = new CrashMarks(settings.marks());
         state = new DurableState(settings);
-        publisher = new OutputPublisher(sender, outputs, new ReceiptSender(sender.sender(), settings, receipts), state);
+        publisher = new OutputPublisher(sender, outputs, new ReceiptSender(sender.sender(), settings, gather), state);
         retries = new HandlerRetries(settings, state, stopping, KanbanReceiver.class);
         // Dead kanban get their own sender: a full queue "dead" must not block the outputs.
         reader = KanbanReader.open(connection, null, queue, settings.reader(), this::received, clock);
@@ -110,17 +110,10 @@ public final class KanbanReceiver implements AutoCloseable {
             Payloads payloads,
             Clock clock) {
         return open(
-                connection,
-                OutputSender.persistent(sender),
-                queue,
-                settings,
-                handler,
-                payloads,
-                clock,
-                Receipts.after(Duration.ZERO));
+                connection, OutputSender.persistent(sender), queue, settings, handler, payloads, clock, Duration.ZERO);
     }
 
-    /** The same for an instance with a short cycle, or one that stores for many kanban at once. */
+    /** The same for an instance with a short cycle, whose receipts wait so long for more kanban. */
     public static KanbanReceiver open(
             BrokerConnection connection,
             OutputSender sender,
@@ -129,8 +122,8 @@ public final class KanbanReceiver implements AutoCloseable {
             Handler handler,
             Payloads payloads,
             Clock clock,
-            Receipts receipts) {
-        return new KanbanReceiver(connection, sender, queue, settings, handler, payloads, clock, receipts);
+            Duration gather) {
+        return new KanbanReceiver(connection, sender, queue, settings, handler, payloads, clock, gather);
     }
 
     /** Its reader's counters. */

@@ -9,6 +9,7 @@ import io.aion.messaging.message.Target;
 import io.aion.messaging.receiving.QueueDelivery;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.topology.Names;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +34,6 @@ final class ReceiptSender {
     private final Target target;
     private final ReceiverSettings settings;
     private final long gatherNanos;
-    private final Receipts.Commit commit;
     /** So many kanban end the wait of a receipt; 1 if it does not wait. */
     private final int enough;
 
@@ -41,11 +41,10 @@ final class ReceiptSender {
     private List<Handled> waiting = new ArrayList<>();
     private boolean underway;
 
-    ReceiptSender(KanbanSender sender, ReceiverSettings settings, Receipts receipts) {
+    ReceiptSender(KanbanSender sender, ReceiverSettings settings, Duration gather) {
         this.sender = sender;
         this.settings = settings;
-        gatherNanos = receipts.gather().toNanos();
-        commit = receipts.commit();
+        gatherNanos = gather.toNanos();
         // The rest of the prefetch keeps kanban coming until the receipt is confirmed.
         enough = gatherNanos > 0 ? Math.max(1, settings.reader().maxPrefetch() / 4) : 1;
         target = new Target(settings.exchange(), Names.receiptKey(settings.number()));
@@ -109,7 +108,6 @@ final class ReceiptSender {
         }
         CompletableFuture<Void> confirm;
         try {
-            commit.run();
             byte[] body = Receipt.write(all.stream().map(Handled::trail).toList());
             confirm = sender.sendNotice(target, settings.service(), settings.number(), Receipt.CONTENT_TYPE, body);
         } catch (InterruptedException | RuntimeException | Error e) {
