@@ -216,7 +216,7 @@ public class StatusKanbanConfiguration {
                         limits.maxBytes().toBytes()));
     }
 
-    @Bean(initMethod = "start")
+    @Bean(initMethod = "start", destroyMethod = "")
     BoardHistory boardHistory(LiveBoard board, StringRedisTemplate redis, BrokerAddress address, Clock clock) {
         return new BoardHistory(board::glance, redis, address.virtualHost(), clock);
     }
@@ -335,6 +335,7 @@ public class StatusKanbanConfiguration {
             LogWatch log,
             DepthWatch depths,
             BoardFeed feed,
+            BoardHistory history,
             StaticTopics topics,
             GatewayConnections links,
             Instances instances,
@@ -345,7 +346,7 @@ public class StatusKanbanConfiguration {
         return new StatusKanbanLifecycle(
                 properties.fileEvery(),
                 file,
-                new StatusKanbanLifecycle.Watching(log, depths, feed),
+                new StatusKanbanLifecycle.Watching(log, depths, feed, history),
                 topics,
                 new StatusKanbanLifecycle.Gateway(links, instances, strangers, direct, server),
                 rules);

@@ -7,6 +7,7 @@ import io.aion.status.gateway.GatewayConnections;
 import io.aion.status.gateway.GrpcServer;
 import io.aion.status.gateway.Instances;
 import io.aion.status.gateway.UnlistedSenders;
+import io.aion.status.history.BoardHistory;
 import io.aion.status.rules.RuleHost;
 import io.aion.status.statics.StaticTopics;
 import io.aion.status.watch.DepthWatch;
@@ -25,7 +26,7 @@ import org.springframework.context.SmartLifecycle;
 final class StatusKanbanLifecycle implements SmartLifecycle {
 
     /** What feeds and shows the board. */
-    record Watching(LogWatch log, DepthWatch depths, BoardFeed feed) {}
+    record Watching(LogWatch log, DepthWatch depths, BoardFeed feed, BoardHistory history) {}
 
     /** What microservices talk to, outermost last. */
     record Gateway(
@@ -79,6 +80,7 @@ final class StatusKanbanLifecycle implements SmartLifecycle {
         gateway.server().stopAccepting();
         rules.close();
         watching.feed().close();
+        watching.history().close();
         topics.close();
         gateway.instances().close();
         gateway.server().close();

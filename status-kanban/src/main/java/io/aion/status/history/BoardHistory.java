@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 import org.springframework.data.redis.core.HashOperations;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import tools.jackson.databind.json.JsonMapper;
@@ -35,6 +36,8 @@ public final class BoardHistory implements AutoCloseable {
             Thread.ofPlatform().daemon().name("board-history").factory());
     private @Nullable BoardState last;
     private long lastNanos;
+    /** The samples that Redis lacks. Each write costs a sync, so a period is written once, when it ends. */
+    private @Nullable Period unwritten;
 
     /** @param namespace whose history it is; others on the same Redis don't see it */
     public BoardHistory(Supplier<BoardState> board, StringRedisTemplate redis, String namespace, Clock clock) {
@@ -56,7 +59,8 @@ public final class BoardHistory implements AutoCloseable {
      *
      * @throws org.springframework.dao.DataAccessException if Redis does not answer
      */
-    public LastDay lastDay(Predicate<String> wanted) {
+    public synchronized LastDay lastDay(Predicate<String> wanted) {
+        write();
         List<Period> periods =
                 redis.values(key).stream().map(BoardHistory::read).toList();
         return LastDay.of(periods, clock.instant(), wanted);
@@ -85,7 +89,19 @@ public final class BoardHistory implements AutoCloseable {
         }
     }
 
-    private void add(Period part) {
+    private synchronized void add(Period part) {
+        if (unwritten != null && unwritten.index() != part.index()) {
+            write();
+        }
+        unwritten = unwritten == null ? part : unwritten.followedBy(part);
+    }
+
+    private synchronized void write() {
+        Period part = unwritten;
+        if (part == null) {
+            return;
+        }
+        unwritten = null;
         String field = Integer.toString(Math.floorMod(part.index(), Period.DAY));
         String stored = redis.get(key, field);
         Period whole = stored == null ? part : read(stored).followedBy(part);
@@ -99,5 +115,10 @@ public final class BoardHistory implements AutoCloseable {
     @Override
     public void close() {
         timer.shutdownNow();
+        try {
+            write();
+        } catch (DataAccessException e) {
+            LOG.debug("the history misses its last samples: {}", e.toString());
+        }
     }
 }

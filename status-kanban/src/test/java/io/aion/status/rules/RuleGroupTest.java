@@ -9,9 +9,11 @@ import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
 import io.aion.status.gateway.Wires;
 import io.aion.testing.OnRabbitMq;
+import io.aion.testing.TestBroker;
 import io.aion.testing.TestRedis;
 import io.aion.topology.Names;
 import java.io.InputStream;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -145,6 +147,42 @@ class RuleGroupTest extends HostedRules {
             wires.delete("full");
             host.awaitTrouble();
         }
+    }
+
+    @Test
+    @Tag("more")
+    void killsOfRedisAndRabbitMqChangeNoRow() throws Exception {
+        int rounds = Integer.getInteger("aion.kills", 1);
+        try (TestBroker broker = TestBroker.own();
+                TestRedis redis = TestRedis.own();
+                Wires wires = new Wires(broker, "first", "sum");
+                Running host = new Running(wires, redis)) {
+            String rows = wires.tap("sum", "default.1");
+            host.follow(SUM.replace("every: 1h", "every: 1h, by: m"));
+            Map<String, Object> sums = new HashMap<>();
+            for (int minute = 0; minute < rounds * 120 + 2; minute++) {
+                put(wires, "first", minute * 60_000L, Map.of("raw", 1, "m", "プレス \"9\" 😀"));
+                if (minute % 120 == 30) {
+                    redis.kill();
+                    redis.restart();
+                } else if (minute % 120 == 90) {
+                    take(wires, rows, minute / 60 - sums.size())
+                            .forEach(row -> sums.put(row.trail().id(), sum(row)));
+                    broker.kill();
+                    broker.restart();
+                    wires.connect();
+                }
+            }
+
+            while (sums.size() < 2 * rounds) {
+                take(wires, rows, 1).forEach(row -> sums.put(row.trail().id(), sum(row)));
+            }
+            assertThat(sums.values()).hasSize(2 * rounds).containsOnly("{sum=60}");
+        }
+    }
+
+    private static String sum(Wires.Taken row) {
+        return String.valueOf(row.kanban().metadata().get("n"));
     }
 
     @Test
