@@ -3,6 +3,7 @@ package io.aion.rules;
 import io.aion.kanban.Kanban;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 
 /**
@@ -22,7 +23,13 @@ public final class RuleRun {
 
     /** Starts without a state. A {@code schedule} and a {@code silence} count from now. */
     public RuleRun(Rule rule, long now) {
+        this(rule, Map.of(), now);
+    }
+
+    /** Goes on from the entries that a rule of the same kind had then. What other settings would send at their start is left out. */
+    public RuleRun(Rule rule, Map<String, StateEntry> entries, long now) {
         this.rule = rule;
+        entries.forEach(state::put);
         state.apply(rule.start(state, now));
     }
 

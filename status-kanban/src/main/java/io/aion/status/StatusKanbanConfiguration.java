@@ -19,6 +19,7 @@ import io.aion.status.api.HistoryController;
 import io.aion.status.api.KanbanController;
 import io.aion.status.api.LiveVideoController;
 import io.aion.status.api.RuleController;
+import io.aion.status.api.SnapshotController;
 import io.aion.status.api.StaticController;
 import io.aion.status.api.StaticErasureController;
 import io.aion.status.board.Board;
@@ -33,6 +34,8 @@ import io.aion.status.gateway.KanbanCalls;
 import io.aion.status.gateway.UnlistedSenders;
 import io.aion.status.history.BoardHistory;
 import io.aion.status.rules.RuleHost;
+import io.aion.status.snapshots.SnapshotKeeper;
+import io.aion.status.snapshots.SnapshotStore;
 import io.aion.status.statics.StaticStore;
 import io.aion.status.statics.StaticTopics;
 import io.aion.status.watch.CyclePrecedence;
@@ -69,6 +72,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
     HistoryController.class,
     LiveVideoController.class,
     RuleController.class,
+    SnapshotController.class,
     StaticController.class,
     StaticErasureController.class,
     KanbanController.class,
@@ -326,6 +330,16 @@ public class StatusKanbanConfiguration {
                 clock);
         board.countHeldWith(host::waiting);
         return host;
+    }
+
+    @Bean
+    SnapshotStore snapshotStore(StringRedisTemplate redis, BrokerAddress address) {
+        return new SnapshotStore(redis, address.virtualHost());
+    }
+
+    @Bean(initMethod = "start")
+    SnapshotKeeper snapshotKeeper(RuleHost rules, ServicesView file, SnapshotStore store, Clock clock) {
+        return new SnapshotKeeper(rules, file, store, clock);
     }
 
     @Bean

@@ -111,6 +111,11 @@ public final class RuleHost implements AutoCloseable {
                 .findAny();
     }
 
+    /** Whether Redis has the state of any rule. May throw {@link DataAccessException}. */
+    public boolean hasStoredState() {
+        return !store.isEmpty();
+    }
+
     /** The states of all rules, but for groups that don't answer within 5 s. */
     public List<RuleSnapshot> snapshots() {
         return groups.values().stream()

@@ -17,6 +17,7 @@ import io.aion.ctl.trial.programs.Playback;
 import io.aion.ctl.trial.programs.Programs;
 import io.aion.ctl.trial.recording.LogSpan;
 import io.aion.ctl.trial.recording.Recording;
+import io.aion.ctl.trial.recording.SpanStart;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.topology.Names.Instance;
@@ -74,22 +75,27 @@ public final class ReplayCommand extends AionCommand {
         Set<String> runs = Set.copyOf(way.runs());
         Instant from = span.from(env());
         Instant to = span.toInLog(env(), api);
-        ask(way, wiring, from);
-        // Earlier than the span, so that its first window is a whole one.
+        // Two windows earlier than the span: its first window must be whole, and a counter needs its value before that.
         Duration memory = targets.stream()
                 .map(name -> wiring.memory(name, runs))
                 .max(Duration::compareTo)
                 .orElseThrow();
-        Recording recording = new LogSpan(api, "", from.minus(memory).minusSeconds(1), to);
+        SpanStart start = Trials.start(
+                env(), api, wiring, runs, from, memory.multipliedBy(2).plusSeconds(1));
+        if (!start.known()) {
+            way.requireNoKeptFields(wiring);
+        }
+        ask(way, wiring, from);
+        Recording recording = new LogSpan(api, "", start.readFrom(), to);
         Path folder = Path.of(api.send(ApiService.BROKER, "POST", "/api/file/diff", "application/yaml", text)
                 .at("servicesDir", "folder")
                 .text());
         try (Programs programs = wait.programs(env(), wiring, folder.toAbsolutePath())) {
-            Sending sending = new Sending(api, wiring, runs, programs, from);
-            Pipeline pipeline = new Pipeline(wiring, runs, programs::stage, sending);
+            Sending sending = new Sending(api, wiring, runs, programs, from, start.known());
+            Pipeline pipeline = new Pipeline(wiring, runs, start.state(), programs::stage, sending);
             Playback playback = new Playback(wiring, runs, programs);
             try (ProgressBar bar = new ProgressBar(env(), recording, false)) {
-                pipeline.end(playback.play(recording, pipeline, kanban -> {
+                pipeline.end(playback.play(recording, from, pipeline, kanban -> {
                     sending.begin = sending.begin == null ? kanban.time() : sending.begin;
                     bar.show(playback.given());
                 }));
@@ -122,11 +128,13 @@ public final class ReplayCommand extends AionCommand {
         private final Set<String> runs;
         private final Programs programs;
         private final Instant from;
+        private final boolean hasState;
         private final Map<String, Duration> memories = new LinkedHashMap<>();
         private final Map<String, Long> counts = new LinkedHashMap<>();
         private @Nullable Instant begin;
 
-        Sending(AionApi api, Wiring wiring, Set<String> runs, Programs programs, Instant from) {
+        Sending(AionApi api, Wiring wiring, Set<String> runs, Programs programs, Instant from, boolean hasState) {
+            this.hasState = hasState;
             this.api = api;
             this.wiring = wiring;
             this.runs = runs;
@@ -147,7 +155,7 @@ public final class ReplayCommand extends AionCommand {
                 return;
             }
             Duration memory = memories.computeIfAbsent(kanban.sender().service(), name -> wiring.memory(name, runs));
-            if (begin != null && kanban.time().isBefore(begin.plus(memory))) {
+            if (!hasState && begin != null && kanban.time().isBefore(begin.plus(memory))) {
                 // Half a window must not replace a row that is right.
                 count("not sent, because the log lacks the time before them");
             } else if (programs.outside(kanban.kanban()).orElse(null) instanceof Kanban content) {

@@ -6,11 +6,14 @@ import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.api.ApiService;
 import io.aion.ctl.trial.engine.Wiring;
+import io.aion.ctl.trial.recording.SpanStart;
 import io.aion.services.DevicePart;
 import io.aion.services.ServicesFile;
 import io.aion.services.split.OfflineFile;
 import io.aion.services.split.SplitFile;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +59,28 @@ final class Trials {
                                 + wiring.file().meant(name));
             }
         }
+    }
+
+    /**
+     * Finds the state from which these microservices begin, and says if there is none.
+     *
+     * @param ahead how long before the span they must begin
+     */
+    static SpanStart start(Env env, AionApi api, Wiring wiring, Set<String> runs, Instant from, Duration ahead) {
+        List<String> remembering =
+                runs.stream().filter(wiring::keepsState).sorted().toList();
+        if (remembering.isEmpty()) {
+            return SpanStart.unknown(from.minus(ahead));
+        }
+        SpanStart start = SpanStart.find(api, from.minus(ahead));
+        if (!start.known()) {
+            env.say("warning: AION does not know what " + String.join(", ", remembering)
+                    + " remembered before this span, so an alarm that was raised or a field that was kept is missing"
+                    + start.knownFrom()
+                            .map(time -> ". It knows that for --since " + time.plus(ahead))
+                            .orElse(""));
+        }
+        return start;
     }
 
     /** AION can't keep a program from what it does elsewhere, so it says which ones it starts. False for none. */

@@ -24,6 +24,7 @@ import io.aion.ctl.trial.recording.LogSpan;
 import io.aion.ctl.trial.recording.Recording;
 import io.aion.ctl.trial.recording.RecordingFile;
 import io.aion.ctl.trial.recording.RecordingWriter;
+import io.aion.ctl.trial.recording.SpanStart;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -141,14 +142,20 @@ public final class TryCommand extends AionCommand {
             }
             return ExitCode.OK;
         }
+        Instant from = span.from(env());
+        Instant to = recordingFile == null ? span.toInLog(env(), device.of(api)) : span.to(env());
+        SpanStart start = recordingFile == null
+                ? Trials.start(env(), device.of(api), after, scope.runs(), from, Duration.ZERO)
+                : SpanStart.unknown(from);
         Recording recording = recordingFile == null
-                ? new LogSpan(device.of(api), "", span.from(env()), span.toInLog(env(), device.of(api)))
-                : new RecordingFile(recordingFile, after.file().timeZone()).between(span.from(env()), span.to(env()));
-        Report report = new Report(before, after, scope, new Tolerance(ignored, tolerance.abs()));
+                ? new LogSpan(device.of(api), "", start.readFrom(), to)
+                : new RecordingFile(recordingFile, after.file().timeZone()).between(from, to);
+        Report report = new Report(before, after, scope, new Tolerance(ignored, tolerance.abs()), start, from);
         try (Programs programs = wait.programs(env(), after, changed.folder())) {
             TrialOutcome outcome = compare(
                     recording,
-                    new Pipeline(after, scope.runs(), programs::stage, report),
+                    from,
+                    new Pipeline(after, scope.runs(), start.state(), programs::stage, report),
                     new Playback(after, scope.runs(), programs),
                     report);
             span.sayBegin(env(), outcome.from());
@@ -198,18 +205,20 @@ public final class TryCommand extends AionCommand {
                 : scope;
     }
 
-    private TrialOutcome compare(Recording recording, Pipeline pipeline, Playback playback, Report report) {
+    private TrialOutcome compare(
+            Recording recording, Instant from, Pipeline pipeline, Playback playback, Report report) {
         long began = System.nanoTime();
         Instant end;
         try (ProgressBar bar = new ProgressBar(env(), recording, events)) {
-            end = playback.play(recording, pipeline, kanban -> {
+            end = playback.play(recording, from, pipeline, kanban -> {
                 report.recorded(kanban);
                 bar.show(playback.given());
             });
             if (report.begin().isEmpty() && playback.leftOut() == 0) {
                 throw SpanOptions.empty();
             }
-            pipeline.end(end);
+            // Live, a timer is called a second late. So the log does not have those of its last second.
+            pipeline.end(recordingFile == null ? end.minusSeconds(1) : end);
         }
         Findings findings = report.end(end, playback.unknownSenders());
         Duration took = Duration.ofNanos(System.nanoTime() - began);

@@ -8,6 +8,7 @@ import io.aion.ctl.trial.cases.TestCase.Wait;
 import io.aion.ctl.trial.engine.Finished;
 import io.aion.ctl.trial.engine.Pipeline;
 import io.aion.ctl.trial.engine.Stage;
+import io.aion.ctl.trial.engine.StartState;
 import io.aion.ctl.trial.engine.Wiring;
 import io.aion.ctl.trial.programs.Playback;
 import io.aion.ctl.trial.programs.Programs;
@@ -47,7 +48,7 @@ public final class TestRun {
         BlindSpots blindSpots = new BlindSpots(test, wiring, runs);
         Verdict verdict = new Verdict(test, wiring, blindSpots);
         Playback playback = new Playback(wiring, runs, programs);
-        Pipeline pipeline = new Pipeline(wiring, runs, this::stage, verdict);
+        Pipeline pipeline = new Pipeline(wiring, runs, StartState.NONE, this::stage, verdict);
         try {
             Instant now = test.start();
             if (test.given().isEmpty() || !(test.given().getFirst() instanceof Play)) {
@@ -61,6 +62,7 @@ public final class TestRun {
                         playback.play(
                                 new RecordingFile(
                                         play.recording(), wiring.file().timeZone()),
+                                Instant.MIN,
                                 pipeline,
                                 _ -> {});
                 };

@@ -2,6 +2,7 @@ package io.aion.ctl.trial.compare;
 
 import io.aion.ctl.trial.engine.Finished;
 import io.aion.ctl.trial.engine.Pipeline;
+import io.aion.ctl.trial.engine.StartState;
 import io.aion.ctl.trial.engine.Wiring;
 import io.aion.topology.Names.Instance;
 import java.time.Instant;
@@ -11,12 +12,15 @@ import java.util.Set;
 final class EarlierRefusals implements Pipeline.Observer {
 
     private final Pipeline pipeline;
+    private final Instant from;
     private long count;
 
-    EarlierRefusals(Wiring before, String rule) {
+    EarlierRefusals(Wiring before, String rule, StartState start, Instant from) {
+        this.from = from;
         pipeline = new Pipeline(
                 before,
                 Set.of(rule),
+                start,
                 (service, _) -> {
                     throw new IllegalArgumentException(service.name() + " is no rule");
                 },
@@ -38,6 +42,8 @@ final class EarlierRefusals implements Pipeline.Observer {
 
     @Override
     public void parked(String service, Finished kanban, String reason) {
-        count++;
+        if (kanban.isSince(from)) {
+            count++;
+        }
     }
 }

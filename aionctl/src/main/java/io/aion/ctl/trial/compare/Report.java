@@ -8,13 +8,13 @@ import io.aion.ctl.trial.engine.Finished;
 import io.aion.ctl.trial.engine.Pipeline;
 import io.aion.ctl.trial.engine.Placeholders;
 import io.aion.ctl.trial.engine.Wiring;
+import io.aion.ctl.trial.recording.SpanStart;
 import io.aion.services.Microservice;
 import io.aion.topology.Names.Instance;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -34,6 +34,7 @@ public final class Report implements Pipeline.Observer {
     private final Wiring after;
     private final Scope scope;
     private final boolean knowsEarlier;
+    private final Instant from;
     private final Map<String, OutputComparison> outputs = new LinkedHashMap<>();
     private final Map<String, String> oldNames = new HashMap<>();
     private final Map<String, EarlierRefusals> refusals = new HashMap<>();
@@ -43,8 +44,20 @@ public final class Report implements Pipeline.Observer {
     private @Nullable Instant begin;
     private Instant end = Instant.MAX;
 
-    /** @param earlier the file that has handled the recorded kanban, if it is known */
-    public Report(Optional<Wiring> earlier, Wiring after, Scope scope, Tolerance tolerance) {
+    /**
+     * Has seen nothing yet.
+     *
+     * @param earlier the file that has handled the recorded kanban, if it is known
+     * @param spanFrom earlier kanban only bring the rules to the state that they had then
+     */
+    public Report(
+            Optional<Wiring> earlier,
+            Wiring after,
+            Scope scope,
+            Tolerance tolerance,
+            SpanStart start,
+            Instant spanFrom) {
+        from = start.known() ? spanFrom : Instant.MIN;
         before = earlier.orElse(after);
         this.after = after;
         this.scope = scope;
@@ -63,11 +76,13 @@ public final class Report implements Pipeline.Observer {
                         name,
                         new OutputComparison(
                                 tolerance,
-                                kanban -> begin != null && kanban.time().isBefore(begin.plus(memory)),
+                                kanban -> !start.known()
+                                        && begin != null
+                                        && kanban.time().isBefore(begin.plus(memory)),
                                 kanban -> kanban.at().isAfter(end.minus(UNDER_WAY)),
                                 this::discount));
                 if (earlier.isPresent() && before.isRule(oldName(name))) {
-                    refusals.put(oldName(name), new EarlierRefusals(before, oldName(name)));
+                    refusals.put(oldName(name), new EarlierRefusals(before, oldName(name), start.state(), from));
                 }
             }
         }
@@ -75,18 +90,24 @@ public final class Report implements Pipeline.Observer {
 
     /** A kanban of the recording, under the present name of its sender. */
     public void recorded(Finished kanban) {
+        Finished then = asBefore(kanban);
+        List<String> receivers =
+                before.receivers(then).stream().map(Instance::service).toList();
+        refusals.forEach((name, rule) -> {
+            if (receivers.contains(name)) {
+                rule.give(then);
+            }
+        });
+        if (!kanban.isSince(from)) {
+            return;
+        }
         if (begin == null) {
             begin = kanban.time();
         }
-        Finished then = asBefore(kanban);
-        Set<String> receivers = new HashSet<>();
-        for (Instance receiver : before.receivers(then)) {
-            got.merge(receiver.service(), 1L, Long::sum);
-            if (placeholders.get(receiver.service()) instanceof PlaceholderComparison its) {
+        for (String receiver : receivers) {
+            got.merge(receiver, 1L, Long::sum);
+            if (placeholders.get(receiver) instanceof PlaceholderComparison its) {
                 its.got(then);
-            }
-            if (receivers.add(receiver.service()) && refusals.get(receiver.service()) instanceof EarlierRefusals rule) {
-                rule.give(then);
             }
         }
         if (outputs.get(kanban.sender().service()) instanceof OutputComparison its) {
@@ -96,6 +117,9 @@ public final class Report implements Pipeline.Observer {
 
     @Override
     public void received(Instance receiver, Finished kanban) {
+        if (!kanban.isSince(from)) {
+            return;
+        }
         wouldGet.merge(receiver.service(), 1L, Long::sum);
         if (placeholders.get(oldName(receiver.service())) instanceof PlaceholderComparison its) {
             its.wouldGet(kanban);
@@ -104,14 +128,14 @@ public final class Report implements Pipeline.Observer {
 
     @Override
     public void finished(Finished kanban) {
-        if (outputs.get(kanban.sender().service()) instanceof OutputComparison its) {
+        if (kanban.isSince(from) && outputs.get(kanban.sender().service()) instanceof OutputComparison its) {
             its.add(kanban, false);
         }
     }
 
     @Override
     public void parked(String service, Finished kanban, String reason) {
-        if (outputs.get(service) instanceof OutputComparison its) {
+        if (kanban.isSince(from) && outputs.get(service) instanceof OutputComparison its) {
             its.gaveUp(kanban, reason);
         }
     }

@@ -33,6 +33,15 @@ public record Finished(
         return kanban.routingConnectionKey();
     }
 
+    /**
+     * Whether it belongs to a span that begins then. The own time decides, because it is the same in the log and in a trial. Only a kanban
+     * about a much earlier time, as from a logger's file, counts by when it was sent.
+     */
+    public boolean isSince(Instant from) {
+        return !time.isBefore(from)
+                || (!at.isBefore(from) && time.plusSeconds(30).isBefore(at));
+    }
+
     /** The same with other content. */
     public Finished with(Kanban other) {
         return new Finished(sender, id, flow, time, at, other, receiver, work, parent);

@@ -41,6 +41,7 @@ public final class Pipeline {
     private final Observer observer;
     private final Map<Instance, Running> running = new LinkedHashMap<>();
     private final boolean hasLoop;
+    private final StartState start;
     private boolean begun;
     private int given;
 
@@ -48,18 +49,27 @@ public final class Pipeline {
      * Runs nothing yet.
      *
      * @param runs names of the microservices that run; any other only receives
+     * @param start from which the rules go on
      * @param stages makes the stage of a microservice that is no rule, and a number
      */
     public Pipeline(
-            Wiring wiring, Set<String> runs, BiFunction<Microservice, Integer, Stage> stages, Observer observer) {
+            Wiring wiring,
+            Set<String> runs,
+            StartState start,
+            BiFunction<Microservice, Integer, Stage> stages,
+            Observer observer) {
         this.wiring = wiring;
         this.observer = observer;
+        this.start = start;
         for (String name : wiring.sendersFirst()) {
             if (runs.contains(name) && wiring.services().get(name) instanceof Microservice service) {
                 for (int number = 1; number <= service.scale(); number++) {
                     Instance instance = new Instance(name, number);
                     Stage stage = service.isRule()
-                            ? new RuleStage(instance, wiring.file().rule(service))
+                            ? new RuleStage(
+                                    instance,
+                                    wiring.rule(name),
+                                    start.of(service, number).entries())
                             : stages.apply(service, number);
                     running.put(instance, new Running(stage, new ArrayList<>()));
                 }
@@ -69,11 +79,11 @@ public final class Pipeline {
                 .anyMatch(name -> wiring.after(Set.of(name), runs::contains).contains(name));
     }
 
-    /** Starts the rules at this time, unless they have started. Without this call they start with the first kanban. */
+    /** Starts the rules at this time or that of their state, unless they have started. Without this call they start with the first kanban. */
     public void begin(Instant time) {
         if (!begun) {
             begun = true;
-            run(time, false);
+            run(start.rules().isEmpty() ? time : start.at(), false);
         }
     }
 
@@ -140,7 +150,8 @@ public final class Pipeline {
         List<Instance> receivers = wiring.receivers(kanban);
         for (Instance receiver : receivers) {
             observer.received(receiver, kanban);
-            if (running.get(receiver) instanceof Running its) {
+            if (running.get(receiver) instanceof Running its
+                    && (running.containsKey(kanban.sender()) || !start.includes(receiver, kanban))) {
                 its.waiting().add(kanban);
             }
         }

@@ -35,6 +35,19 @@ public record ReplayWay(List<String> sources, List<String> runs) {
                 all.stream().filter(between).toList());
     }
 
+    /** @throws Failure if a rule on the way keeps fields, which no length of the log can make up for */
+    public void requireNoKeptFields(Wiring wiring) {
+        for (String name : runs) {
+            if (wiring.keepsState(name)
+                    && wiring.file().microservice(name).orElseThrow().has(Trait.HANDS_ON_EACH)) {
+                throw new Failure(
+                        ExitCode.REFUSED,
+                        "nothing was sent: without the fields that " + name
+                                + " kept, wrong values would replace right ones; begin the span later");
+            }
+        }
+    }
+
     /**
      * What the kanban do to a target that has handled them before.
      *

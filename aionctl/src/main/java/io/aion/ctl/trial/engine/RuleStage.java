@@ -6,12 +6,14 @@ import io.aion.rules.Refusal;
 import io.aion.rules.Rule;
 import io.aion.rules.RuleInput;
 import io.aion.rules.RuleRun;
+import io.aion.rules.StateEntry;
 import io.aion.topology.Names.Instance;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** One instance of a rule. Its clock is the time at which its kanban were sent. */
@@ -22,11 +24,13 @@ final class RuleStage implements Stage {
 
     private final Instance instance;
     private final Rule rule;
+    private final Map<String, StateEntry> entries;
     private @Nullable RuleRun run;
     private long now;
 
     /** It starts at the time of the first call. */
-    RuleStage(Instance instance, Rule rule) {
+    RuleStage(Instance instance, Rule rule, Map<String, StateEntry> entries) {
+        this.entries = entries;
         this.instance = instance;
         this.rule = rule;
     }
@@ -35,7 +39,7 @@ final class RuleStage implements Stage {
     public void handle(List<Finished> kanban, Instant until, boolean last, Results results) {
         if (run == null) {
             now = until.toEpochMilli();
-            run = new RuleRun(rule, now);
+            run = new RuleRun(rule, entries, now);
         }
         for (Finished one : kanban) {
             advance(run, one.at(), SLACK_MILLIS, results);

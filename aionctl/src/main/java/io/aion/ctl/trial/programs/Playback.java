@@ -57,9 +57,10 @@ public final class Playback {
     /**
      * Plays a recording, and returns the time up to which it is complete.
      *
+     * @param from earlier kanban are played, but not counted
      * @param recorded sees each kanban that is not left out, under the present name of its sender
      */
-    public Instant play(Recording recording, Pipeline pipeline, Consumer<Finished> recorded) {
+    public Instant play(Recording recording, Instant from, Pipeline pipeline, Consumer<Finished> recorded) {
         return recording.read(entry -> {
             if (!Entries.isKanban(entry)) {
                 return;
@@ -82,10 +83,11 @@ public final class Playback {
                     ? programs.withFiles(kanban, entry, recording)
                     : Optional.of(kanban);
             if (whole.isEmpty()) {
+                leftOut += kanban.at().isBefore(from) ? 0 : 1;
                 leaveOut(kanban);
                 return;
             }
-            if (receivers.stream().anyMatch(runs::contains)) {
+            if (receivers.stream().anyMatch(runs::contains) && !kanban.at().isBefore(from)) {
                 given++;
             }
             recorded.accept(kanban);
@@ -117,7 +119,6 @@ public final class Playback {
     }
 
     private void leaveOut(Finished kanban) {
-        leftOut++;
         if (flowsLeftOut.add(kanban.flow()) && flowsLeftOut.size() > REMEMBERED) {
             flowsLeftOut.removeFirst();
         }

@@ -95,12 +95,10 @@ public final class RuleGroup implements AutoCloseable {
         return rules.stream().flatMap(rule -> trouble(rule.instance()).stream()).toList();
     }
 
-    /** Of each instance with a state. Empty if the group does not answer within 5 s. */
+    /** Of each instance. Empty if the group does not answer within 5 s. */
     public Optional<List<RuleSnapshot>> snapshots() {
-        return call(current -> current.members.values().stream()
-                .filter(member -> member.journal.read((rule, _) -> rule.keepsState()))
-                .map(GroupMember::snapshot)
-                .toList());
+        return call(current ->
+                current.members.values().stream().map(GroupMember::snapshot).toList());
     }
 
     /**

@@ -76,15 +76,26 @@ public final class RuleStore {
         }
     }
 
+    /** Whether no instance has fields. */
+    public boolean isEmpty() {
+        try (Cursor<String> keys = hashes()) {
+            return keys.stream().noneMatch(key -> key.startsWith(prefix));
+        }
+    }
+
     /** Deletes the fields of all other instances. */
     public void retain(Collection<Instance> instances) {
         Set<String> kept = instances.stream().map(this::key).collect(Collectors.toSet());
-        try (Cursor<String> keys = redis.scan(
-                ScanOptions.scanOptions().count(1_000).type(DataType.HASH).build())) {
+        try (Cursor<String> keys = hashes()) {
             keys.stream()
                     .filter(key -> key.startsWith(prefix) && !kept.contains(key))
                     .forEach(redis::delete);
         }
+    }
+
+    private Cursor<String> hashes() {
+        return redis.scan(
+                ScanOptions.scanOptions().count(1_000).type(DataType.HASH).build());
     }
 
     private String key(Instance instance) {

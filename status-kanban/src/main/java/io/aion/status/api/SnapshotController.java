@@ -1,0 +1,37 @@
+package io.aion.status.api;
+
+import io.aion.spring.Problem;
+import io.aion.status.rules.group.RuleSnapshot;
+import io.aion.status.snapshots.SnapshotStore;
+import io.aion.status.snapshots.SnapshotSummary;
+import java.util.List;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Earlier states of this device's rules, for {@code aionctl try} and {@code replay}. */
+@RestController
+public final class SnapshotController {
+
+    private final SnapshotStore store;
+
+    public SnapshotController(SnapshotStore store) {
+        this.store = store;
+    }
+
+    /** The snapshots of the rules' state that are kept, oldest first. */
+    @GetMapping("/api/board/snapshots")
+    public List<SnapshotSummary> snapshots() {
+        return store.list();
+    }
+
+    /** The state of each rule in one snapshot. The form of an entry's value is the rule's own. */
+    @GetMapping("/api/board/snapshots/{at}")
+    public List<RuleSnapshot> snapshot(@PathVariable long at) {
+        return store.list().stream()
+                .filter(one -> one.at() == at)
+                .findFirst()
+                .flatMap(store::read)
+                .orElseThrow(() -> Problem.notFound("there is no snapshot of the rules at " + at));
+    }
+}

@@ -1,0 +1,114 @@
+package io.aion.status.snapshots;
+
+import io.aion.rules.RuleState;
+import io.aion.services.Microservice;
+import io.aion.services.ServicesFile;
+import io.aion.spring.ServicesView;
+import io.aion.status.rules.RuleHost;
+import io.aion.status.rules.RuleStateCopies;
+import io.aion.status.rules.StateErasure;
+import io.aion.status.rules.group.RuleSnapshot;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+
+/** Stores the state of all rules each hour, and soon after each start and each change of the file. */
+public final class SnapshotKeeper implements RuleStateCopies, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotKeeper.class);
+
+    /** A trial reads up to this much of the log before its span. */
+    private static final Duration EVERY = Duration.ofHours(1);
+
+    /** Time for the rules to start, and to take what has waited for them. */
+    private static final Duration SETTLING = Duration.ofSeconds(10);
+
+    private final RuleHost rules;
+    private final ServicesView file;
+    private final SnapshotStore store;
+    private final Clock clock;
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofVirtual().name("rule-snapshots").factory());
+
+    /** Nothing happens before {@link #start}. */
+    public SnapshotKeeper(RuleHost rules, ServicesView file, SnapshotStore store, Clock clock) {
+        this.rules = rules;
+        this.file = file;
+        this.store = store;
+        this.clock = clock;
+    }
+
+    /** Call it before the rules start. If they have no past, a blank snapshot tells trials so. */
+    public void start() {
+        try {
+            if (store.list().isEmpty() && !rules.hasStoredState()) {
+                store.write(clock.millis(), List.of());
+            }
+        } catch (DataAccessException e) {
+            LOG.debug("it is not known whether the rules have a past: {}", e.toString());
+        }
+        file.onChange(_ -> timer.schedule(this::take, SETTLING.toMillis(), TimeUnit.MILLISECONDS));
+        timer.scheduleWithFixedDelay(this::take, EVERY.toMillis(), EVERY.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** Not during an erasure, which would miss a snapshot that is taken but not yet stored. */
+    synchronized void take() {
+        try {
+            int instances = file.current().microservices().values().stream()
+                    .filter(Microservice::isRule)
+                    .mapToInt(Microservice::scale)
+                    .sum();
+            long at = clock.millis();
+            List<RuleSnapshot> states = rules.snapshots();
+            // A trial would take a rule that has not answered for one without a state.
+            if (states.size() == instances) {
+                store.write(at, states);
+            }
+        } catch (RuntimeException e) {
+            // The health check already reports a Redis that is away.
+            LOG.debug("trials will begin from an earlier snapshot: {}", e.toString());
+        }
+    }
+
+    @Override
+    public synchronized void erase(StateErasure which) {
+        ServicesFile current = file.current();
+        for (SnapshotSummary snapshot : store.list()) {
+            List<RuleSnapshot> before = store.read(snapshot).orElse(List.of());
+            List<RuleSnapshot> after = before.stream()
+                    .map(one -> one.entries().isEmpty() ? one : erased(one, snapshot.at(), current, which))
+                    .toList();
+            if (!after.equals(before)) {
+                store.write(snapshot.at(), after);
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+
+    /** Only the rule can read its entries. So those go too that it no longer follows, and all of a rule that has left the file. */
+    private static RuleSnapshot erased(RuleSnapshot stored, long at, ServicesFile current, StateErasure which) {
+        String name = stored.instance().service();
+        RuleState state = new RuleState();
+        current.microservice(name)
+                .filter(service -> service.readyMade()
+                        .filter(chosen -> chosen.name().equals(stored.kind()))
+                        .isPresent())
+                .map(current::rule)
+                .ifPresent(rule -> {
+                    stored.entries().forEach(state::put);
+                    state.apply(rule.start(state, at));
+                    state.apply(rule.erase(state, which.in(name)));
+                });
+        return new RuleSnapshot(stored.instance(), stored.kind(), state.entries(), stored.taken());
+    }
+}

@@ -1,0 +1,120 @@
+package io.aion.status.snapshots;
+
+import io.aion.status.rules.group.RuleSnapshot;
+import io.aion.status.rules.journal.StoredValues;
+import io.aion.topology.Names.Instance;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.data.redis.core.HashOperations;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import tools.jackson.databind.json.JsonMapper;
+
+/** One hash in Redis, with a field for each snapshot. Each method may throw {@link org.springframework.dao.DataAccessException}. */
+public final class SnapshotStore {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotStore.class);
+
+    /** The stored form of one instance. Its entries are as in the live state, so that each value comes back exactly. */
+    record StoredRule(String service, int number, String kind, List<String> entries, Map<String, Long> taken) {
+
+        static StoredRule of(RuleSnapshot rule) {
+            List<String> entries = new ArrayList<>();
+            rule.entries().forEach((name, entry) -> entries.add(StoredValues.entry(name, entry)));
+            return new StoredRule(
+                    rule.instance().service(), rule.instance().number(), rule.kind(), entries, rule.taken());
+        }
+
+        RuleSnapshot read() {
+            return new RuleSnapshot(
+                    new Instance(service, number),
+                    kind,
+                    entries.stream()
+                            .map(StoredValues::entry)
+                            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)),
+                    taken);
+        }
+    }
+
+    private final HashOperations<String, String, String> redis;
+    private final String key;
+
+    /** @param namespace whose rules these are; others on the same Redis don't see them */
+    public SnapshotStore(StringRedisTemplate redis, String namespace) {
+        this.redis = redis.opsForHash();
+        key = "aion:snapshots:" + namespace;
+    }
+
+    /** Oldest first. */
+    public List<SnapshotSummary> list() {
+        return redis.keys(key).stream()
+                .map(field -> field.split(" ", -1))
+                .map(words -> new SnapshotSummary(
+                        Long.parseLong(words[0]), Boolean.parseBoolean(words[1]), Boolean.parseBoolean(words[2])))
+                .sorted(Comparator.comparingLong(SnapshotSummary::at))
+                .toList();
+    }
+
+    /** Empty if it has been deleted. */
+    public Optional<List<RuleSnapshot>> read(SnapshotSummary which) {
+        return Optional.ofNullable(redis.get(key, field(which))).map(SnapshotStore::unpack);
+    }
+
+    /** Adds or replaces the snapshot of that time, and deletes those for which there is no room. */
+    void write(long at, List<RuleSnapshot> rules) {
+        String packed = pack(rules);
+        String field = field(SnapshotSummary.of(at, rules));
+        if (packed.length() > SnapshotSummary.MAX_TOTAL / 4) {
+            LOG.warn(
+                    "the state of the rules is too large to keep for trials: {} bytes when compressed",
+                    packed.length());
+            redis.delete(key, field);
+            return;
+        }
+        redis.put(key, field, packed);
+        SnapshotSummary.surplus(list(), one -> Objects.requireNonNull(redis.lengthOfValue(key, field(one))))
+                .forEach(one -> redis.delete(key, field(one)));
+    }
+
+    private static String field(SnapshotSummary one) {
+        return one.at() + " " + one.blank() + " " + one.idle();
+    }
+
+    private static String pack(List<RuleSnapshot> rules) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(bytes)) {
+            JsonMapper.shared()
+                    .writeValue(out, rules.stream().map(StoredRule::of).iterator());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return Base64.getEncoder().encodeToString(bytes.toByteArray());
+    }
+
+    private static List<RuleSnapshot> unpack(String packed) {
+        try (InputStream in =
+                new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(packed)))) {
+            return Stream.of(JsonMapper.shared().readValue(in, StoredRule[].class))
+                    .map(StoredRule::read)
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

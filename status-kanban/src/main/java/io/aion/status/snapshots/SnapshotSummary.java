@@ -1,0 +1,62 @@
+package io.aion.status.snapshots;
+
+import io.aion.status.rules.group.RuleSnapshot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+
+/**
+ * Names one snapshot of all rules.
+ *
+ * @param at when it was taken, in milliseconds since the epoch
+ * @param blank whether there was no rule with a past
+ * @param idle whether no rule had taken a kanban since its start
+ */
+public record SnapshotSummary(long at, boolean blank, boolean idle) {
+
+    /** Two days of hours. */
+    private static final int NEWEST = 48;
+
+    private static final int DAYS = 32;
+
+    /** In bytes. Redis also holds the live states and the cache. */
+    static final long MAX_TOTAL = 8 << 20;
+
+    static SnapshotSummary of(long at, List<RuleSnapshot> rules) {
+        return new SnapshotSummary(
+                at,
+                rules.isEmpty(),
+                rules.stream().allMatch(rule -> rule.taken().isEmpty()));
+    }
+
+    /**
+     * Those to delete: all but the newest ones and the first of each earlier day, as far as these fit. It asks no clock, since a wrong one
+     * would delete them all.
+     *
+     * @param all oldest first
+     */
+    static List<SnapshotSummary> surplus(List<SnapshotSummary> all, ToLongFunction<SnapshotSummary> bytes) {
+        List<SnapshotSummary> surplus = new ArrayList<>();
+        int kept = 0;
+        long total = 0;
+        for (int i = all.size() - 1; i >= 0; i--) {
+            SnapshotSummary one = all.get(i);
+            boolean firstOfDay = i == 0 || all.get(i - 1).day() != one.day();
+            long size = bytes.applyAsLong(one);
+            if (firstOfDay
+                    ? kept < NEWEST + DAYS && total + size <= MAX_TOTAL
+                    : kept < NEWEST && total + size <= MAX_TOTAL / 2) {
+                kept++;
+                total += size;
+            } else {
+                surplus.add(one);
+            }
+        }
+        return surplus;
+    }
+
+    private long day() {
+        return TimeUnit.MILLISECONDS.toDays(at);
+    }
+}

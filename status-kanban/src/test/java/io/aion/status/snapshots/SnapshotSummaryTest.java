@@ -1,0 +1,36 @@
+package io.aion.status.snapshots;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** {@code TrialStateTest} in system-tests begins a trial and a replay from a real snapshot. */
+class SnapshotSummaryTest {
+
+    private static final long HOUR = 3_600_000;
+
+    @Test
+    void recentHoursAndEarlierDaysStay() {
+        assertThat(hoursKeptOf100Days(1_000))
+                .hasSize(80)
+                .startsWith(66 * 24L, 67 * 24L)
+                .endsWith(2_398L, 2_399L);
+    }
+
+    @Test
+    void largeOnesLeaveRoomForEarlierDays() {
+        assertThat(hoursKeptOf100Days(1 << 20))
+                .containsExactly(96 * 24L, 97 * 24L, 98 * 24L, 99 * 24L, 2_396L, 2_397L, 2_398L, 2_399L);
+    }
+
+    private static List<Long> hoursKeptOf100Days(long bytes) {
+        List<SnapshotSummary> kept = new ArrayList<>();
+        for (int hour = 0; hour < 2_400; hour++) {
+            kept.add(new SnapshotSummary(hour * HOUR, false, false));
+            kept.removeAll(SnapshotSummary.surplus(kept, _ -> bytes));
+        }
+        return kept.stream().map(one -> one.at() / HOUR).toList();
+    }
+}
