@@ -12,6 +12,7 @@ from concurrent.futures import Future
 import aion
 
 from readymade.batches import Batch, Batches
+from readymade.heartbeat import Heartbeat
 from readymade.retry import LONGEST_PAUSE, Backoff
 
 SOURCE_STOP_LIMIT = 3.0  # seconds; AION kills a process 10 s after SIGTERM, and the client needs up to 5 s to close
@@ -42,19 +43,21 @@ class Service:
         `source` runs on a thread of its own, begins flows, and returns when `stopping` is set.
         """
         backoff = Backoff("the delivery", self.stopping, longest_pause)
+        heart = Heartbeat()
 
         def handle(work: aion.Work) -> None:
             if deliver is None:
                 raise aion.GiveUp(f"{self.here.service} only begins flows with these settings; remove it from 'nextService'")
-            backoff.until_done(lambda: deliver(work))
+            backoff.until_done(lambda: heart.watched(deliver)(work))
 
-        asyncio.run(self._run(handle, source, 1))
+        asyncio.run(self._run(handle, source, 1, heart))
 
     def run_batches(self, deliver: Callable[[Batch], None], source: Callable[[], None] | None = None, size: int = 64) -> None:
         """Like `run`, but `deliver` gets all kanban that wait, up to `size`. See `Batch` for what becomes of each."""
-        batches = Batches(deliver, size, self.stopping)
+        heart = Heartbeat()
+        batches = Batches(heart.watched(deliver), size, self.stopping)
         # RabbitMQ hands over the next batch while one is under way.
-        asyncio.run(self._run(batches.handle, source, 2 * size))
+        asyncio.run(self._run(batches.handle, source, 2 * size, heart))
 
     def begin(self, kanban: aion.Kanban, id: str = "") -> Future[str]:
         """Begins a flow, after those of earlier calls. The result is its id, once RabbitMQ has confirmed it.
@@ -63,8 +66,9 @@ class Service:
         """
         return asyncio.run_coroutine_threadsafe(self._client.send(kanban, id=id), self._loop)
 
-    async def _run(self, handle: Callable[[aion.Work], Awaitable[None] | None], source: Callable[[], None] | None, at_once: int) -> None:
+    async def _run(self, handle: Callable[[aion.Work], Awaitable[None] | None], source: Callable[[], None] | None, at_once: int, heart: Heartbeat) -> None:
         self._loop = asyncio.get_running_loop()
+        self._keep_beating(heart)
         self._client = aion.Client(self.here)
         for number in (signal.SIGTERM, signal.SIGINT):
             self._loop.add_signal_handler(number, self._stop)
@@ -77,6 +81,10 @@ class Service:
             await asyncio.to_thread(thread.join, SOURCE_STOP_LIMIT)
         if self._failed:
             raise SystemExit(1)
+
+    def _keep_beating(self, heart: Heartbeat) -> None:
+        self._loop.call_later(1, self._keep_beating, heart)
+        heart.beat()
 
     async def _report_outages(self) -> None:
         reported = None  # the first report also ends an outage of the last run

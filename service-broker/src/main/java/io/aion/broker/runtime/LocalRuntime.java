@@ -5,6 +5,8 @@ import io.aion.broker.instances.InstanceId;
 import io.aion.broker.instances.InstanceId.Numbered;
 import io.aion.broker.instances.Run;
 import io.aion.broker.runtime.RunFolder.Started;
+import io.aion.spring.AionHome;
+import io.aion.spring.Notices;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,9 +59,12 @@ public final class LocalRuntime implements InstanceRuntime {
         this.launcher = new Launcher(runs, setsid, settings.javaHome());
         takeOver();
         this.housekeeping = Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().daemon().name("output-rotation").factory());
+                Thread.ofPlatform().daemon().name("instance-housekeeping").factory());
         long every = settings.rotateEvery().toMillis();
         housekeeping.scheduleWithFixedDelay(this::rotate, every, every, TimeUnit.MILLISECONDS);
+        HangWatch hangs = new HangWatch(new Notices(new AionHome(settings.home())));
+        housekeeping.scheduleWithFixedDelay(
+                () -> hangs.look(observe()), 0, HangWatch.EVERY.toSeconds(), TimeUnit.SECONDS);
     }
 
     /**

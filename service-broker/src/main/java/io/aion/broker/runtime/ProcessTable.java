@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -61,6 +62,32 @@ final class ProcessTable {
         } catch (IOException e) {
             return Optional.empty();
         }
+    }
+
+    /** Whether its main thread runs, or waits for a processor or the disk. */
+    static boolean busy(long pid) {
+        try {
+            String status = Files.readString(PROC.resolve(pid + "/status"), StandardCharsets.ISO_8859_1);
+            return status.contains("\nState:\tR") || status.contains("\nState:\tD");
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** The content of the file that it has made under this name with {@code memfd_create}. */
+    static Optional<String> memoryFile(long pid, String name) {
+        Path folder = PROC.resolve(pid + "/fd");
+        for (String descriptor : Objects.requireNonNullElse(folder.toFile().list(), new String[0])) {
+            Path link = folder.resolve(descriptor);
+            try {
+                if (Files.readSymbolicLink(link).toString().equals("/memfd:" + name + " (deleted)")) {
+                    return Optional.of(Files.readString(link));
+                }
+            } catch (IOException e) {
+                // It has closed that one meanwhile.
+            }
+        }
+        return Optional.empty();
     }
 
     /** The process with that number and start time, while it lives. */

@@ -1,0 +1,57 @@
+package io.aion.broker.runtime;
+
+import static io.aion.testing.Patience.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.spring.AionHome;
+import io.aion.spring.Notices;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** With the ready-mades' own heartbeat. The test makes the looks, so it need not wait for minutes. */
+class HangWatchTest extends RealProcesses {
+
+    private static final String PROGRAM = """
+            import heartbeat, signal
+            heart = heartbeat.Heartbeat()
+            signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGUSR1])
+            for count in range(1, 99):
+                heart.beat()
+                print("beat", count, flush=True)
+                signal.sigwait([signal.SIGUSR1])
+            """;
+
+    @Test
+    void killsOnlyAfterTwoMinutesWithoutABeat() throws Exception {
+        String modules = Path.of("../microservices/readymade").toAbsolutePath().toString();
+        start("exec python3 -B -c \"$PROGRAM\"", Map.of("PROGRAM", PROGRAM, "PYTHONPATH", modules));
+        long pid = awaitPid();
+        HangWatch watch = new HangWatch(new Notices(new AionHome(home)));
+        await().until(() -> log().contains("beat 1") && !ProcessTable.busy(pid));
+        look(watch, 12);
+        new ProcessBuilder("sh", "-c", "kill -USR1 " + pid).start().waitFor();
+        await().until(() -> log().contains("beat 2") && !ProcessTable.busy(pid));
+        look(watch, 12);
+        assertThat(home.resolve("notices")).doesNotExist();
+
+        look(watch, 1);
+
+        assertThat(awaitEnd().code()).hasValue(137);
+        assertThat(home.resolve("notices/restarted.sensor-001")).content().contains("hung");
+    }
+
+    @Test
+    void leavesAProgramWithoutAHeartbeatAlone() {
+        start("exec sleep 1000", Map.of());
+        awaitPid();
+        look(new HangWatch(new Notices(new AionHome(home))), 100);
+        assertThat(home.resolve("notices")).doesNotExist();
+    }
+
+    private void look(HangWatch watch, int times) {
+        for (int i = 0; i < times; i++) {
+            watch.look(runtime.observe());
+        }
+    }
+}
