@@ -20,6 +20,7 @@ limit_of() {
     hop | fast-hop | stream | loss | limit | receivers | gateway-kills | files | bad-link | forward | own-pages | live | camera | workers | modbus-units | plc-cycles | far-broker | far-database) echo 600 ;;
     trial | trial-log | rate | cycles | cycles-clients | cycles-chain | clients) echo 900 ;;
     first | store | sweep | page | breaks | ready-made | csv-rows) echo 1800 ;;
+    offline | hangs | power-cuts) echo 3600 ;;
     pods | away | cloud-away | wear) echo 4800 ;;
   esac
 }

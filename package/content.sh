@@ -8,7 +8,7 @@ fill() { # FOLDER, in which java is already
   echo "AION $version $platform" >"$root/VERSION"
   mkdir "$root/config"
   cp -R "$project"/config/{java,rabbitmq,redis} "$root/config/"
-  cp "$here"/{run,servers,sandbox,aionctl,jdk} "$project/package"/{launcher,service,output,own-home,share-classes} "$root/scripts/"
+  cp "$here"/{run,servers,sandbox,aionctl,jdk} "$project/package"/{launcher,service,output,own-home,restore,share-classes} "$root/scripts/"
   cp "$here"/lib/*.sh "$root/scripts/lib/"
   cp "$project/package/aion" "$root/bin/"
   ln -s ../scripts/aionctl "$root/bin/aionctl"

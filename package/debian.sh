@@ -18,7 +18,7 @@ make_deb() { # FILE
   local deb=$work/deb source=$project/package/debian lib=$work/deb/usr/lib
   mkdir -p "$deb"/{DEBIAN,etc/aion,usr/{bin,lib/systemd/system,share/{doc/aion,man/man1,bash-completion/completions}}}
   cp -R "$root" "$lib/aion"
-  cp "$project/package/aion.service" "$lib/systemd/system/"
+  cp "$project/package"/{aion.service,aion-backup.service,aion-backup.timer} "$lib/systemd/system/"
   cp "$source/aion.properties" "$deb/etc/aion/"
   ln -s ../lib/aion/bin/aion ../lib/aion/bin/aionctl "$deb/usr/bin/"
   mv "$lib/aion/share/completions/aionctl" "$deb/usr/share/bash-completion/completions/"

@@ -66,7 +66,9 @@ class Service:
         """
         return asyncio.run_coroutine_threadsafe(self._client.send(kanban, id=id), self._loop)
 
-    async def _run(self, handle: Callable[[aion.Work], Awaitable[None] | None], source: Callable[[], None] | None, at_once: int, heart: Heartbeat) -> None:
+    async def _run(
+        self, handle: Callable[[aion.Work], Awaitable[None] | None], source: Callable[[], None] | None, at_once: int, heart: Heartbeat
+    ) -> None:
         self._loop = asyncio.get_running_loop()
         self._keep_beating(heart)
         self._client = aion.Client(self.here)

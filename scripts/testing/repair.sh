@@ -6,6 +6,7 @@ repair_parts() { # NAME
   server_parts "$1"
   [ -z "$(packages_missing)" ] || { left_out "not installed: $(packages_missing)"; return 1; }
   mkdir "$state/home"
+  cd "$state/log" || exit # for core files
   write_properties "$(amqp_url)" "$(management_url)" "$(redis_url)"
 }
 starts() { "packages_$1_up" 2>"$own/err" || bad "$(cat "$own/err")"; }
@@ -40,7 +41,7 @@ test_repair_of_rabbitmq_keeps_confirmed_kanban() {
 
   cut_power
   truncate -s 0 "$(folder_of_queue unelected)/config"
-  rm -r "$state/rabbitmq/spare" "$data"/{coordination,stream}
+  rm -r "$state/rabbitmq/spare" "$data/stream" "$(dirname "$(grep -l rabbit_stream_coordinator "$data"/coordination/*/*/config)")"
   starts rabbitmq
   holds_kanban kept
   has "$(cat "$state/home/notices/repaired.rabbitmq")" queues.damaged

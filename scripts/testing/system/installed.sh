@@ -122,6 +122,20 @@ leave_a_kanban_waiting() {
 sent_by_hand() { docker exec "$box" aionctl send late --metadata '{"kept": true}' >/dev/null 2>&1; }
 waits() { [[ $(docker exec "$box" aionctl get services -o json 2>/dev/null) == *'"waiting" : 1'* ]]; }
 
+a_nightly_backup_restores_a_purged_device() {
+  local token
+  token=$(inside cat /var/lib/aion/token)
+  refused docker exec "$box" systemctl start aion-backup
+  has "$(inside cat /var/lib/aion/notices/backup-failed)" passphrase
+  inside sh -c 'mkdir -p /var/lib/aion/secrets && echo "open sesame" >/var/lib/aion/secrets/backup-passphrase && systemctl start aion-backup'
+  inside sh -c 'mv /var/lib/aion/backups/* /root/saved && apt-get purge -y aion && apt-get install -y --no-install-recommends /root/later.deb' >/dev/null
+  inside sh -c 'echo "open sesame" | aion restore /root/saved' >/dev/null
+  same "$(state_of_aion)" active
+  same "$(inside cat /var/lib/aion/token)" "$token"
+  has "$(inside aionctl get services)" late
+  inside grep -q press-4 /etc/aion/aion.properties
+}
+
 removing_leaves_the_data_and_purging_takes_them() {
   inside apt-get remove -y aion >/dev/null
   same "$(docker exec "$box" ps -u aion -o pid= | wc -l)" 0

@@ -9,6 +9,8 @@ import io.aion.ctl.command.RootCommand;
 import io.aion.ctl.command.alarm.AlarmCommand;
 import io.aion.ctl.command.alarm.GetAlarmsCommand;
 import io.aion.ctl.command.alarm.RuleActionCommand;
+import io.aion.ctl.command.backup.BackupCommand;
+import io.aion.ctl.command.backup.RestoreCommand;
 import io.aion.ctl.command.data.EraseAgainCommand;
 import io.aion.ctl.command.data.EraseCommand;
 import io.aion.ctl.command.data.ErasePersonCommand;
@@ -116,6 +118,8 @@ public final class Commands {
             "device",
             "transfer",
             "erase",
+            "backup",
+            "restore",
             "top",
             "web",
             "new",
@@ -260,6 +264,8 @@ public final class Commands {
             case "erase person" -> new ErasePersonCommand(env);
             case "erase service" -> new EraseServiceCommand(env);
             case "erase again" -> new EraseAgainCommand(env);
+            case "backup" -> new BackupCommand(env);
+            case "restore" -> new RestoreCommand(env);
             case "top" -> new TopCommand(env);
             case "web" -> new WebCommand(env);
             case "web user" -> new WebUserCommand();

@@ -2,9 +2,11 @@ package io.aion.ctl.command.web;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.command.StandardInput;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.json.JsonWriter;
 import java.util.Map;
@@ -38,7 +40,11 @@ public final class WebUserAddCommand extends AionCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        Json body = new Json.Obj(Map.of("role", Json.of(role), "password", Json.of(NewPassword.read(env()))));
+        String password = StandardInput.secret(env(), "Password", true);
+        if (password.isEmpty()) {
+            throw new Failure(ExitCode.USAGE, "the password is empty; type it, or send it to standard input");
+        }
+        Json body = new Json.Obj(Map.of("role", Json.of(role), "password", Json.of(password)));
         api.send(
                 ApiService.BROKER,
                 "PUT",

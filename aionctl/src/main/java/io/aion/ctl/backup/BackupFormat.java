@@ -1,0 +1,118 @@
+package io.aion.ctl.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.crypto.tink.StreamingAead;
+import com.google.crypto.tink.subtle.AesGcmHkdfStreaming;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.text.Normalizer;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
+
+/** A backup is a first line, a salt, and an encrypted ZIP file. The encryption also reveals any damage. */
+final class BackupFormat {
+
+    /** Raise its number when an older AION could not use what a backup holds. */
+    private static final byte[] FIRST_LINE = "AION backup 1\n".getBytes(UTF_8);
+
+    /** The first entry: AION's {@code version}, the time {@code at}, and the {@code parts}. */
+    static final String HEADER = "backup.json";
+
+    /** The last entry: {@code mode} and {@code modified}, or {@code link}, by name. Java's ZIP streams lack these. */
+    static final String ATTRIBUTES = "files.json";
+
+    /** For PBKDF2, as OWASP advises. */
+    private static final int ROUNDS = 600_000;
+
+    private static final int SALT_BYTES = 16;
+    private static final int KEY_BYTES = 32;
+    private static final int SEGMENT_BYTES = 65_536;
+
+    private BackupFormat() {}
+
+    static OutputStream encrypting(OutputStream file, String passphrase) throws IOException {
+        byte[] salt = new byte[SALT_BYTES];
+        new SecureRandom().nextBytes(salt);
+        file.write(FIRST_LINE);
+        file.write(salt);
+        try {
+            return cipher(passphrase, salt).newEncryptingStream(file, FIRST_LINE);
+        } catch (GeneralSecurityException e) {
+            throw new IOException("this Java can't encrypt: " + e.getMessage(), e);
+        }
+    }
+
+    static InputStream decrypting(InputStream file, String passphrase) throws IOException {
+        byte[] first = file.readNBytes(FIRST_LINE.length);
+        if (!Arrays.equals(first, FIRST_LINE)) {
+            throw refused(
+                    new String(first, UTF_8).startsWith("AION backup ")
+                            ? "the backup is of a newer AION, which you must install first"
+                            : "the file is not of `aionctl backup`");
+        }
+        try {
+            return cipher(passphrase, Arrays.copyOf(file.readNBytes(SALT_BYTES), SALT_BYTES))
+                    .newDecryptingStream(file, FIRST_LINE);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this Java can't decrypt", e);
+        }
+    }
+
+    private static StreamingAead cipher(String passphrase, byte[] salt) throws GeneralSecurityException {
+        // Another keyboard may compose the same letter differently.
+        char[] letters = Normalizer.normalize(passphrase, Normalizer.Form.NFC).toCharArray();
+        byte[] key = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+                .generateSecret(new PBEKeySpec(letters, salt, ROUNDS, KEY_BYTES * Byte.SIZE))
+                .getEncoded();
+        return new AesGcmHkdfStreaming(key, "HmacSha256", KEY_BYTES, SEGMENT_BYTES, 0);
+    }
+
+    static Failure refused(String why) {
+        return new Failure(ExitCode.WRONG_FILE, why + "; nothing was changed");
+    }
+
+    /** Such as {@code 1.2.0}; empty if aionctl is not packaged. */
+    static String ownVersion() {
+        return Optional.ofNullable(BackupFormat.class.getPackage().getImplementationVersion())
+                .orElse("");
+    }
+
+    static boolean isNewer(String version) {
+        return !ownVersion().isEmpty() && Arrays.compare(numbers(version), numbers(ownVersion())) > 0;
+    }
+
+    private static long[] numbers(String version) {
+        return Pattern.compile("\\d+")
+                .matcher(version)
+                .results()
+                .limit(3)
+                .mapToLong(number -> Long.parseLong(number.group()))
+                .toArray();
+    }
+
+    /** A time for the name of a file. */
+    static String stamp(Instant time) {
+        return DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").format(time.atOffset(ZoneOffset.UTC));
+    }
+
+    /** Writes a file or a folder's entries through to the disk. */
+    static void sync(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path)) {
+            channel.force(true);
+        }
+    }
+}

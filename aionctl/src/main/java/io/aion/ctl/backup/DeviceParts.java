@@ -1,0 +1,124 @@
+package io.aion.ctl.backup;
+
+import io.aion.services.Expansion;
+import io.aion.services.Microservice;
+import io.aion.services.ServicesFile;
+import io.aion.services.parser.ServicesParser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/** Chooses the files and folders that make a device what it is. A restore replaces each of them as a whole. */
+final class DeviceParts {
+
+    /** In the name of what a restore has replaced. */
+    static final String REPLACED = ".before-restore-";
+
+    /** All else in the home is taken, so that a new folder of AION can't be forgotten. */
+    private static final Set<String> NOT_WHOLE =
+            Set.of("Data", "servers", "run", "lock", "notices", "ready-made", "backups", "upgrades", "lost+found");
+
+    private static final String SQLITE = "sqlite:";
+
+    private DeviceParts() {}
+
+    /** None of them lies in another one. */
+    static List<Path> of(DeviceFolders device, Consumer<String> leftOut) throws IOException {
+        Set<Path> parts = new TreeSet<>(inHome(device.home()));
+        if (!device.services().equals(device.home())) {
+            for (Path entry : DeviceFolders.entries(device.services())) {
+                if ((!hidden(entry) || entry.endsWith(".venv"))
+                        && !device.home().startsWith(entry)
+                        && !isNeverTaken(entry)) {
+                    parts.add(entry);
+                }
+            }
+        }
+        parts.addAll(databases(device, leftOut));
+        return parts.stream()
+                .filter(part -> parts.stream().noneMatch(other -> !other.equals(part) && part.startsWith(other)))
+                .toList();
+    }
+
+    static List<Path> inHome(Path home) throws IOException {
+        List<Path> parts = new ArrayList<>(List.of(home.resolve("ready-made/wheels"), home.resolve("Data/.sweeper")));
+        for (Path entry : DeviceFolders.entries(home)) {
+            // A folder with volumes belongs to AION on Kubernetes.
+            if (!hidden(entry)
+                    && !NOT_WHOLE.contains(entry.getFileName().toString())
+                    && !Files.exists(entry.resolve("volumes"))) {
+                parts.add(entry);
+            }
+        }
+        // Handlers and ready-mades keep their state in hidden entries of their instance's folder.
+        for (Path instance : DeviceFolders.entries(home.resolve("Data"))) {
+            if (instance.getFileName().toString().matches("[^.].*_\\d+")) {
+                DeviceFolders.entries(instance).stream()
+                        .filter(DeviceParts::hidden)
+                        .forEach(parts::add);
+            }
+        }
+        parts.removeIf(part -> !Files.exists(part) || isNeverTaken(part));
+        return parts;
+    }
+
+    static boolean isNeverTaken(Path file) {
+        String name = file.getFileName().toString();
+        return name.contains(REPLACED)
+                || name.contains(BackupFolder.ENDING)
+                || name.equals("__pycache__")
+                || SqliteCopy.isCompanion(file);
+    }
+
+    /** The SQLite files that the settings of ready-mades name. */
+    private static List<Path> databases(DeviceFolders device, Consumer<String> leftOut) throws IOException {
+        Path text = device.home().resolve("config/services.yml");
+        ServicesFile file = ServicesParser.parse(Files.readAllBytes(text), "")
+                .file()
+                .orElseThrow(() -> new IOException(
+                        text + " has errors, so a new device could not run it. `aionctl check` names them"));
+        List<Path> found = new ArrayList<>();
+        for (Microservice service : file.microservices().values()) {
+            String url = service.readyMade().map(own -> own.values().get("url")).orElse("");
+            for (int number = 1; number <= service.scale(); number++) {
+                String named = Expansion.expand(url, variables(device, file, service, number));
+                if (!named.startsWith(SQLITE)) {
+                    continue;
+                }
+                Path database = device.home()
+                        .resolve("Data", service.name() + "_" + number)
+                        .resolve(named.substring(SQLITE.length()).replaceFirst("^//", ""))
+                        .normalize();
+                if (Files.exists(database)) {
+                    found.add(database);
+                } else if (service.targetNode().isEmpty()) {
+                    leftOut.accept("the database of " + service.name() + ": there is no file " + database);
+                }
+            }
+        }
+        return found;
+    }
+
+    private static Map<String, String> variables(
+            DeviceFolders device, ServicesFile file, Microservice service, int number) {
+        Map<String, String> all = new HashMap<>(Map.of(
+                "AION_HOME", device.home().toString(),
+                "AION_SERVICES_DIR", device.services().toString(),
+                "DEVICE_NAME", file.deviceName(),
+                "SERVICE_NAME", service.name(),
+                "MS_NUMBER", Integer.toString(number)));
+        service.env().forEach((name, value) -> all.put(name, Expansion.expand(value, all)));
+        return all;
+    }
+
+    private static boolean hidden(Path file) {
+        return file.getFileName().toString().startsWith(".");
+    }
+}

@@ -1,0 +1,236 @@
+package io.aion.ctl.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.json.JsonReader;
+import io.aion.ctl.output.Sizes;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+
+/** Puts a backup in place. It reads the whole file once before it changes anything, and it renames what it replaces. */
+public final class Restore {
+
+    private final Path file;
+    private final String passphrase;
+    private final DeviceFolders device;
+    private final List<Path> parts = new ArrayList<>();
+    private Json header = Json.NULL;
+    private Json attributes = Json.NULL;
+    private long bytes;
+
+    private interface EntryReader {
+        void read(String name, InputStream content) throws IOException;
+    }
+
+    private Restore(Path file, String passphrase, DeviceFolders device) {
+        this.file = file;
+        this.passphrase = passphrase;
+        this.device = device;
+    }
+
+    /**
+     * Reads a backup to its end.
+     *
+     * @throws Failure if it is damaged or of a newer AION, or if the passphrase is wrong
+     */
+    public static Restore checked(Path file, String passphrase, DeviceFolders device) {
+        Restore restore = new Restore(file, passphrase, device);
+        try {
+            restore.readAll(restore::check);
+            if (restore.header.isNull() || restore.attributes.isNull()) {
+                throw new IOException("it is incomplete");
+            }
+        } catch (IOException e) {
+            throw BackupFormat.refused(
+                    restore.header.isNull()
+                            ? "the passphrase is wrong, or the file is damaged"
+                            : "the file is damaged or cut off, so take another backup");
+        }
+        return restore;
+    }
+
+    /** When the backup was made. */
+    public Instant madeAt() {
+        return Instant.parse(header.at("at").text());
+    }
+
+    /**
+     * Makes this machine the device. After an interruption AION does not start until a restore has ended.
+     *
+     * @return the new names of what it has replaced
+     * @throws Failure before any change, if AION runs, or if rights or room are lacking
+     */
+    public List<Path> apply(Instant now) throws IOException {
+        refuseObstacles();
+        Files.createDirectories(
+                device.servers(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Path unfinished = Files.writeString(device.servers().resolve("restore-unfinished"), "");
+        BackupFormat.sync(device.servers());
+        List<Path> replaced = setAside(DeviceParts.REPLACED + BackupFormat.stamp(now));
+        readAll(this::extract);
+        // Links come last, so that no file is written through one. A folder comes after its content.
+        for (var entry : attributes.fields().entrySet()) {
+            setAttributes(placeOf(entry.getKey()), entry.getValue());
+        }
+        if (parts.contains(device.path(Backup.REDIS))) {
+            // A Redis in a container would not read that folder.
+            Path provider = device.servers().resolve("provider");
+            String others =
+                    Files.exists(provider) ? Files.readString(provider).replaceAll("(?m)^servers=.*\n", "") : "";
+            Files.writeString(provider, others + "servers=packages\n");
+        }
+        // One call for each disk; a program may have tens of thousands of files.
+        Stream<String> written = parts.stream().filter(Files::exists).map(Path::toString);
+        if (new ProcessBuilder(Stream.concat(Stream.of("sync", "-f"), written).toList())
+                        .start()
+                        .onExit()
+                        .join()
+                        .exitValue()
+                != 0) {
+            throw new IOException("the disk did not take all files");
+        }
+        Files.delete(unfinished);
+        BackupFormat.sync(device.servers());
+        return replaced;
+    }
+
+    private void readAll(EntryReader reader) throws IOException {
+        try (InputStream in = Files.newInputStream(file);
+                InputStream plain = BackupFormat.decrypting(in, passphrase);
+                ZipInputStream zip = new ZipInputStream(plain)) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                reader.read(entry.getName(), zip);
+            }
+            plain.transferTo(OutputStream.nullOutputStream());
+        }
+    }
+
+    private void check(String name, InputStream content) throws IOException {
+        switch (name) {
+            case BackupFormat.HEADER -> {
+                header = JsonReader.read(new String(content.readAllBytes(), UTF_8));
+                String version = header.at("version").text();
+                if (BackupFormat.isNewer(version)) {
+                    throw BackupFormat.refused(
+                            "the backup is of the newer AION " + version + ", which you must install first");
+                }
+                for (Json part : header.at("parts").items()) {
+                    parts.add(device.path(part.text()));
+                }
+            }
+            case BackupFormat.ATTRIBUTES -> attributes = JsonReader.read(new String(content.readAllBytes(), UTF_8));
+            default -> {
+                placeOf(name);
+                bytes += content.transferTo(OutputStream.nullOutputStream());
+            }
+        }
+    }
+
+    private Path placeOf(String name) throws IOException {
+        Path path = device.path(name.replaceFirst("/$", ""));
+        if (parts.stream().noneMatch(path::startsWith)) {
+            throw new IOException(name + " belongs to none of its parts");
+        }
+        return path;
+    }
+
+    private void refuseObstacles() throws IOException {
+        Set<String> obstacles = new TreeSet<>();
+        for (Path pidFile : DeviceFolders.entries(device.servers().resolve("run"))) {
+            if (pidFile.toString().endsWith(".pid") && runs(pidFile)) {
+                obstacles.add("AION runs here. End it first: sudo systemctl stop aion, or Ctrl-C for `aion run`");
+            }
+        }
+        String user = System.getProperty("user.name");
+        for (Path part : parts) {
+            Path folder = part.resolve("..").normalize();
+            if (!Files.isWritable(nearest(folder))) {
+                obstacles.add(
+                        "the user " + user + " can't write " + folder + ": sudo install -d -o " + user + " " + folder);
+            }
+        }
+        if (Files.getFileStore(nearest(device.home())).getUsableSpace() < bytes) {
+            obstacles.add("the disk of " + device.home() + " needs " + Sizes.of((double) bytes) + " of room");
+        }
+        if (!obstacles.isEmpty()) {
+            throw new Failure(ExitCode.REFUSED, "nothing was changed:\n  " + String.join("\n  ", obstacles));
+        }
+    }
+
+    /** The scripts write down a process as its pid and its start time. */
+    private static boolean runs(Path pidFile) {
+        try {
+            String[] process = Files.readString(pidFile).strip().split(" ", 2);
+            return process.length == 2
+                    && Files.readString(Path.of("/proc", process[0], "stat")).contains(" " + process[1] + " ");
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static Path nearest(Path folder) {
+        return Files.exists(folder) ? folder : nearest(folder.resolve("..").normalize());
+    }
+
+    /** Also what only this machine has: its own key or states must not mix with those of the backup. */
+    private List<Path> setAside(String ending) throws IOException {
+        Set<Path> old = new TreeSet<>(parts);
+        old.addAll(DeviceParts.inHome(device.home()));
+        List<Path> renamed = new ArrayList<>();
+        for (Path part : old) {
+            for (String companion :
+                    Stream.concat(Stream.of(""), SqliteCopy.COMPANIONS.stream()).toList()) {
+                if (Files.exists(Path.of(part + companion), NOFOLLOW_LINKS)) {
+                    renamed.add(Files.move(Path.of(part + companion), Path.of(part + ending + companion)));
+                }
+            }
+        }
+        return renamed;
+    }
+
+    private void extract(String name, InputStream content) throws IOException {
+        if (name.equals(BackupFormat.HEADER) || name.equals(BackupFormat.ATTRIBUTES)) {
+            return;
+        }
+        Path path = placeOf(name);
+        if (name.endsWith("/")) {
+            Files.createDirectories(path);
+            return;
+        }
+        Files.createDirectories(path.resolve("..").normalize());
+        Files.deleteIfExists(path);
+        Files.createFile(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(path))) {
+            content.transferTo(out);
+        }
+    }
+
+    private static void setAttributes(Path path, Json its) throws IOException {
+        if (its.at("link").isNull()) {
+            Files.setLastModifiedTime(
+                    path, FileTime.from(Instant.parse(its.at("modified").text())));
+            Files.setPosixFilePermissions(
+                    path, PosixFilePermissions.fromString(its.at("mode").text()));
+        } else {
+            Files.createSymbolicLink(path, Path.of(its.at("link").text()));
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package io.aion.ctl.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+
+/** Has the embedded store only append to its file, so that a copy from front to end is whole. One command needs no driver. */
+final class StoreHold {
+
+    private static final int TIMEOUT_MILLIS = 120_000;
+    private static final int OP_MSG = 2013;
+
+    /** The BSON elements of {@code {holdFile: true, $db: "admin"}}. */
+    private static final byte[] COMMAND = "\10holdFile\0\1\2$db\0\6\0\0\0admin\0\0".getBytes(UTF_8);
+
+    private StoreHold() {}
+
+    /** The hold lasts until the result is closed, or this process ends. */
+    static Closeable take(URI store) throws IOException {
+        int document = Integer.BYTES + COMMAND.length;
+        ByteBuffer message =
+                ByteBuffer.allocate(5 * Integer.BYTES + 1 + document).order(ByteOrder.LITTLE_ENDIAN);
+        // Length, id, the id that it answers, operation, flags, and the kind of the section.
+        message.putInt(message.capacity())
+                .putInt(1)
+                .putInt(0)
+                .putInt(OP_MSG)
+                .putInt(0)
+                .put((byte) 0);
+        message.putInt(document).put(COMMAND);
+        Socket socket = new Socket();
+        try {
+            socket.connect(new InetSocketAddress(store.getHost(), store.getPort()), TIMEOUT_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            socket.getOutputStream().write(message.array());
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            byte[] answer = in.readNBytes(Integer.reverseBytes(in.readInt()) - Integer.BYTES);
+            if (!new String(answer, UTF_8).contains("held")) {
+                throw new IOException("it refuses");
+            }
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            throw new IOException(
+                    "the store does not give the log (" + e + "); restart AION, or leave out --with-log", e);
+        }
+    }
+}

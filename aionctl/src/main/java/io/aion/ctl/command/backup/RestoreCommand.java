@@ -1,0 +1,103 @@
+package io.aion.ctl.command.backup;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.backup.DeviceFolders;
+import io.aion.ctl.backup.Restore;
+import io.aion.ctl.command.RootCommand;
+import io.aion.ctl.command.StandardInput;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Makes this machine the device of a backup. */
+@Command(
+        name = "restore",
+        mixinStandardHelpOptions = true,
+        versionProvider = RootCommand.Version.class,
+        description =
+                "Makes this machine the device of a backup, while AION is stopped. Asks for the passphrase, or reads it from"
+                        + " standard input. For the service, call it as `sudo aion restore FILE`, which also starts AION.")
+public final class RestoreCommand implements Callable<Integer> {
+
+    private final Env env;
+
+    @Parameters(paramLabel = "FILE", description = "What `aionctl backup` wrote.")
+    @SuppressWarnings("NullAway.Init") // required
+    private Path file;
+
+    @Option(
+            names = "--state",
+            paramLabel = "FOLDER",
+            description = "Restores into this folder for `aion run` or `make run`, not into AION_HOME.")
+    private @Nullable Path state;
+
+    @Option(names = "--check", description = "Only checks the file and the passphrase.")
+    private boolean check;
+
+    public RestoreCommand(Env env) {
+        this.env = env;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+            throw new Failure(ExitCode.USAGE, "there is no file " + file + " that this user can read");
+        }
+        DeviceFolders device = target();
+        if (!check && Files.exists(device.home())) {
+            String owner = Files.getOwner(device.home()).getName();
+            if (!owner.equals(System.getProperty("user.name"))) {
+                throw new Failure(
+                        ExitCode.REFUSED,
+                        "only " + owner + " may restore into " + device.home() + ". For the service: sudo aion restore "
+                                + file);
+            }
+        }
+        Restore restore = Restore.checked(file, StandardInput.secret(env, "Passphrase", false), device);
+        if (check) {
+            env.out().println("The backup of " + restore.madeAt() + " is whole.");
+        } else {
+            apply(restore, device);
+        }
+        return ExitCode.OK.code();
+    }
+
+    private DeviceFolders target() {
+        if (state != null) {
+            return DeviceFolders.ofRun(state.toAbsolutePath().normalize());
+        }
+        Path home = LocalHome.of(env).root();
+        // That of a clone, or of a run that has been here.
+        boolean ofRun = home.endsWith(".run/home") || Files.exists(home.resolveSibling("services-dir"));
+        return ofRun ? DeviceFolders.ofRun(home.resolve("..").normalize()) : DeviceFolders.ofService(home);
+    }
+
+    private void apply(Restore restore, DeviceFolders device) {
+        String done = "This device was restored from its backup of " + restore.madeAt() + ".";
+        try {
+            restore.apply(env.clock().instant()).forEach(old -> env.say("kept: " + old));
+            LocalHome home = new LocalHome(device.home());
+            home.leaveNotice("restored", done);
+            home.auditRestore(env, file);
+        } catch (IOException e) {
+            throw new Failure(
+                    ExitCode.FAILED,
+                    "the restore has stopped: " + LocalHome.reason(e) + ". Mend that, and restore again");
+        }
+        env.out().println(done);
+        if (device.home().startsWith(device.servers())) {
+            Path services = Files.exists(device.services())
+                    ? device.services()
+                    : device.home().resolve("config");
+            env.say("To start it: aion run " + services + " --state " + device.servers()
+                    + "   (make run takes SERVICES= and STATE=)");
+        }
+    }
+}

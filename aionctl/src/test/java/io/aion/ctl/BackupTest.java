@@ -1,0 +1,182 @@
+package io.aion.ctl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.aion.testing.FreePorts;
+import io.aion.testing.TestRedis;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
+
+/** From the service's folders and a real Redis to another machine. */
+@Tag("more")
+@SuppressWarnings("NullAway.Init") // set before each test
+class BackupTest extends CommandTest {
+
+    private static final String PASSPHRASE = "grüne Presse 9";
+
+    @TempDir
+    Path other;
+
+    private TestRedis redis;
+
+    @BeforeEach
+    void aDevice() throws IOException {
+        redis = TestRedis.own();
+        write("servers/aion.properties", "aion.redis.url=" + redis.url());
+        write("servers/id", "0a1b2c3d");
+        write("config/services.yml", """
+                microservices:
+                  rows: {readyMade: {sql: {url: "sqlite:plant.db", table: t, columns: {a: "{a}"}}}}
+                """);
+        write("devices/key", "the key");
+        variables.put("AION_SETTINGS", home.resolve("servers/none").toString());
+    }
+
+    @AfterEach
+    void endRedis() {
+        redis.close();
+    }
+
+    @Test
+    void anotherMachineGetsFilesRowsAndStates() throws Exception {
+        Path program = write("Runtime/press 2/run", "#!/bin/sh");
+        Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-x---"));
+        Files.createSymbolicLink(program.resolveSibling("model"), Path.of("/mnt/model"));
+        write("Data/rows_1/.state/journal", "sum");
+        write("Data/rows_1/picture.jpg", "large");
+        // Its row is only in the write-ahead log.
+        python(
+                home,
+                "db.executescript('PRAGMA journal_mode=WAL; CREATE TABLE t(a); INSERT INTO t VALUES (7)'); os._exit(0)");
+        try (Jedis jedis = new Jedis(URI.create(redis.url()))) {
+            jedis.select(0);
+            jedis.set("cached", "payload");
+            jedis.expire("cached", 1000);
+            jedis.rpush("own", "a", "b");
+            jedis.select(1);
+            jedis.hset("alarm", "圧力", "raised\r\n\0");
+            jedis.zadd("due", 0.1, "timer");
+            jedis.expire("due", 1000);
+        }
+        CommandResult backup = typed(PASSPHRASE, "backup", other.toString());
+        assertThat(backup.err()).contains("leaves out", "kanban that wait", "--with-log", "/mnt/model");
+        Path restored = other.resolve("state/home");
+        Files.writeString(Files.createDirectories(restored.resolve("devices")).resolve("master"), "another");
+
+        assertThat(restore(PASSPHRASE, Path.of(backup.out().strip())).code()).isZero();
+
+        assertThat(restored.resolve("devices/key")).hasContent("the key");
+        assertThat(restored.resolve("devices/master")).doesNotExist();
+        assertThat(restored.resolve("devices.before-restore-20261122T120000Z/master"))
+                .hasContent("another");
+        assertThat(Files.readAttributes(restored.resolve("Runtime/press 2/run"), "posix:permissions,lastModifiedTime"))
+                .isEqualTo(Files.readAttributes(program, "posix:permissions,lastModifiedTime"));
+        assertThat(restored.resolve("Runtime/press 2/model")).isSymbolicLink();
+        assertThat(restored.resolve("Data/rows_1/.state/journal")).hasContent("sum");
+        assertThat(restored.resolve("Data/rows_1/picture.jpg")).doesNotExist();
+        assertThat(restored.resolve("audit/2026-11.jsonl")).content().contains("\"restore\"");
+        python(restored, "assert db.execute('SELECT a FROM t').fetchall() == [(7,)]");
+        aNewRedisHasTheStates();
+    }
+
+    private void aNewRedisHasTheStates() throws IOException {
+        assumeTrue(Files.exists(Path.of("/usr/bin/redis-server")), "redis-server is not installed");
+        int port = FreePorts.next();
+        Process server = new ProcessBuilder(
+                        "redis-server", "--appendonly", "yes", "--bind", "127.0.0.1", "--port", "" + port)
+                .directory(other.resolve("state/redis").toFile())
+                .start();
+        try (Jedis jedis = new Jedis("127.0.0.1", port)) {
+            assertThat(server.inputReader().lines().anyMatch(line -> line.contains("Ready to accept")))
+                    .isTrue();
+            assertThat(jedis.keys("*")).containsExactly("own");
+            assertThat(jedis.lrange("own", 0, -1)).containsExactly("a", "b");
+            jedis.select(1);
+            assertThat(jedis.hget("alarm", "圧力")).isEqualTo("raised\r\n\0");
+            assertThat(jedis.zscore("due", "timer")).isEqualTo(0.1);
+            assertThat(jedis.ttl("due")).isBetween(1L, 1000L);
+        } finally {
+            server.destroyForcibly().onExit().join();
+        }
+    }
+
+    @Test
+    void aWrongFileChangesNothing() throws IOException {
+        byte[] model = new byte[300_000];
+        new Random(1).nextBytes(model);
+        Files.write(write("Runtime/model", ""), model);
+        Path file = Path.of(typed(PASSPHRASE, "backup", other.toString()).out().strip());
+        assertThat(restore("another", file).err()).contains("passphrase is wrong");
+        byte[] whole = Files.readAllBytes(file);
+        byte[] flipped = whole.clone();
+        flipped[200_000] ^= 1;
+        for (byte[] damaged :
+                List.of(flipped, Arrays.copyOf(whole, whole.length - 1), Arrays.copyOf(whole, 20), new byte[0])) {
+            assertThat(restore(PASSPHRASE, Files.write(file, damaged)).code()).isEqualTo(3);
+        }
+        assertThat(restore(PASSPHRASE, Files.writeString(file, "AION backup 2\n"))
+                        .err())
+                .contains("newer AION");
+        assertThat(other.resolve("state")).doesNotExist();
+    }
+
+    @Test
+    void regularBackupsKeepTheLastAndReportAFailure() throws IOException {
+        write("secrets/backup-passphrase", "\uFEFF" + PASSPHRASE + "\r\n");
+        assertThat(run("backup", other.resolve("unmounted").toString(), "--keep", "2")
+                        .code())
+                .isEqualTo(6);
+        assertThat(home.resolve("notices/backup-failed")).content().contains("there is no folder");
+        String today = run("backup", other.toString()).out().strip();
+        assertThat(home.resolve("notices/backup-failed")).doesNotExist();
+        // The clock has been set back since these.
+        Files.createFile(Path.of(today.replace("20261122", "20300101")));
+        Path last = Files.createFile(Path.of(today.replace("20261122", "20300102")));
+        Path neighbours = Files.createFile(Path.of(today.replace("0a1b2c3d", "00000000")));
+
+        run("backup", other.toString(), "--keep", "2");
+
+        try (Stream<Path> files = Files.list(other)) {
+            assertThat(files).containsExactlyInAnyOrder(Path.of(today), last, neighbours);
+        }
+        assertThat(typed(PASSPHRASE, "restore", "--check", today).out()).contains("is whole");
+    }
+
+    private CommandResult restore(String passphrase, Path file) {
+        return typed(
+                passphrase,
+                "restore",
+                file.toString(),
+                "--state",
+                other.resolve("state").toString());
+    }
+
+    private CommandResult typed(String line, String... args) {
+        return CommandResult.of(aion, variables, line + "\n", false, args);
+    }
+
+    private Path write(String name, String text) throws IOException {
+        Files.createDirectories(home.resolve(name).getParent());
+        return Files.writeString(home.resolve(name), text);
+    }
+
+    private static void python(Path home, String code) throws Exception {
+        ProcessBuilder python = new ProcessBuilder(
+                "python3", "-c", "import os, sqlite3; db = sqlite3.connect('Data/rows_1/plant.db'); " + code);
+        assertThat(python.directory(home.toFile()).start().waitFor()).isZero();
+    }
+}
