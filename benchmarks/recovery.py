@@ -183,6 +183,7 @@ def power_cuts() -> None:
 
 if __name__ == "__main__":
     assert os.getpid() == 1, "start it with benchmarks/recovery"
+    signal.signal(signal.SIGTERM, signal.default_int_handler)  # the first process of a namespace would ignore it
     run("ip", "link", "set", "lo", "up")
     DISK.mkdir()
     print("| what | result |\n|---|---|")

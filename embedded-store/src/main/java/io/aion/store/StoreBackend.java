@@ -8,6 +8,7 @@ import de.bwaldvogel.mongo.exception.MongoServerException;
 import io.netty.channel.Channel;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +32,7 @@ final class StoreBackend extends AbstractMongoBackend {
     private static final Logger log = LoggerFactory.getLogger(StoreBackend.class);
 
     private final StoreFile file;
+    private final Set<Channel> holders = ConcurrentHashMap.newKeySet();
 
     StoreBackend(StoreFile file) {
         this.file = file;
@@ -52,6 +54,13 @@ final class StoreBackend extends AbstractMongoBackend {
             // Spring Boot's health indicator asks by the new name, which the library lacks.
             return super.handleCommand(channel, databaseName, "isMaster", query).append("isWritablePrimary", true);
         }
+        if (command.equals("holdFile")) {
+            // For `aionctl backup`, which may be killed: the hold ends with its connection.
+            if (holders.add(channel)) {
+                file.hold();
+            }
+            return new Document("held", true).append("ok", 1.0);
+        }
         Object limit = query.get("maxTimeMS");
         Deadline.start(
                 limit instanceof Number millis && millis.longValue() > 0
@@ -70,6 +79,14 @@ final class StoreBackend extends AbstractMongoBackend {
             throw e;
         } finally {
             Deadline.end();
+        }
+    }
+
+    @Override
+    public void handleClose(Channel channel) {
+        super.handleClose(channel);
+        if (holders.remove(channel)) {
+            file.release();
         }
     }
 

@@ -50,6 +50,7 @@ final class StoreFile implements AutoCloseable {
     private final Consumer<Throwable> onFailure;
     private volatile boolean closed;
     private long rewrittenAt;
+    private int holds;
 
     private StoreFile(MVStore store, OrderedFileStore disk, StoreOptions options, Consumer<Throwable> onFailure) {
         this.store = store;
@@ -165,6 +166,23 @@ final class StoreFile implements AutoCloseable {
         } finally {
             store.deregisterVersionUsage(version);
         }
+    }
+
+    /** Until {@link #release}, commits only append. A copy of the file from its front to its end is whole then. */
+    void hold() {
+        changeHolds(1);
+    }
+
+    void release() {
+        changeHolds(-1);
+    }
+
+    private void changeHolds(int by) {
+        write(true, () -> {
+            holds += by;
+            store.setReuseSpace(holds == 0);
+            return null;
+        });
     }
 
     /** Commits if much waits in memory. Only where the documents and their indexes are in step, or marked as not. */

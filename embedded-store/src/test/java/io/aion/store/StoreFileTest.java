@@ -2,6 +2,10 @@ package io.aion.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +34,28 @@ class StoreFileTest {
     Path folder;
 
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
+
+    @Test
+    void aSlowCopyOfAHeldFileIsWhole() throws IOException {
+        Path copy = Files.createDirectory(folder.resolve("copy"));
+        try (StoreFile file = open();
+                InputStream in = Files.newInputStream(folder.resolve(StoreFile.NAME));
+                OutputStream out = Files.newOutputStream(copy.resolve(StoreFile.NAME))) {
+            MVMap<Long, byte[]> documents = file.documents("d");
+            Random random = new Random(1);
+            LongStream.range(0, 50).forEach(round -> replaceOne(file, documents, random, round));
+            file.hold();
+            for (long round = 50; round < 150; round++) {
+                out.write(in.readNBytes(BYTES / 4));
+                replaceOne(file, documents, random, round);
+            }
+            in.transferTo(out);
+        }
+        try (StoreFile file = StoreFile.open(StoreOptions.in(copy), failure::set)) {
+            assertThat(file.documents("d").lastKey()).isGreaterThanOrEqualTo(49);
+            assertThat(file.documents("d").values()).hasSize(KEPT).allMatch(bytes -> bytes.length == BYTES);
+        }
+    }
 
     @Test
     void theFileStaysInBoundsWhenTheClockWasSetBack() {
