@@ -58,6 +58,8 @@ embedded_store_up() {
   local small='-Xmx96m -Xss512k -XX:+UseSerialGC -XX:MaxDirectMemorySize=32m -Djdk.nio.maxCachedBufferSize=262144 -XX:ReservedCodeCacheSize=48m'
   # The second compiler stage would take more processor time and memory than a device's log ever gains from it (ADR 1).
   small+=' -Xms16m -Xmn8m -XX:+UseCompactObjectHeaders -XX:TieredStopAtLevel=1'
+  # Java's counters are a mapped file, which Linux would write to the disk twice a minute.
+  small+=' -XX:+PerfDisableSharedMem'
   # Behind kanban for the processors: the log may come a moment later. A session counts as one for Linux where it groups
   # by sessions; then the session's own nice value is what decides. 3 is half a share of the processors. With a tenth (10), a store that
   # has just started answers too late on a busy machine, and the log stands still.

@@ -52,6 +52,8 @@ class Environment:
     """For each connection key, whether its kanban go in memory; empty where it neither sends nor receives in memory."""
     trial: bool = False
     """It runs in ``aionctl test``, ``try`` or ``replay``, where the clock calls no timers."""
+    has_cycle: bool = False
+    """services.yml gives it a ``cycle``, which AION measures from the log."""
 
     def __post_init__(self) -> None:
         if not self.queue:
@@ -99,7 +101,8 @@ class Environment:
             payload_in_cache=_number(given, "AION_PAYLOAD_IN_CACHE", MIB, least=0, most=16 * MIB),
             payload_keep=_number(given, "AION_PAYLOAD_KEEP", 86_400, least=60, most=604_800),
             in_memory=_in_memory(given.get("AION_IN_MEMORY") or "{}"),
-            trial=bool(given.get("AION_TRIAL")))
+            trial=bool(given.get("AION_TRIAL")),
+            has_cycle=bool(given.get("AION_CYCLE_MICROS")))
 
 
 @functools.lru_cache(maxsize=8)  # each first kanban names it

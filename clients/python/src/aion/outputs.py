@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import gzip
 import json
 import logging
 from collections.abc import Callable
@@ -18,6 +19,8 @@ BATCH = "application/vnd.aion.batch+ndjson"
 FULL_KANBAN = 100  # the log then costs RabbitMQ a hundredth of a message for each kanban
 FULL_BYTES = 256 << 10
 GATHER = 0.1  # seconds: in memory, the longest wait of a batch for more kanban
+SOURCE_GATHER = 0.5  # the same while no acknowledgement and no cycle waits for it. It spares a flash disk two thirds of the bytes
+PACKED_BYTES = range(1 << 10, 1 << 20)  # such a batch goes in gzip if it has this size
 PREFETCH = 256  # in memory, a received kanban is acknowledged with its batch: two batches and some more
 
 log = logging.getLogger("aion")
@@ -131,17 +134,27 @@ class LogBatches:
 
     async def _send_all(self) -> None:
         while batch := self._open:
-            with contextlib.suppress(TimeoutError):
-                async with asyncio.timeout_at(self._last + GATHER):
-                    await batch.due.wait()
+            # In steps, because the output of a handler may join the batch.
+            for step in range(1, round(SOURCE_GATHER / GATHER) + 1):
+                with contextlib.suppress(TimeoutError):
+                    async with asyncio.timeout_at(self._last + step * GATHER):
+                        await batch.due.wait()
+                if not self._can_wait(batch):
+                    break
             self._open, self._last = None, asyncio.get_running_loop().time()
             batch.taken.set()
             await self._send(batch)
 
+    def _can_wait(self, batch: Batch) -> bool:
+        return not (batch.due.is_set() or self._here.has_cycle or any(message.trail and message.trail.parents for message in batch.messages))
+
     async def _send(self, batch: Batch) -> None:
         here = self._here
         body = b"".join(self._lines(message) for message in batch.messages)
-        trail = Trail(service=here.service, number=here.number, content_type=BATCH)
+        content_type = BATCH
+        if self._can_wait(batch) and len(body) in PACKED_BYTES:
+            body, content_type = gzip.compress(body, compresslevel=1), f"{BATCH}+gzip"
+        trail = Trail(service=here.service, number=here.number, content_type=content_type)
         try:
             message = await self.sender.send(Message(here.exchange, f"kanban.batch.{here.number}", body, trail))
         except NotConfirmed as failure:

@@ -38,6 +38,7 @@ final class PressDay {
                 add(Instant.ofEpochSecond(begin).plusMillis(100L * n), n, batch);
                 if (batch.size() >= BATCH || n == readings - 1) {
                     store.write(batch);
+                    store.flush();
                     batch.clear();
                 }
             }

@@ -152,7 +152,7 @@ public final class LogSubscription implements AutoCloseable {
             case null -> null;
             case StreamEvent.Entry(LogEntry entry) -> {
                 count(-entry.body().length);
-                yield entry;
+                yield GzippedBody.unpack(entry);
             }
             case StreamEvent.End(String reason) -> throw new LogUnavailable(reason, null);
         };

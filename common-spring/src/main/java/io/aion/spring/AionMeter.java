@@ -153,7 +153,7 @@ public enum AionMeter {
             "",
             "Entries that the stream dropped before the replicator read them"),
     ATTEMPTS("aion.replicator.attempts", Kind.COUNTER, "", "How often the replicator had to start reading again"),
-    BATCH("aion.replicator.batch", Kind.SUMMARY, "", "Kanban in one write"),
+    BATCH("aion.replicator.batch", Kind.SUMMARY, "", "Kanban in one batch from the stream"),
     BEHIND(
             "aion.replicator.behind",
             Kind.GAUGE,

@@ -4,6 +4,7 @@ import com.mongodb.ConnectionString;
 import com.mongodb.client.MongoClient;
 import io.aion.spring.AionProperties;
 import java.util.List;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.mongodb.autoconfigure.MongoClientSettingsBuilderCustomizer;
 import org.springframework.boot.mongodb.autoconfigure.MongoConnectionDetails;
 import org.springframework.context.annotation.Bean;
@@ -15,6 +16,7 @@ import org.springframework.core.env.Environment;
 public class StoreConfiguration {
 
     @Bean
+    @ConditionalOnMissingBean
     MongoConnectionDetails storeAddress(AionProperties aion) {
         ConnectionString url = new ConnectionString(aion.mongodb().url());
         return () -> url;

@@ -3,11 +3,8 @@ package io.aion.sweeper.watch;
 import com.rabbitmq.client.AMQP;
 import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
-import io.aion.kanban.KanbanCodec;
-import io.aion.kanban.KanbanLimits;
 import io.aion.kanban.Trail;
 import io.aion.log.LogEntry;
-import io.aion.messaging.message.Receipt;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.topology.FinishedKey;
 import io.aion.topology.Names;
@@ -69,7 +66,7 @@ record LogNews(String reader, List<String> handled, Way way, long sent, String i
             return new LogNews(reader, List.of(), new Way.Ended(), trail.sent(), instance);
         }
         if (Names.isReceipt(entry.routingKey())) {
-            return new LogNews(reader, receipt(properties, entry.body()), new Way.Ended(), trail.sent(), instance);
+            return new LogNews(reader, receipt(entry), new Way.Ended(), trail.sent(), instance);
         }
         return new LogNews(reader, trail.parents(), new Way.ByFile(service, key.get()), trail.sent(), instance);
     }
@@ -78,9 +75,9 @@ record LogNews(String reader, List<String> handled, Way way, long sent, String i
         return service.isEmpty() ? "" : service + "_" + number;
     }
 
-    private static List<String> receipt(AMQP.BasicProperties properties, byte[] body) {
+    private static List<String> receipt(LogEntry entry) {
         try {
-            return Receipt.read(properties, body).stream()
+            return entry.receipt().stream()
                     .flatMap(trail -> trail.parents().stream())
                     .toList();
         } catch (BadKanban e) {
@@ -91,8 +88,7 @@ record LogNews(String reader, List<String> handled, Way way, long sent, String i
     /** The kanban in an entry; empty where no microservice can read it either. */
     static Optional<Kanban> kanban(LogEntry entry) {
         try {
-            return Optional.of(KanbanCodec.decode(entry.properties().getContentType(), entry.body(), KanbanLimits.GRPC)
-                    .kanban());
+            return Optional.of(entry.content().kanban());
         } catch (BadKanban e) {
             return Optional.empty();
         }

@@ -4,11 +4,9 @@ import com.rabbitmq.client.AMQP;
 import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
-import io.aion.kanban.KanbanLimits;
 import io.aion.kanban.Trail;
 import io.aion.log.DirectCopy;
 import io.aion.log.LogEntry;
-import io.aion.messaging.message.Receipt;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.topology.FinishedKey;
 import io.aion.topology.Names;
@@ -52,7 +50,7 @@ public record KanbanDocument(Document document, long at, String bad) {
 
     private static List<KanbanDocument> ofReceipt(LogEntry entry, long now) {
         try {
-            return Receipt.read(entry.properties(), entry.body()).stream()
+            return entry.receipt().stream()
                     .map(trail -> of(envelope(trail, entry, "", now).append(Fields.PRIOR_SUCCESS, true), ""))
                     .toList();
         } catch (BadKanban e) {
@@ -62,8 +60,7 @@ public record KanbanDocument(Document document, long at, String bad) {
 
     private static KanbanDocument ofKanban(LogEntry entry, long now) {
         try {
-            KanbanCodec.Decoded decoded =
-                    KanbanCodec.decode(entry.properties().getContentType(), entry.body(), KanbanLimits.GRPC);
+            KanbanCodec.Decoded decoded = entry.content();
             Document document = envelope(entry, now);
             document.append(Fields.SIZE, entry.body().length);
             addBody(document, decoded.kanban());

@@ -9,7 +9,6 @@ import io.aion.log.LogEntry;
 import io.aion.messaging.Progress;
 import io.aion.messaging.message.ByHand;
 import io.aion.messaging.message.Micros;
-import io.aion.messaging.message.Receipt;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.status.board.Finished;
 import io.aion.status.board.SentAgain;
@@ -47,7 +46,7 @@ final class LogRecord {
         String service = Names.unescape(exchange.substring(Names.AFTER_PREFIX.length()));
         int number = finished.get().number();
         if (Names.isReceipt(routingKey)) {
-            return receipt(properties, entry.body(), service, number);
+            return receipt(entry, service, number);
         }
         Trail trail = TrailHeaders.read(properties, clock);
         boolean named = properties.getMessageId() != null;
@@ -123,9 +122,9 @@ final class LogRecord {
         }
     }
 
-    private static List<Finished> receipt(AMQP.BasicProperties properties, byte[] body, String service, int number) {
+    private static List<Finished> receipt(LogEntry entry, String service, int number) {
         try {
-            return Receipt.read(properties, body).stream()
+            return entry.receipt().stream()
                     .map(trail -> new Finished(
                             trail.id(),
                             trail.flow(),

@@ -1,6 +1,7 @@
 package io.aion.status.rules.group;
 
 import io.aion.kanban.Trail;
+import io.aion.log.GzippedBody;
 import io.aion.messaging.message.LogBatch;
 import io.aion.messaging.message.Receipt;
 import io.aion.messaging.message.Target;
@@ -117,8 +118,13 @@ final class GroupLog implements AutoCloseable {
     }
 
     private void notice(Instance from, String key, String type, byte[] body) {
+        boolean packs = GzippedBody.suits(body);
         send(() -> sender.sendNotice(
-                new Target(Names.after(from.service()), key), from.service(), from.number(), type, body));
+                new Target(Names.after(from.service()), key),
+                from.service(),
+                from.number(),
+                packs ? type + GzippedBody.SUFFIX : type,
+                packs ? GzippedBody.pack(body) : body));
     }
 
     private void send(Publish publish) {

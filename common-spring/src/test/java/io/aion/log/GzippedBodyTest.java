@@ -1,0 +1,42 @@
+package io.aion.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.kanban.Trail;
+import io.aion.messaging.message.Receipt;
+import io.aion.messaging.message.TrailHeaders;
+import io.aion.topology.Names;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class GzippedBodyTest {
+
+    @Test
+    void aPackedReceiptIsReadOnceForAllFollowers() {
+        List<Trail> handled = IntStream.range(0, 50)
+                .mapToObj(i -> new Trail("r" + i, "f", List.of("k" + i), "rule", 1, 9, 7, 8, ""))
+                .toList();
+
+        LogEntry entry = GzippedBody.unpack(receipt(GzippedBody.pack(Receipt.write(handled))));
+
+        assertThat(entry.receipt()).isEqualTo(handled).isSameAs(entry.receipt());
+    }
+
+    @Test
+    void aDamagedOrHugeBodyStaysAsItIs() {
+        for (byte[] body : List.of(new byte[] {1, 2, 3}, GzippedBody.pack(new byte[2 << 20]))) {
+            assertThat(GzippedBody.unpack(receipt(body)).body()).isEqualTo(body);
+        }
+    }
+
+    private static LogEntry receipt(byte[] body) {
+        return new LogEntry(
+                0,
+                0,
+                TrailHeaders.write("rule", 1, 9, Receipt.CONTENT_TYPE + GzippedBody.SUFFIX),
+                Names.after("rule"),
+                Names.receiptKey(1),
+                body);
+    }
+}
