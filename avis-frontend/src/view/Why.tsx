@@ -39,7 +39,7 @@ function own(what: string, service: string): string {
 }
 
 /** Causes that a new start may end. Others need another file first, or are none of the instance. */
-const NO_RESTART = new Set(["definition-invalid", "broker-full", "broker-unreachable"]);
+const NO_RESTART = new Set(["definition-invalid", "broker-full", "broker-unreachable", "disk-read-only"]);
 
 /** The numbers that a restart may help: those that pause or have failed, and those that run and are not well. */
 export function toRestart({ instances }: Explanation): { numbers: number[]; runs: boolean } {

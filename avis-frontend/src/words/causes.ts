@@ -15,6 +15,7 @@ export const CAUSES: Readonly<Record<string, string>> = {
   "queue-missing": "キューがありません。",
   "broker-unreachable": "RabbitMQ が応答しません。",
   "broker-full": "ディスクかメモリが上限に達し、RabbitMQ がかんばんを受け取りません。",
+  "disk-read-only": "ディスクが読み取り専用になり、書き込めません。",
   "last-run-open": "前回の実行がかんばんを処理したか、確認中です。",
   "no-command": "起動するプログラムがありません。",
   "definition-invalid": "定義に誤りがあります。",

@@ -32,6 +32,7 @@ import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.spring.AionHome;
 import io.aion.spring.AionProperties;
+import io.aion.spring.ReadOnlyDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -206,7 +207,8 @@ class InstanceConfiguration {
     }
 
     @Bean
-    Explainer explainer(ShownInstances instances, TopologyOwner topology, CauseSource place, Clock clock) {
+    Explainer explainer(
+            AionHome home, ShownInstances instances, TopologyOwner topology, CauseSource place, Clock clock) {
         return new Explainer(
                 instances::facts,
                 queue -> {
@@ -219,6 +221,7 @@ class InstanceConfiguration {
                             status.alarm());
                 },
                 place,
+                () -> ReadOnlyDisk.problem(home.root()),
                 clock);
     }
 }

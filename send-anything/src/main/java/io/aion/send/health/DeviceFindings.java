@@ -26,6 +26,8 @@ final class DeviceFindings {
             answer -> answer.path("disks").valueStream().flatMap(DeviceFindings::disk),
             "/api/kanban/lag",
             DeviceFindings::lag,
+            "/api/board/rules/trouble",
+            answer -> answer.valueStream().flatMap(DeviceFindings::rule).limit(1),
             "/api/pages",
             answer -> answer.valueStream().flatMap(DeviceFindings::page),
             "/api/rollout",
@@ -79,6 +81,13 @@ final class DeviceFindings {
         return when(
                 hours.isNumber() && hours.asDouble() <= HOURS_OF_WARNING,
                 PipelineTrouble.DISK_FILLS.about("", "'aionctl sweep plan' shows which files stay"));
+    }
+
+    /** Each rule says for itself that it can't judge. This names the cause that they share. */
+    private static Stream<DeviceTrouble> rule(JsonNode rule) {
+        return when(
+                text(rule, "cause").equals("NO_STATE"),
+                PipelineTrouble.UNKNOWN.about("", "Redis does not keep the states of the rules"));
     }
 
     private static Stream<DeviceTrouble> lag(JsonNode lag) {

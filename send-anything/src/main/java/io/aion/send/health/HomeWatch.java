@@ -4,10 +4,10 @@ import io.aion.services.ServicesFile;
 import io.aion.spring.AionHome;
 import io.aion.spring.DeviceTrouble;
 import io.aion.spring.Notices;
+import io.aion.spring.ReadOnlyDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,7 +27,6 @@ public final class HomeWatch {
     private static final long SAMPLE_MS = Duration.ofMinutes(1).toMillis();
     private static final long EVENT_SHOWN_MS = Duration.ofHours(1).toMillis();
 
-    /** In a container, this folder is on the device's disk and writable, and its parent is neither. */
     private final Path folder;
 
     private final Notices notices;
@@ -38,14 +37,11 @@ public final class HomeWatch {
     private long sampledAt = -SAMPLE_MS;
 
     public HomeWatch(AionHome home, Supplier<ServicesFile> file) {
-        this(
-                home,
-                file,
-                BlockDevice.holding(Files.exists(home.devices()) ? home.devices() : home.root(), Path.of("/sys")));
+        this(home, file, BlockDevice.holding(folderOf(home), Path.of("/sys")));
     }
 
     HomeWatch(AionHome home, Supplier<ServicesFile> file, Optional<BlockDevice> disk) {
-        folder = home.devices();
+        folder = folderOf(home);
         notices = new Notices(home);
         this.file = file;
         this.disk = disk;
@@ -83,12 +79,9 @@ public final class HomeWatch {
     public synchronized Stream<DeviceTrouble> troubles(JsonNode board) {
         List<DeviceTrouble> found = new ArrayList<>();
         notices.all().forEach(notice -> found.add(DeviceFindings.notice(notice)));
-        if (isReadOnly()) {
-            found.add(
-                    PipelineTrouble.READ_ONLY.about(
-                            "",
-                            "AION can't write to " + folder.getParent()
-                                    + ". Linux stops writing to a disk that has errors: read 'dmesg', and check or replace the disk"));
+        String readOnly = ReadOnlyDisk.problem(folder);
+        if (!readOnly.isEmpty()) {
+            found.add(PipelineTrouble.READ_ONLY.about("", readOnly + ". Read 'dmesg', and check or replace the disk"));
         }
         if (disk.filter(BlockDevice::isCard).isPresent()
                 && writes.isTooMuch()
@@ -101,16 +94,8 @@ public final class HomeWatch {
         return found.stream();
     }
 
-    /** After an error, a newer ext4 refuses writes without calling itself read-only. Opening a file shows that, and writes nothing. */
-    private boolean isReadOnly() {
-        try {
-            Files.createDirectories(folder);
-            Files.newByteChannel(folder.resolve(".writable"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)
-                    .close();
-            return false;
-        } catch (IOException e) {
-            return String.valueOf(e.getMessage()).contains("Read-only")
-                    || (Files.exists(folder) && !Files.isWritable(folder));
-        }
+    /** In a container, {@code devices} is on the device's disk and writable, and its parent is neither. */
+    private static Path folderOf(AionHome home) {
+        return Files.exists(home.devices()) ? home.devices() : home.root();
     }
 }

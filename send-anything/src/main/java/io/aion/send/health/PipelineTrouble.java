@@ -29,7 +29,7 @@ public enum PipelineTrouble {
     DISK_FILLS("note", "its disk will be full within a day"),
     BACKUP_FAILED("note", "the backup has failed"),
     WEAR("note", "its flash wears out fast"),
-    RESTARTED("event", "hung, and was restarted"),
+    RESTARTED("event", "was restarted"),
     REPAIRED("event", "was repaired"),
     RESTORED("event", "was restored from a backup"),
     OTHER("note", "needs attention"),

@@ -39,8 +39,10 @@ final class OpenTroubles {
         static Timing of(DeviceTrouble trouble) {
             return switch (PipelineTrouble.ofCode(trouble.code())) {
                 case DOWN, CRASHING -> new Timing("down", 30, 60);
-                case STUCK, OUTAGE, BEHIND, CANT_JUDGE -> new Timing("slow", 30, 60);
-                // Longer than the above, which may be the cause.
+                // A hung ready-made is restarted before that.
+                case STUCK -> new Timing("slow", 80, 60);
+                case OUTAGE, BEHIND, CANT_JUDGE -> new Timing("slow", 30, 60);
+                // Its cause may show later, as one of the above.
                 case DEAD -> new Timing("dead", 60, 30);
                 // A hung server is restarted after 2 minutes, and that is reported instead.
                 case UNKNOWN, BLOCKED, LOG_BEHIND -> new Timing(SERVERS, 150, 60);
@@ -132,10 +134,17 @@ final class OpenTroubles {
             one.lastSeen = now;
         } else if (open.size() < MOST) {
             if (is(trouble, PipelineTrouble.RESTARTED)) {
-                open.values().removeIf(one -> one.phase != Phase.RAISED && ofServers(one.trouble, trouble.worker()));
+                open.values().removeIf(one -> mayEndWith(trouble, one));
             }
             open.put(key(trouble), new Open(trouble, date, now, Phase.SEEN));
         }
+    }
+
+    /** What a restart may have mended has to settle anew. */
+    private static boolean mayEndWith(DeviceTrouble restart, Open one) {
+        boolean slow = Timing.of(one.trouble).topic().equals("slow")
+                && one.trouble.worker().equals(restart.worker());
+        return one.phase != Phase.RAISED && (slow || ofServers(one.trouble, restart.worker()));
     }
 
     /** Microservices fail while AION's servers do, and kanban die while their microservice fails. */

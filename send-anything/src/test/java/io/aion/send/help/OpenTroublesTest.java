@@ -83,6 +83,15 @@ class OpenTroublesTest {
     }
 
     @Test
+    void aHungReadyMadeIsOneCall() {
+        DeviceTrouble stuck = PipelineTrouble.STUCK.about("table", "");
+
+        assertThat(during(70, stuck)).isEmpty();
+        assertThat(during(30, stuck, restarted("table-001", "08:00"))).containsExactly("raised restarted");
+        assertThat(during(600)).isEmpty();
+    }
+
+    @Test
     void troubleOnTheWayOfTheCallsStopsTheHeartbeatInstead() {
         CallRoute route = CallRoute.of(parse("""
                 trouble: {to: filter}

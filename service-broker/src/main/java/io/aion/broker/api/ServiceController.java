@@ -12,8 +12,10 @@ import io.aion.broker.reconciler.InstanceView;
 import io.aion.broker.runtime.InstanceLog;
 import io.aion.broker.runtime.InstanceRuntime;
 import io.aion.services.Microservice;
+import io.aion.spring.AionHome;
 import io.aion.spring.Answers;
 import io.aion.spring.Problem;
+import io.aion.spring.ReadOnlyDisk;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -67,6 +69,7 @@ public final class ServiceController {
     private final TopologyOwner topology;
     private final Followers followers = new Followers(FOLLOWERS, System::nanoTime);
     private volatile boolean closing;
+    private final AionHome home;
 
     public ServiceController(
             DesiredFile file,
@@ -74,7 +77,9 @@ public final class ServiceController {
             InstanceRuntime runtime,
             ShownInstances shown,
             Explainer explainer,
-            TopologyOwner topology) {
+            TopologyOwner topology,
+            AionHome home) {
+        this.home = home;
         this.file = file;
         this.instances = instances;
         this.runtime = runtime;
@@ -86,7 +91,8 @@ public final class ServiceController {
     /** All microservices, with their instances. */
     @GetMapping
     public List<ServiceView> services() {
-        String alarm = topology.status().alarm();
+        String readOnly = ReadOnlyDisk.problem(home.root());
+        String alarm = !readOnly.isEmpty() ? readOnly : topology.status().alarm();
         return ServiceView.of(
                 file.current(),
                 shown.views().stream()

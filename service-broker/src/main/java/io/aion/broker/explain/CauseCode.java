@@ -18,6 +18,7 @@ public enum CauseCode {
     QUEUE_MISSING("Its queue does not exist.", Where.BOTH),
     BROKER_UNREACHABLE("RabbitMQ does not answer.", Where.BOTH),
     BROKER_FULL("RabbitMQ takes no kanban, because its disk or memory is at its limit.", Where.BOTH),
+    DISK_READ_ONLY("AION's disk takes no writes any more.", Where.BOTH),
     LAST_RUN_OPEN("AION does not know yet whether its last run acknowledged a kanban.", Where.BOTH),
     NO_COMMAND("It has no program to start.", Where.PROCESS),
     DEFINITION_INVALID(

@@ -15,21 +15,25 @@ public final class Explainer {
     private final Supplier<List<InstanceFacts>> instances;
     private final Function<String, RabbitFacts> rabbit;
     private final CauseSource place;
+    private final Supplier<String> readOnly;
     private final Clock clock;
 
     /**
      * @param instances every instance that is wanted or still there
      * @param rabbit what is known of RabbitMQ, and of that queue of it
      * @param place where instances run
+     * @param readOnly says that AION's disk is read-only; empty while it is not
      */
     public Explainer(
             Supplier<List<InstanceFacts>> instances,
             Function<String, RabbitFacts> rabbit,
             CauseSource place,
+            Supplier<String> readOnly,
             Clock clock) {
         this.instances = instances;
         this.rabbit = rabbit;
         this.place = place;
+        this.readOnly = readOnly;
         this.clock = clock;
     }
 
@@ -47,6 +51,13 @@ public final class Explainer {
         List<Cause> causes = !facts.isRule() && askPlace(facts) ? place.causes(facts) : List.of();
         if (causes.isEmpty()) {
             causes = InstanceCauses.of(facts, rabbit.apply(facts.queue()), now);
+        }
+        String disk = readOnly.get();
+        if (!disk.isEmpty()) {
+            causes = List.of(new Cause(
+                    CauseCode.DISK_READ_ONLY,
+                    facts.id() + ": " + disk,
+                    "Linux stops writing to a disk that has errors. Read 'dmesg', and check or replace the disk."));
         }
         return new Explanation.Instance(
                 facts.id().number(),
