@@ -59,7 +59,7 @@ public record BrokerAddress(String uri) {
                 BrokerTls.prepare(factory, parsed);
             }
             factory.setUri(parsed);
-        } catch (URISyntaxException | GeneralSecurityException e) {
+        } catch (GeneralSecurityException e) {
             throw new IllegalArgumentException("the broker's address " + redact(uri) + " can't be used", e);
         }
         if (factory.getVirtualHost().isEmpty()) {
