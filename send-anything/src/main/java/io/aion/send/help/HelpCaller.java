@@ -104,7 +104,8 @@ public final class HelpCaller implements AutoCloseable {
         }
     }
 
-    private void round(long now) {
+    /** @param now milliseconds since AION's start */
+    void round(long now) {
         homeWatch.sample(now);
         ServicesFile services = file.get();
         TroubleTargets targets = services.trouble();
