@@ -32,7 +32,7 @@ describe("completion", () => {
     expect(offered(FILE)).toEqual(expect.arrayContaining(["always", "command", "scale", "env"]));
     expect(offered(FILE)).not.toEqual(expect.arrayContaining(["startup"]));
     expect(offered(FILE)).not.toEqual(expect.arrayContaining(["nextService"]));
-    expect(offered(`${FILE.replace("    |\n", "")}|`)).toEqual(["deviceName", "debug", "timeZone", "pages", "trouble"]);
+    expect(offered(`${FILE.replace("    |\n", "")}|`)).toEqual(["deviceName", "debug", "timeZone", "aionArchives", "pages", "trouble"]);
     expect(offered(at("    resources:\n      |\n"))).toEqual(expect.arrayContaining(["limits", "requests"]));
     expect(offered(at("").replace("- name: counter", "- name: counter\n          |"))).toEqual(expect.arrayContaining(["device", "pattern"]));
     expect(offered(at("").replace("- name: counter", "- |"))).toEqual(expect.arrayContaining(["name", "device"]));
