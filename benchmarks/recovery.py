@@ -145,7 +145,8 @@ def cut_power() -> None:
 def power_cuts() -> None:
     seed, count = int(os.environ.get("AION_BENCH_SEED", random.randrange(10**6))), int(os.environ.get("AION_BENCH_KILLS", "30"))
     print(f"| seed (AION_BENCH_SEED) | {seed} |")
-    moments, image, confirmed = random.Random(seed), PACKAGE / "disk.img", set()
+    moments, image = random.Random(seed), PACKAGE / "disk.img"
+    confirmed: set[int] = set()
     run("mkfs.ext4", "-q", image, "6G")
     run("mount", "-o", "loop", image, DISK)
     start_takes = 20.0
