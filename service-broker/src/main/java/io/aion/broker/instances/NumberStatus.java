@@ -87,7 +87,10 @@ final class NumberStatus {
                 0,
                 0,
                 Optional.empty(),
-                backlog instanceof Backlog.Known known ? OptionalInt.of(known.unfinished()) : OptionalInt.empty());
+                // A rule that works acknowledges seconds after it has handled a kanban.
+                backlog instanceof Backlog.Known known
+                        ? OptionalInt.of(observed.stuck().isPresent() ? known.unfinished() : known.ready())
+                        : OptionalInt.empty());
     }
 
     /** A rule runs if its queue has a consumer. */
