@@ -78,7 +78,7 @@ test("draws a curve of 7 days, and shows only what `show` names", async ({ page 
   await page.goto(screen);
   await Promise.all([page.waitForResponse(/field=bar&span=604800000/), page.getByRole("button", { name: "7 days" }).click()]);
   await page.waitForFunction(() => document.querySelectorAll(".curve canvas").length === 2);
-  console.log(`from the address to a screen with two curves of 7 days: ${Math.round(performance.now() - began)} ms`);
+  console.log(`figure: from the address to a screen with two curves of 7 days: ${Math.round(performance.now() - began)} ms`);
   await expect(page.getByRole("img", { name: /^Pressure: between 142(\.\d+)? and 16[12]/ })).toBeVisible();
   await expect(headline(page)).toHaveText("No alarm.");
   await expect(page.getByRole("definition").first()).toContainText("<b>4711-020</b>");

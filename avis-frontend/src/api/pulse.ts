@@ -225,4 +225,7 @@ export function onPulse(listener: () => void): () => void {
   };
 }
 
+/** Whether the device has an alarm rule, or workers that may have one. */
+export const hasAlarms = (now: Pulse) => now.workers.length > 0 || now.services.some(({ readyMade }) => readyMade === "alarm");
+
 export const currentPulse = () => pulse;

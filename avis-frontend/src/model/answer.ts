@@ -2,6 +2,7 @@ import type { DeviceTrouble } from "../api/health";
 import type { RaisedAlarm, UserPage } from "../api/pages";
 import type { Cycle } from "../api/records";
 import type { Words } from "../words/words";
+import { byUrgency, shownAlarm, textOf } from "./alarms";
 import { worstOf } from "./cycle";
 import { sayAlert, type DiskAlert } from "./disk";
 import { visible } from "./readable";
@@ -56,8 +57,8 @@ export interface Answer {
   /** Answers "is all well?" */
   strong: string;
   quiet: string;
-  /** The service that it names first, `parked` where it is about lost, dead or unrouted kanban, `disk`, `health` or `fleet`: the sentence leads there. */
-  about: { service: string; cycle?: true } | "parked" | "disk" | "health" | "fleet" | null;
+  /** The service that it names first, `parked` where it is about lost, dead or unrouted kanban, `alarms`, `disk`, `health` or `fleet`: the sentence leads there. */
+  about: { service: string; cycle?: true } | "alarms" | "parked" | "disk" | "health" | "fleet" | null;
   /** It tells of something else every few seconds, so that a screen reader says it only once. */
   changing?: boolean | undefined;
 }
@@ -69,11 +70,10 @@ export const gistOf = ({ strong, changing }: Answer) => (changing ? "" : strong.
 export function answerOf(facts: Facts, words: Words): Answer {
   const own = withDevice(withPages(answerOfPipeline(facts, words), facts.pages ?? [], words), facts.troubles ?? [], words);
   const raised = facts.raised ?? [];
-  const [newest] = [...raised].sort((one, other) => Date.parse(other.since) - Date.parse(one.since));
-  if (!newest) return own;
-  const by = Object.values(newest.by).map(String).join(", ");
-  const strong = words.screen.alarm(visible(by ? `${newest.text} (${by})` : newest.text), raised.length - 1);
-  return { tone: "bad", strong, quiet: own.tone === "ok" && own.about ? own.quiet : own.tone === "ok" ? words.allRun : own.strong, about: { service: newest.service } };
+  const [first] = raised.map(shownAlarm).sort(byUrgency);
+  if (!first) return own;
+  const strong = words.screen.alarm(textOf(first), raised.length - 1);
+  return { tone: "bad", strong, quiet: own.tone === "ok" && own.about ? own.quiet : own.tone === "ok" ? words.allRun : own.strong, about: "alarms" };
 }
 
 /** Trouble that the board does not show. A read-only disk is the cause of all else; the others yield to the pipeline's. */

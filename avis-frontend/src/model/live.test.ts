@@ -153,7 +153,7 @@ describe("the sentence at the top", () => {
     const [well, down] = [factsOf(service("a")), factsOf(service("a"), service("b", "", failed))];
     const raised = [9, 5].map((seconds) => ({ service: "hot", text: "Too hot", since: ago(seconds), by: { oven: seconds } }));
     const pages = [{ name: "hall", problem: "" }, { name: "wall", problem: "its port is taken" }];
-    expect(answerOf({ ...down, raised }, en)).toEqual({ tone: "bad", strong: "Too hot (5), and 1 more alarm.", quiet: "b is down.", about: { service: "hot" } });
+    expect(answerOf({ ...down, raised }, en)).toEqual({ tone: "bad", strong: "Too hot (5), and 1 more alarm.", quiet: "b is down.", about: "alarms" });
     expect(answerOf({ ...well, pages }, en)).toMatchObject({ tone: "note", strong: "The page wall can't be served.", quiet: "Its port is taken." });
     expect(answerOf({ ...down, pages }, en)).toMatchObject({ strong: "b is down.", quiet: "The page wall can't be served. Its port is taken." });
   });

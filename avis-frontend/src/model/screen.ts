@@ -4,12 +4,17 @@ import { visible } from "./readable";
 /** The number in JSON text; null for any other value. */
 export const numberIn = (json: string) => (/^-?\d/.test(json) ? Number(json) : null);
 
+const formats: Record<string, Intl.NumberFormat> = {};
+/** Making a format takes far longer than using it, and rows have a thousand numbers. */
+const fixed = (language: string, decimals: number) =>
+  (formats[`${language} ${decimals}`] ??= new Intl.NumberFormat(language, { minimumFractionDigits: decimals, maximumFractionDigits: decimals }));
+
 /** A value for people, from its JSON text. Null stands for "no value". A whole number keeps all its digits. */
 export function shownValue(json: string, decimals: number | undefined, words: Words): string | null {
-  if (/^-?\d+$/.test(json)) return new Intl.NumberFormat(words.language, { minimumFractionDigits: decimals }).format(BigInt(json));
+  if (/^-?\d+$/.test(json)) return fixed(words.language, decimals ?? 0).format(BigInt(json));
   const value: unknown = JSON.parse(json);
   if (typeof value === "number") {
-    return decimals === undefined ? words.format.measure(value) : value.toLocaleString(words.language, { minimumFractionDigits: decimals, maximumFractionDigits: decimals });
+    return decimals === undefined ? words.format.measure(value) : fixed(words.language, decimals).format(value);
   }
   if (typeof value === "boolean") return value ? words.screen.on : words.screen.off;
   return value === null ? null : visible(typeof value === "string" ? value : json);

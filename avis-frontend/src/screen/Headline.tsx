@@ -1,14 +1,23 @@
 import type { Page, Show, ShowAlarm, Status } from "@aion/page";
-import { useState } from "react";
+import { textOf, timesOf } from "../model/alarms";
 import { visible } from "../model/readable";
+import { inOrder, isRepeat, silentSince } from "../model/things";
+import { AlarmButtons, AlarmLine, Priority, type AlarmCalls } from "../view/AlarmLine";
 import { Icon, type Mark } from "../view/Icon";
 import { useWords, type Words } from "../words";
 
-const textOf = ({ text, by }: ShowAlarm) => visible(by ? `${text} (${by})` : text);
+type Sentence = [mark: Mark | null, strong: string, quiet: string];
 
-function timesOf({ since, seen }: ShowAlarm, now: number, { screen, format }: Words) {
-  const raised = screen.since(format.clock(since, now), format.lasting(now - since));
-  return seen ? `${raised} ${screen.seenAt(format.clock(seen.at, now), visible(seen.user))}` : raised;
+function sentenceOf(show: Show, hasAlarms: boolean, now: number, words: Words): Sentence {
+  const silent = show.items.filter(isRepeat).flatMap((repeat) => inOrder({ ...repeat, things: repeat.things.filter((thing) => silentSince(thing) !== null) }));
+  const quiet = silent[0] ? words.alarms.silent(visible(silent[0].name), silent.length - 1) : "";
+  const [first] = show.alarms ?? [];
+  if (first?.thing) return ["failed", words.screen.alarm(textOf(first), (show.raised ?? 1) - 1), quiet];
+  if (first) return ["failed", textOf(first), timesOf(first, now, words)];
+  if (!hasAlarms) return [null, visible(show.title), quiet];
+  if (!show.alarms || show.blind?.length) return ["stale", words.screen.alarmsUnknown, ""];
+  if (show.inactive?.length) return ["waiting", words.alarms.noneActive, quiet];
+  return [quiet ? "stale" : "ok", words.screen.noAlarm, quiet];
 }
 
 interface HeadlineProps {
@@ -16,66 +25,60 @@ interface HeadlineProps {
   status: Status;
   show: Show | null;
   hasAlarms: boolean;
+  calls: AlarmCalls;
   now: number;
 }
 
 /** The sentence at the top. Without a connection it says so, because no alarm could reach it. */
-export function Headline({ page, status, show, hasAlarms, now }: HeadlineProps) {
+export function Headline({ page, status, show, hasAlarms, calls, now }: HeadlineProps) {
   const words = useWords();
-  const [failure, setFailure] = useState("");
-  const alarms = status.online ? (show?.alarms ?? []) : [];
-  const unseen = alarms.filter(({ seen }) => !seen).map(({ id }) => id);
-  const [mark, strong, quiet] = ((): [Mark | null, string, string] => {
+  const first = status.online ? show?.alarms?.[0] : undefined;
+  const [mark, strong, quiet] = ((): Sentence => {
     if (!status.online && status.message) return ["stale", status.message, words.screen.asOf(words.format.when(now - page.age()))];
-    if (!status.online || !show) return ["waiting", words.asking, ""];
-    if (alarms[0]) return ["failed", textOf(alarms[0]), timesOf(alarms[0], now, words)];
-    if (!hasAlarms) return [null, visible(show.title), ""];
-    return show.alarms ? ["ok", words.screen.noAlarm, ""] : ["stale", words.screen.alarmsUnknown, ""];
+    return status.online && show ? sentenceOf(show, hasAlarms, now, words) : ["waiting", words.asking, ""];
   })();
-  const see = () =>
-    page.show.seen(unseen).then(
-      () => setFailure(""),
-      (reason: Error) => setFailure(reason.message),
-    );
+  // A thing's alarm has its buttons in the tile or row.
+  const own = first?.thing ? undefined : first;
   return (
     <header>
       <h1 className={mark ?? undefined}>
         {mark && <Icon mark={mark} />}
         <span>
-          <b aria-live="assertive">{strong}</b> <span className="quiet">{quiet}</span>
+          <b aria-live="assertive">{strong}</b>
+          {own && <Priority alarm={own} />} <span className="quiet">{quiet}</span>
         </span>
       </h1>
-      {unseen.length > 0 && (
-        <>
-          <p role="alert" className="bad">
-            {failure}
-          </p>
-          <button type="button" onClick={() => void see()}>
-            {words.screen.seen}
-          </button>
-        </>
-      )}
+      {own && <AlarmButtons key={own.id} alarm={own} calls={calls} />}
     </header>
   );
 }
 
-/** The alarms that the headline has no room for. Without a connection, all that were raised at the last news. */
-export function OtherAlarms({ show, live, now }: { show: Show; live: boolean; now: number }) {
+interface OtherAlarmsProps {
+  show: Show;
+  /** Those of the thing that is open. */
+  opened: readonly ShowAlarm[];
+  calls: AlarmCalls;
+  live: boolean;
+  now: number;
+}
+
+/** The alarms that neither the headline nor a tile shows, and the rules that can't judge. Without a connection, all of the last news. */
+export function OtherAlarms({ show: { alarms = [], inactive = [], blind = [], unlisted = 0 }, opened, calls, live, now }: OtherAlarmsProps) {
   const words = useWords();
-  const { alarms = [], raised = 0 } = show;
-  const others = alarms.slice(live ? 1 : 0);
-  if (others.length === 0) return null;
+  const others = [...opened, ...[...alarms.slice(live ? 1 : 0), ...inactive].filter(({ thing }) => !thing)];
+  if (others.length + blind.length === 0) return null;
   return (
     <ul className={live ? "alarms" : "alarms quiet"}>
-      {others.map((alarm) => (
-        <li key={alarm.id}>
-          <Icon mark={live ? "failed" : "stale"} />
-          <span>
-            <b>{textOf(alarm)}</b> {live && <span className="quiet">{timesOf(alarm, now, words)}</span>}
-          </span>
+      {blind.map(({ service, reason }) => (
+        <li key={service} className="alarm-line">
+          <Icon mark="warning" />
+          <p>{words.alarms.blind(service, visible(reason))}</p>
         </li>
       ))}
-      {raised > alarms.length && <li className="quiet">{words.andMore(words.format.count(raised - alarms.length))}</li>}
+      {others.map((alarm) => (
+        <AlarmLine key={alarm.id} alarm={alarm} calls={calls} live={live} now={now} />
+      ))}
+      {unlisted > 0 && <li className="quiet">{words.andMore(words.format.count(unlisted))}</li>}
     </ul>
   );
 }

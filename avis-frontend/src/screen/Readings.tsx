@@ -1,4 +1,4 @@
-import type { Page, ShowReading } from "@aion/page";
+import { PageError, type HistoryOptions, type Page, type ShowReading } from "@aion/page";
 import { HOUR } from "../model/curve";
 import { visible } from "../model/readable";
 import { numberIn, shownValue } from "../model/screen";
@@ -14,7 +14,8 @@ interface ReadingProps {
   now: number;
 }
 
-function describe({ item: { latest, limit, decimals, unit }, live, now }: ReadingProps, words: Words) {
+/** A value in words. */
+export function describe({ item: { latest, limit, decimals, unit }, live, now }: ReadingProps, words: Words) {
   const text = latest ? shownValue(latest.json, decimals, words) : null;
   const number = latest ? numberIn(latest.json) : null;
   const old = latest !== undefined && (latest.old || !live);
@@ -25,12 +26,13 @@ function describe({ item: { latest, limit, decimals, unit }, live, now }: Readin
     old && text !== null && words.screen.old(words.format.span(now - latest.at)),
   ];
   const below = number !== null && limit !== undefined && !high ? `${shownValue(`${limit - number}`, decimals, words) ?? ""} ${visible(unit)}`.trim() : "";
-  return { text: text ?? "–", stale: old || text === null, high, note: notes.filter(Boolean).join(", "), below };
+  return { text: text ?? "–", known: text !== null, stale: old || text === null, high, note: notes.filter(Boolean).join(", "), below };
 }
 
 interface CurveRowProps extends ReadingProps {
   page: Page;
   span: number;
+  thing: HistoryOptions["thing"];
   /** Whether an alarm is raised. Only then is a value above its limit filled with colour. */
   alarmed: boolean;
   /** Curves share the time axis of the last one. */
@@ -38,11 +40,16 @@ interface CurveRowProps extends ReadingProps {
 }
 
 /** A value beside its curve. */
-export function CurveRow({ page, span, alarmed, withTimes, ...reading }: CurveRowProps) {
+export function CurveRow({ page, span, thing, alarmed, withTimes, ...reading }: CurveRowProps) {
   const words = useWords();
   const { service, field, label, unit, limit } = reading.item;
   const { text, stale, high, note, below } = describe(reading, words);
-  const { value } = useAsked(`${service}.${field} ${span}`, () => page.history(service, field, { span }), span > HOUR ? 30_000 : 5_000);
+  const ask = () =>
+    page.history(service, field, { span, ...(thing && { thing }) }).catch((reason: unknown) => {
+      if (thing && reason instanceof PageError && reason.code === "invalid") return null;
+      throw reason;
+    });
+  const { value } = useAsked(`${service}.${field} ${span} ${thing?.name}`, ask, span > HOUR ? 30_000 : 5_000);
   return (
     <li>
       <div className={stale ? "value stale" : high && alarmed ? "value alarm" : "value"}>
@@ -55,7 +62,11 @@ export function CurveRow({ page, span, alarmed, withTimes, ...reading }: CurveRo
           {note || (below && words.screen.below(below))}
         </p>
       </div>
-      <CurveChart curve={value} label={visible(label)} limit={limit} withTimes={withTimes} />
+      {value === null ? (
+        <p>{reading.item.latest ? words.alarms.noCurve : words.screen.noValues}</p>
+      ) : (
+        <CurveChart curve={value} label={visible(label)} limit={limit} withTimes={withTimes} />
+      )}
     </li>
   );
 }

@@ -1,25 +1,38 @@
-import type { Page, Show, ShowReading } from "@aion/page";
-import { useEffect, useState, useSyncExternalStore } from "react";
+import type { Page, Show, ShowReading, ShowThing } from "@aion/page";
+import { startTransition, useEffect, useState, useSyncExternalStore } from "react";
+import { isActive } from "../model/alarms";
 import { HOUR } from "../model/curve";
 import { visible } from "../model/readable";
+import { isRepeat, itemsOf, openedBy } from "../model/things";
+import type { AlarmCalls } from "../view/AlarmLine";
+import { open, useHash } from "../view/route";
 import { Spans } from "../view/Spans";
+import { SureButton } from "../view/SureButton";
 import { useWords } from "../words";
 import { Control } from "./Control";
 import { Headline, OtherAlarms } from "./Headline";
 import { CurveRow, PlainValue } from "./Readings";
+import { Things } from "./Things";
 
 /** Numbers that change faster can't be read. */
 const TICK = 1_000;
+
+/** Changes when a person has used a control, or has answered an alarm. */
+function answersIn(show: Show | null) {
+  const states = show?.items.flatMap<ShowThing["states"][number]>((item) => (isRepeat(item) ? item.things.flatMap(({ states }) => states) : "write" in item ? [item] : []));
+  const writes = states?.flatMap(({ write }) => (write ? [write.flow, write.state] : []));
+  return show && [writes, show.alarms?.filter(({ seen }) => seen).length, show.inactive?.length].join();
+}
 
 /** What the screen shows, and the time. Values change once a second; a control answers at once. */
 function useShow(page: Page) {
   const [shown, setShown] = useState<{ show: Show | null; now: number }>(() => ({ show: null, now: Date.now() }));
   useEffect(() => {
     let newest: Show | null = null;
-    const take = () => setShown({ show: newest, now: Date.now() });
-    const writes = (show: Show | null) => show?.items.map((item) => ("write" in item ? `${item.write?.flow} ${item.write?.state}` : "")).join();
+    // React then draws hundreds of rows in slices, and a tap need not wait.
+    const take = () => startTransition(() => setShown({ show: newest, now: Date.now() }));
     const stop = page.show.follow((show) => {
-      const urgent = writes(show) !== writes(newest);
+      const urgent = answersIn(show) !== answersIn(newest);
       newest = show;
       if (urgent) take();
     });
@@ -32,7 +45,7 @@ function useShow(page: Page) {
   return shown;
 }
 
-/** A page's `show`: alarms at the top, curves, other values, and controls at the bottom. */
+/** A page's `show`: alarms at the top, tiles and rows, curves, other values, and controls at the bottom. An opened thing looks the same. */
 export function Screen({ page }: { page: Page }) {
   const words = useWords();
   const status = useSyncExternalStore(page.onStatus, () => page.status);
@@ -44,32 +57,52 @@ export function Screen({ page }: { page: Page }) {
   }, [title]);
 
   const live = status.online;
-  const items = show?.items ?? [];
+  const all = show?.items ?? [];
+  const opened = openedBy(useHash(), all);
+  const items = opened ? itemsOf(opened.repeat, opened.thing) : all;
+  const thing = opened ? { field: opened.repeat.field, name: opened.thing.name } : undefined;
   const readings = (kind: ShowReading["kind"]) => items.filter((item): item is ShowReading => item.kind === kind);
   const [curves, values] = [readings("curve"), readings("value")];
   const controls = items.flatMap((item, index) => (item.kind === "input" || item.kind === "button" ? [{ item, index }] : []));
-  const hasAlarms = items.some(({ kind }) => kind === "alarms");
-  const alarmed = live && Boolean(show?.raised);
+  const hasAlarms = all.flatMap((item) => (isRepeat(item) ? item.items : [item])).some(({ kind }) => kind === "alarms");
+  const alarmed = live && (opened ? opened.thing.alarms.some(isActive) : Boolean(show?.raised));
+  const calls: AlarmCalls = {
+    see: ({ id }) => page.show.seen([id]),
+    shelve: show?.operator ? ({ id }, minutes, reason) => page.show.shelve(id, minutes, reason) : undefined,
+  };
+  const send = (index: number, value: string) => (opened ? page.show.sendFor(opened.index, opened.thing.name, index, value) : page.show.send(index, value));
   return (
     <>
-      <Headline page={page} status={status} show={show} hasAlarms={hasAlarms} now={now} />
+      <Headline page={page} status={status} show={show} hasAlarms={hasAlarms} calls={calls} now={now} />
       <main>
-        {show && <OtherAlarms show={show} live={live} now={now} />}
+        {show && <OtherAlarms show={show} opened={opened?.thing.alarms ?? []} calls={calls} live={live} now={now} />}
         <div className="where">
           <p>
-            {(hasAlarms || !live) && <b>{title}</b>} {live && <span className="quiet">{words.screen.live(words.format.seconds(now))}</span>}
+            {thing && (
+              <a className="back" href="#">
+                ← {title}
+              </a>
+            )}
+            {(thing || hasAlarms || !live) && <b>{thing ? visible(thing.name) : title}</b>}{" "}
+            {live && <span className="quiet">{words.screen.live(words.format.seconds(now))}</span>}
           </p>
           {curves.length > 0 && <Spans span={span} choose={setSpan} />}
+          {opened && show?.operator && (
+            <SureButton call={() => page.show.forget(opened.index, opened.thing.name)} done={() => open("#")} asks={words.alarms.forgetAsks(visible(opened.thing.name))} no={words.alarms.cancel}>
+              {words.alarms.forget}
+            </SureButton>
+          )}
           {status.user && (
             <button type="button" className="link" onClick={() => void page.signOut()}>
               {words.signIn.signOut}
             </button>
           )}
         </div>
+        {items.map((item, index) => isRepeat(item) && <Things key={index} repeat={item} index={index} see={calls.see} live={live} now={now} />)}
         {curves.length > 0 && (
           <ul className="curves">
             {curves.map((item, place) => (
-              <CurveRow key={place} page={page} item={item} span={span} live={live} alarmed={alarmed} now={now} withTimes={place === curves.length - 1} />
+              <CurveRow key={place} page={page} item={item} thing={thing} span={span} live={live} alarmed={alarmed} now={now} withTimes={place === curves.length - 1} />
             ))}
           </ul>
         )}
@@ -82,9 +115,9 @@ export function Screen({ page }: { page: Page }) {
         )}
       </main>
       {controls.length > 0 && (
-        <footer>
+        <footer key={thing?.name}>
           {controls.map(({ item, index }) => (
-            <Control key={`${index} ${item.service} ${item.label}`} item={item} live={live} now={now} send={(value) => page.show.send(index, value)} />
+            <Control key={`${index} ${item.service} ${item.label}`} item={item} live={live} now={now} send={(value) => send(index, value)} />
           ))}
         </footer>
       )}

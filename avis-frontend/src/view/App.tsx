@@ -1,7 +1,7 @@
 import { Suspense, useEffect, useEffectEvent, useLayoutEffect, useMemo, useState, useSyncExternalStore, type ReactNode } from "react";
 import { shownWorker } from "../api/address";
 import { packDrafts } from "../api/drafts";
-import { currentPulse, onPulse, streamBoard, type Pulse } from "../api/pulse";
+import { currentPulse, hasAlarms, onPulse, streamBoard, type Pulse } from "../api/pulse";
 import { currentVisitor, onSignIn, signedIn, signOut, type SignIn, type Visitor } from "../api/session";
 import { answerOf, type Answer } from "../model/answer";
 import { answerOfMaster } from "../model/fleet";
@@ -142,6 +142,7 @@ function Page({ language, session, visitor }: { language: ReactNode; session: Si
         page={route.page}
         master={master}
         onlyManages={onlyManages}
+        hasAlarms={hasAlarms(pulse)}
         parked={parked}
         search={search}
         setSearch={setSearch}

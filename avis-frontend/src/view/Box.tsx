@@ -14,6 +14,8 @@ interface BoxProps {
   kind: StateKind;
   /** It runs, but is below the goal of its cycle. */
   late: boolean;
+  /** Its raised alarms in words; empty without any. */
+  alarms: string;
   says: string;
   instances: number;
   /** What waits before it, as text; empty where nothing does. */
@@ -37,15 +39,15 @@ function stays(before: BoxProps, now: BoxProps): boolean {
   return (now.near ? names : LOOKS).every((name) => before[name] === now[name]);
 }
 
-const LOOKS = ["node", "kind", "late", "left", "top", "width", "chosen", "hit"] as const;
+const LOOKS = ["node", "kind", "late", "alarms", "left", "top", "width", "chosen", "hit"] as const;
 
 /** A service of the graph. Its parts are plain values, so that only boxes that changed are drawn again. */
-export const Box = memo(function Box({ node, left, top, width, kind, late, says, instances, waits, growth, level, chosen, hit }: BoxProps) {
+export const Box = memo(function Box({ node, left, top, width, kind, late, alarms, says, instances, waits, growth, level, chosen, hit }: BoxProps) {
   const words = useWords();
   // Such a name takes two smaller lines.
   const room = width - PADDING - (instances > 1 ? TIMES : 0);
   const long = node.name.length * LETTER > room;
-  const classes = ["box", kind, late ? "late" : "", instances > 1 ? "several" : "", hit ? "hit" : "", long ? "long" : ""];
+  const classes = ["box", kind, late ? "late" : "", alarms && "alarmed", instances > 1 ? "several" : "", hit ? "hit" : "", long ? "long" : ""];
   return (
     <li style={{ left, top, width }}>
       <a
@@ -60,8 +62,8 @@ export const Box = memo(function Box({ node, left, top, width, kind, late, says,
         </span>
         {instances > 1 && <span className="times">× {words.format.count(instances)}</span>}
         <span className="sub">
-          <Icon mark={late ? "warning" : kind} />
-          <span>{says}</span>
+          <Icon mark={alarms ? "failed" : late ? "warning" : kind} />
+          <span>{alarms || says}</span>
         </span>
       </a>
       {waits && (

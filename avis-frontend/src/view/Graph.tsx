@@ -9,7 +9,7 @@ import { useWords } from "../words";
 import { Box } from "./Box";
 import { Rail, Rate } from "./Rail";
 import { boxOf } from "./route";
-import { missesCycles, saysNode } from "./says";
+import { missesCycles, saysAlarms, saysNode } from "./says";
 import { SCROLL_STEP, useSize } from "./useSize";
 import { useWall } from "./useWall";
 
@@ -25,7 +25,10 @@ interface GraphProps {
 
 /** More moving lines than this take a slow machine's time; the spacing of the cards still shows the rate. */
 const MOVING = 60;
+/** A graph that has to scroll anyway shrinks only so far. */
 const SMALLEST = 0.7;
+/** It shrinks further if all of it then fits. Names have 11 pixels at this scale. */
+const LEGIBLE = 0.55;
 const LARGEST = 2;
 /** So far beyond the screen, in pixels, everything is kept up to date. */
 const NEAR = 200;
@@ -67,10 +70,11 @@ export function Graph({ graph, live, stale, chosen, hits, label }: GraphProps) {
   }, [graph]);
   const own = leftOf(columns, layout.columns) - columns.gap;
   // On a wall nobody scrolls, and a small pipeline grows to fill the screen.
-  const wall = useWall() !== null;
-  const largest = wall ? Math.min(LARGEST, (height - AROUND) / layout.height) : 1;
-  const fitting = Math.min(largest, (width - 2 * MARGIN) / own);
-  const scale = zoom ?? Math.max(SMALLEST, fitting);
+  const wall = useWall();
+  const across = (width - 2 * MARGIN) / own;
+  const whole = Math.min(wall ? LARGEST : 1, across, (height - AROUND) / layout.height);
+  const legible = LEGIBLE / (wall ?? 1);
+  const scale = zoom ?? (whole >= legible ? whole : Math.max(SMALLEST, wall ? 0 : Math.min(1, across)));
   const [first] = chosen;
   const ready = width > 0;
   const begin = useEffectEvent(() => {
@@ -82,7 +86,7 @@ export function Graph({ graph, live, stale, chosen, hits, label }: GraphProps) {
   useEffect(() => reveal(first), [first]);
   const moving = !stale && graph.edges.filter(({ id }) => (live.edges.get(id)?.gap ?? 0) > 0).length <= MOVING;
   const nodes = new Map(graph.nodes.map((node) => [node.id, node]));
-  const far = scale < SMALLEST;
+  const far = scale < legible;
   // Lines change each second. Those far from what is seen would take most of the time. Boxes stay, for the keyboard and screen readers.
   const near = {
     left: (left - NEAR) / scale,
@@ -148,6 +152,7 @@ export function Graph({ graph, live, stale, chosen, hits, label }: GraphProps) {
                     width={columns.box}
                     kind={kind}
                     late={!stale && missesCycles(state)}
+                    alarms={stale ? "" : saysAlarms(live, id, words)}
                     says={
                       node.device
                         ? words.on(node.device)
@@ -171,7 +176,7 @@ export function Graph({ graph, live, stale, chosen, hits, label }: GraphProps) {
           </div>
         </div>
       )}
-      {(zoom !== null || fitting < (wall ? SMALLEST : 1)) && (
+      {(zoom !== null || whole < (wall ? legible : 1)) && (
         <p className="zoom">
           <button onClick={() => setZoom(Math.max(0.1, scale / STEP))} aria-label={words.zoomOut}>
             −
@@ -179,7 +184,7 @@ export function Graph({ graph, live, stale, chosen, hits, label }: GraphProps) {
           <button onClick={() => setZoom(Math.min(LARGEST, scale * STEP))} aria-label={words.zoomIn}>
             +
           </button>
-          <button onClick={() => setZoom(Math.min(fitting, (height - AROUND) / layout.height))}>{words.zoomAll}</button>
+          <button onClick={() => setZoom(whole)}>{words.zoomAll}</button>
         </p>
       )}
     </div>

@@ -3,7 +3,7 @@ import { shownWorker } from "../api/address";
 import type { Answer } from "../model/answer";
 import { useWords } from "../words";
 import { Icon, markOf } from "./Icon";
-import { open, toCycle, toDevices, toDisk, toFleet, toHealth, toHistory, toKanban, toLogs, toParked, toPicks, toPipeline, toRollout, toService, toWorker, type Route } from "./route";
+import { open, toAlarms, toCycle, toDevices, toDisk, toFleet, toHealth, toHistory, toKanban, toLogs, toParked, toPicks, toPipeline, toRollout, toService, toWorker, type Route } from "./route";
 import { LOG_TEXT } from "./Fields";
 import { useSpoken } from "./tell";
 
@@ -14,6 +14,8 @@ interface HeaderProps {
   master: boolean;
   /** Whether it has no microservices besides. */
   onlyManages: boolean;
+  /** Whether the device or a worker may have alarms. */
+  hasAlarms: boolean;
   parked: number;
   search: string;
   setSearch: (text: string) => void;
@@ -33,10 +35,10 @@ function fit(heading: HTMLElement | null) {
 }
 
 const addressAbout = (about: NonNullable<Answer["about"]>) =>
-  typeof about === "string" ? { parked: toParked, disk: toDisk, health: toHealth, fleet: toFleet }[about] : (about.cycle ? toCycle : toService)(about.service);
+  typeof about === "string" ? { alarms: toAlarms, parked: toParked, disk: toDisk, health: toHealth, fleet: toFleet }[about] : (about.cycle ? toCycle : toService)(about.service);
 
 /** The answer to "is all well?", and the ways to everything else. */
-export function Header({ answer, page, master, onlyManages, parked, search, setSearch, hits, children }: HeaderProps) {
+export function Header({ answer, page, master, onlyManages, hasAlarms, parked, search, setSearch, hits, children }: HeaderProps) {
   const words = useWords();
   const field = useRef<HTMLInputElement>(null);
   /** How often Enter was pressed for this text: each time opens the next hit. */
@@ -102,6 +104,11 @@ export function Header({ answer, page, master, onlyManages, parked, search, setS
         {!onlyManages && (
           <a href={toPipeline} aria-current={page === "pipeline" || page === "queue" || page === "cycle" ? "page" : undefined}>
             {words.pipeline}
+          </a>
+        )}
+        {hasAlarms && (
+          <a className="not-on-phone" href={toAlarms} aria-current={page === "alarms" ? "page" : undefined}>
+            {words.alarms.title}
           </a>
         )}
         <a className="not-on-phone" href={toHistory} aria-current={page === "history" ? "page" : undefined}>

@@ -7,7 +7,7 @@ import { useWords } from "../words";
 import { Icon } from "./Icon";
 import { Name } from "./Name";
 import { toService } from "./route";
-import { missesCycles, saysNode } from "./says";
+import { missesCycles, saysAlarms, saysNode } from "./says";
 
 /** Pixels that the narrowest phone has for a name, and of a character of it. */
 const ROOM = 190;
@@ -24,9 +24,10 @@ export function List({ graph, live, stale, hits, label }: { graph: Graph; live: 
         const kind = node.device ? "away" : stale ? "stale" : (state?.state.kind ?? "waiting");
         const waiting = state?.waiting ?? 0;
         const rate = Math.max(state?.counts.inRate ?? 0, state?.counts.outRate ?? 0);
+        const alarms = stale ? "" : saysAlarms(live, node.id, words);
         const long = node.name.length * LETTER > ROOM;
         return (
-          <li key={node.id} className={`${kind} ${hits.has(node.id) ? "hit" : ""}`}>
+          <li key={node.id} className={`${kind} ${alarms && "alarmed"} ${hits.has(node.id) ? "hit" : ""}`}>
             <svg className="rails" width="48" height="60" aria-hidden="true">
               {branch && <path d="M14 0C14 22 20 30 36 30" />}
               {branch && after && <path d="M14 0V60" />}
@@ -38,8 +39,8 @@ export function List({ graph, live, stale, hits, label }: { graph: Graph; live: 
               <span className={long ? "name long" : "name"}>
                 <Name name={node.name} room={ROOM} long={long} />
                 <small>
-                  <Icon mark={!stale && missesCycles(state) ? "warning" : kind} />
-                  {node.device ? words.on(node.device) : stale ? words.asOf(words.format.when(live.at)) : state && saysNode(state, live.at, words)}
+                  <Icon mark={alarms ? "failed" : !stale && missesCycles(state) ? "warning" : kind} />
+                  {node.device ? words.on(node.device) : stale ? words.asOf(words.format.when(live.at)) : alarms || (state && saysNode(state, live.at, words))}
                 </small>
               </span>
               <span className="value">

@@ -1,6 +1,7 @@
 import { Suspense } from "react";
 import { shownWorker } from "../api/address";
 import type { Pulse } from "../api/pulse";
+import { AlarmsPage } from "./AlarmsPage";
 import { CyclePage } from "./CyclePage";
 import { DevicesPage } from "./DevicesPage";
 import { DiskPage } from "./DiskPage";
@@ -43,6 +44,8 @@ export default function OtherPage({ route, pulse, searched, hits, changes }: Oth
           <ParkedPage facts={live?.facts} changes={changes} />
         </main>
       );
+    case "alarms":
+      return <AlarmsPage workers={pulse.workers.map(({ name }) => name)} changes={changes} now={live?.at ?? 0} />;
     case "queue":
       return <QueuePage key={route.service} name={route.service} pulse={pulse} changes={changes} />;
     case "cycle":

@@ -1,6 +1,6 @@
 import { useMemo, useState } from "react";
 import * as calls from "../api/calls";
-import type { Pulse } from "../api/pulse";
+import { hasAlarms, type Pulse } from "../api/pulse";
 import { deviceOf } from "../model/file";
 import { groupsOf, type Group } from "../model/graph";
 import type { Live } from "../model/live";
@@ -10,7 +10,7 @@ import { EdgePanel } from "./EdgePanel";
 import { Graph } from "./Graph";
 import { Groups, rateOf } from "./Groups";
 import { List } from "./List";
-import { toHistory, type Route } from "./route";
+import { toAlarms, toHistory, type Route } from "./route";
 import { ServicePanel } from "./ServicePanel";
 import { useAsked } from "./useAsked";
 import { PHONE, useMedia } from "./useMedia";
@@ -54,6 +54,11 @@ export function Pipeline({ pulse, live, route, hits }: PipelineProps) {
               </div>
             )}
             <List graph={graph} live={live} stale={stale} hits={hits} label={label} />
+            {hasAlarms(pulse) && (
+              <a className="link to-history" href={toAlarms}>
+                {words.alarms.title}
+              </a>
+            )}
             <a className="link to-history" href={toHistory}>
               {words.history.title}
             </a>

@@ -5,6 +5,7 @@ import { asksNothing, lineSearchOf, queryOf, searchOf, type LineSearch, type Sea
 export type Route =
   | { page: "pipeline"; service: string | null; edge: { from: string; to: string } | null }
   | { page: "parked" }
+  | { page: "alarms" }
   /** What waits for a microservice. */
   | { page: "queue"; service: string }
   /** How a microservice keeps its cycle. */
@@ -36,6 +37,7 @@ const withQuery = (address: string, search: Parameters<typeof queryOf>[0]) => {
 };
 export const toPipeline = "#";
 export const toParked = "#parked";
+export const toAlarms = "#alarms";
 export const toQueue = (service: string) => `#queue/${part(service)}`;
 export const toCycle = (service: string) => `#cycle/${part(service)}`;
 export const toHistory = "#history";
@@ -80,7 +82,7 @@ function decoded(text: string | undefined): string | null {
 export function routeOf(hash: string): Route {
   const [path = "", query = ""] = hash.replace(/^#/, "").split(/\?(.*)/s);
   const [page, first, second] = path.split("/");
-  if (page === "parked" || page === "history" || page === "fleet" || page === "rollout") return { page };
+  if (page === "parked" || page === "alarms" || page === "history" || page === "fleet" || page === "rollout") return { page };
   if (page === "kanban") return { page, search: searchOf(query) };
   const [one, other] = [decoded(first), decoded(second)];
   if (page === "logs") return logsOf(one, other, query);

@@ -1,5 +1,5 @@
 import { worstOf } from "../model/cycle";
-import type { LiveNode } from "../model/live";
+import type { Live, LiveNode } from "../model/live";
 import type { State } from "../model/state";
 import type { Words } from "../words/words";
 
@@ -35,6 +35,12 @@ export function saysNode(node: LiveNode, now: number, words: Words): string {
   if (node.state.kind === "draining" && node.counts.waiting !== null) return words.left(words.format.count(node.counts.waiting));
   const onTime = node.state.kind === "running" ? worstOf(node.cycles)?.onTime : null;
   return typeof onTime === "number" ? words.cycle.short(onTime) : saysState(node.state, now, words);
+}
+
+/** What a rule's box says while it has raised alarms; empty without any, and while the rule itself is in trouble. */
+export function saysAlarms({ facts, nodes }: Live, service: string, words: Words): string {
+  const count = facts.raised?.filter((alarm) => alarm.service === service).length ?? 0;
+  return count > 0 && nodes.get(service)?.state.kind === "running" ? words.alarms.raised(count) : "";
 }
 
 /** Whether it runs, but is below the goal of its cycle. */

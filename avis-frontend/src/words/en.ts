@@ -1,3 +1,4 @@
+import { alarmsInEnglish } from "./alarms";
 import { formatOf } from "./format";
 import { cycleInEnglish } from "./cycle";
 import { devicesInEnglish } from "./devices";
@@ -206,6 +207,7 @@ export const en: Words = {
   cycle: cycleInEnglish,
   fleet: fleetInEnglish,
   rollout: rolloutInEnglish,
+  alarms: alarmsInEnglish,
   screen: screenInEnglish,
   history: historyInEnglish,
   trial: trialInEnglish,

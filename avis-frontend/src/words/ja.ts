@@ -1,3 +1,4 @@
+import { alarmsInJapanese } from "./alarms";
 import { formatOf } from "./format";
 import { cycleInJapanese } from "./cycle";
 import { devicesInJapanese } from "./devices";
@@ -206,6 +207,7 @@ export const ja: Words = {
   cycle: cycleInJapanese,
   fleet: fleetInJapanese,
   rollout: rolloutInJapanese,
+  alarms: alarmsInJapanese,
   screen: screenInJapanese,
   history: historyInJapanese,
   trial: trialInJapanese,

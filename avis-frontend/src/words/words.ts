@@ -11,6 +11,7 @@ import type { TrialWords } from "./trial";
 import type { PickWords } from "./picks";
 import type { QueueWords } from "./queue";
 import type { RolloutWords } from "./rollout";
+import type { AlarmWords } from "./alarms";
 import type { ScreenWords } from "./screen";
 import type { SignInWords } from "./signin";
 
@@ -210,6 +211,7 @@ export interface Words {
   cycle: CycleWords;
   fleet: FleetWords;
   rollout: RolloutWords;
+  alarms: AlarmWords;
   screen: ScreenWords;
   history: HistoryWords;
   trial: TrialWords;

@@ -21,6 +21,7 @@ const SILENCE = 15000;
 /** A page that has changed loads again when nobody has touched it for so long. */
 const UNTOUCHED = 30000;
 const SESSION = "aion.session";
+const TIMES = new Set(["at", "since", "from", "to"]);
 
 class PageError extends Error {
   /** @param {Code} code @param {string} message @param {string} detail */
@@ -63,7 +64,16 @@ function parseExactly(json) {
 /** Moves each time in an answer from AION's clock to this browser's. @template T @param {T} answer @param {number} now @returns {T} */
 function onOwnClock(answer, now) {
   const ahead = Date.now() - now;
-  return JSON.parse(JSON.stringify(answer), (name, value) => (["at", "since", "from", "to"].includes(name) ? value + ahead : value));
+  /** @param {Record<string, unknown>} within */
+  const move = (within) => {
+    for (const name in within) {
+      const value = within[name];
+      if (typeof value === "number" && TIMES.has(name)) within[name] = value + ahead;
+      else if (typeof value === "object") move(/** @type {{}} */ (value));
+    }
+  };
+  move(/** @type {{}} */ (answer));
+  return answer;
 }
 
 /** @type {typeof import("./types.js").connect} */
@@ -176,7 +186,7 @@ function connect(options = {}) {
 
   /**
    * @param {{ type: string, position?: number, kanban?: Kanban, age: number, gap?: boolean, flow: string, topic: string, entries: Entry[],
-   *   now: number, show: Show & { revision: string },
+   *   now: number, operator?: boolean, show: Show & { revision: string },
    *   state: { user: string, maxSize: number, problem: Code | "", detail: string, version?: string, missed?: boolean } }} message
    */
   function receive(message) {
@@ -193,6 +203,7 @@ function connect(options = {}) {
     } else if (message.type === "show") {
       revision = message.show.revision;
       const show = onOwnClock(message.show, message.now);
+      if (message.operator) show.operator = true;
       shows.forEach((one) => safely(() => one.listener(show)));
     } else if (message.type === "static") {
       topics.forEach((one) => one.topic === message.topic && safely(() => one.listener(message.entries)));
@@ -281,9 +292,10 @@ function connect(options = {}) {
       round++;
       return follow(services, { service, listener, latest: true });
     },
-    async history(service, field, { span = 3600000 } = {}) {
+    async history(service, field, { span = 3600000, thing } = {}) {
+      const query = new URLSearchParams({ field, span: `${Math.round(span)}`, ...(thing && { by: thing.field, thing: thing.name }) });
       /** @type {Curve} */
-      const curve = await call("GET", `history/${encodeURIComponent(service)}?${new URLSearchParams({ field, span: `${Math.round(span)}` })}`);
+      const curve = await call("GET", `history/${encodeURIComponent(service)}?${query}`);
       return onOwnClock(curve, curve.to);
     },
     show: {
@@ -292,7 +304,10 @@ function connect(options = {}) {
         return follow(shows, { listener });
       },
       send: (index, value = "") => call("POST", `show/${index}`, bodyOf({ revision, value: String(value) })),
+      sendFor: (index, thing, item, value = "") => call("POST", `show/${index}`, bodyOf({ revision, thing, item, value: String(value) })),
       seen: async (ids) => void (await call("POST", "seen", bodyOf(ids))),
+      shelve: async (id, minutes, reason) => void (await call("POST", "shelve", bodyOf({ id, minutes, reason }))),
+      forget: async (index, thing) => void (await call("POST", `forget/${index}`, bodyOf({ revision, thing }))),
     },
     static: {
       read: (topic) => call("GET", `static/${encodeURIComponent(topic)}`),

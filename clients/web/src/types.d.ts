@@ -70,17 +70,54 @@ export interface CurvePoint {
 export interface HistoryOptions {
   /** Milliseconds until now, from 1 s to 7 days; an hour by default. */
   span?: number;
+  /** For a curve within `tiles` or `rows`: the `field` of that entry, and the name of one of its things. */
+  thing?: { field: string; name: string };
 }
 
 /** The page's `show` as it is now. Times are on this browser's `Date.now()`. */
 export interface Show {
   title: string;
   /** In the order of `show`. */
-  items: (ShowReading | ShowInput | ShowButton | { kind: "alarms" })[];
-  /** The first 50 raised alarms: those that nobody has seen, then the newest. Missing while AION does not know them. */
+  items: (ShowItem | ShowRepeat)[];
+  /**
+   * The raised alarms that are not shelved: those that nobody has seen, then by priority, then the newest. It has the first 50 of things, and the
+   * first 50 others. Missing while AION does not know them.
+   */
   alarms?: ShowAlarm[];
   /** How many are raised. */
   raised?: number;
+  /** In the same way, the alarms that are shelved, or have cleared before anybody saw them. */
+  inactive?: ShowAlarm[];
+  /** How many alarms neither these lists nor a thing has. */
+  unlisted?: number;
+  /** The rules that can't judge now. While there is one, an empty `alarms` does not mean that all is well. */
+  blind?: { service: string; reason: string }[];
+  /** Whether an operator has signed in, who may shelve and forget. */
+  operator?: boolean;
+}
+
+export type ShowItem = ShowReading | ShowInput | ShowButton | { kind: "alarms" };
+
+/** The same items for each thing, which is one value of `field`. */
+export interface ShowRepeat {
+  kind: "tiles" | "rows";
+  field: string;
+  /** Empty if the file gives none. */
+  label: string;
+  /** Without `latest` and `write`, which each thing has. */
+  items: ShowItem[];
+  /** In no particular order. */
+  things: ShowThing[];
+  /** Whether it has reached 500 things, so that further ones are missing. */
+  full: boolean;
+}
+
+export interface ShowThing {
+  name: string;
+  /** One for each of `items`. */
+  states: { latest?: ShowValue; write?: ShowWrite }[];
+  /** The raised ones first. */
+  alarms: ShowAlarm[];
 }
 
 export interface ShowReading {
@@ -145,7 +182,14 @@ export interface ShowAlarm {
   /** The value of its rule's `by`; empty without one. */
   by: string;
   since: number;
+  priority: "high" | "normal" | "low";
+  /** The name of the thing that also lists it. */
+  thing?: string;
   seen?: { at: number; user: string };
+  /** Whether it has cleared before anybody saw it. */
+  cleared: boolean;
+  /** `to` is the time at which the shelving ends. */
+  shelved?: { to: number; user: string; reason: string };
 }
 
 /** What `show` of the page grants. */
@@ -154,8 +198,14 @@ export interface ShowCalls {
   follow(listener: (show: Show) => void): () => void;
   /** Uses the input or button at this index of the items that `follow` gave last. Resolves when RabbitMQ has the kanban. */
   send(index: number, value?: string | number): Promise<{ flow: string }>;
+  /** The same for `item` within the tiles or rows at `index`. The kanban also gets the thing's value. */
+  sendFor(index: number, thing: string, item: number, value?: string | number): Promise<{ flow: string }>;
   /** Records that a person has seen these alarms. */
   seen(ids: string[]): Promise<void>;
+  /** Shelves an alarm for so many minutes; 0 ends its shelving. For operators only. */
+  shelve(id: string, minutes: number, reason: string): Promise<void>;
+  /** Removes a thing of the tiles or rows at `index` with its alarms, until its next kanban. For operators only. */
+  forget(index: number, thing: string): Promise<void>;
 }
 
 export interface SendOptions {

@@ -44,6 +44,24 @@ public sealed interface ShowItem {
     }
 
     /**
+     * {@code tiles} and {@code rows}: the same entries for each <em>thing</em>, which is one value of a field.
+     *
+     * @param kind {@code tiles} or {@code rows}
+     * @param by the field that names the thing, in the kanban of each microservice that the entries name
+     * @param show has no further {@code Repeat}
+     */
+    record Repeat(String kind, String by, String label, List<ShowItem> show) implements ShowItem {
+        public Repeat {
+            show = List.copyOf(show);
+        }
+    }
+
+    /** The entries of one kind, without those within a {@link Repeat}. */
+    static <T extends ShowItem> List<T> only(Class<T> kind, List<ShowItem> show) {
+        return show.stream().filter(kind::isInstance).map(kind::cast).toList();
+    }
+
+    /**
      * A field in the kanban of a microservice, written {@code press.speed}.
      *
      * @param path keys or list indexes, with dots between them

@@ -46,10 +46,12 @@ public record UserPage(
 
     /** The entries {@code value} and {@code curve} of {@code show}. */
     public List<ShowItem.Reading> readings() {
-        return show.stream()
-                .filter(ShowItem.Reading.class::isInstance)
-                .map(ShowItem.Reading.class::cast)
-                .toList();
+        return ShowItem.only(ShowItem.Reading.class, show);
+    }
+
+    /** The entries {@code tiles} and {@code rows} of {@code show}. */
+    public List<ShowItem.Repeat> repeats() {
+        return ShowItem.only(ShowItem.Repeat.class, show);
     }
 
     /** The fields whose history it may read. */

@@ -163,6 +163,28 @@ class UserPageTest {
                         "'screen', which takes no kanban");
     }
 
+    @Test
+    void tilesAndRowsAreCheckedLikeOtherEntries() {
+        var parsed = parse("""
+                  wall:
+                    port: 1
+                    show:
+                      - {tiles: desk}
+                      - {rows: desk, show: [{value: receptoin.count}, {tiles: guest}]}
+                      - {rows: station, show: [{value: line.press.bar}]}
+                      - {tiles: reception.desk, show: [{value: reception.count}]}
+                      - {value: reception.count, show: [{value: reception.count}]}
+                """);
+        assertThat(parsed.faults().toString())
+                .contains(
+                        "'tiles' needs a 'show'",
+                        "did you mean reception?",
+                        "a repeated item",
+                        "'station' is in 'show' but not in 'read'",
+                        "without its microservice (did you mean desk?)",
+                        "'show' has no meaning beside 'value'");
+    }
+
     private static ServicesFile file(String pages) {
         return parse(pages).file().orElseThrow();
     }

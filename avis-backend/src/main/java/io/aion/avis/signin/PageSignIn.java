@@ -74,6 +74,14 @@ public final class PageSignIn {
                 .map(SignedInPerson::name);
     }
 
+    /** Whether an operator has this session. Nobody is one on a page that is open to all. */
+    public boolean isOperator(UserPage page, String session) {
+        return page.access() != UserPage.Access.OPEN
+                && of(page).use(session)
+                        .filter(one -> one.person().role() == Role.OPERATOR)
+                        .isPresent();
+    }
+
     /** Ends this session, if there is one. */
     public void signOut(UserPage page, String session) {
         of(page).use(session).ifPresent(of(page)::end);

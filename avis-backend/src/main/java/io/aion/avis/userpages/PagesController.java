@@ -2,9 +2,21 @@ package io.aion.avis.userpages;
 
 import io.aion.avis.series.Curve;
 import io.aion.avis.series.SeriesStore;
+import io.aion.avis.userpages.followed.Thing;
+import io.aion.avis.userpages.show.ShownThings;
+import io.aion.services.ShowItem;
 import io.aion.services.ShowItem.FieldPath;
+import io.aion.spring.CallerHeaders;
+import jakarta.servlet.http.HttpServletRequest;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -14,8 +26,17 @@ public final class PagesController {
 
     private final UserPages pages;
     private final SeriesStore series;
+    private final Clock clock;
 
-    PagesController(UserPages pages, SeriesStore series) {
+    /**
+     * A tile or row whose next value is overdue.
+     *
+     * @param at the time of its last value
+     */
+    record SilentThing(String field, String name, Instant at) {}
+
+    PagesController(UserPages pages, SeriesStore series, Clock clock) {
+        this.clock = clock;
         this.pages = pages;
         this.series = series;
     }
@@ -24,6 +45,36 @@ public final class PagesController {
     @GetMapping("/api/pages")
     List<UserPages.State> pages() {
         return pages.states();
+    }
+
+    /** The things of tiles and rows that send no values now, the longest silence first. */
+    @GetMapping("/api/pages/silent")
+    List<SilentThing> silent() {
+        List<SilentThing> silent = new ArrayList<>();
+        pages.things().forEach((repeat, things) -> {
+            for (Thing thing : things.all()) {
+                things.newest(thing)
+                        .filter(value -> value.isOverdue(clock.millis()))
+                        .ifPresent(value -> silent.add(
+                                new SilentThing(repeat.by(), thing.name(), Instant.ofEpochMilli(value.at()))));
+            }
+        });
+        return silent.stream()
+                .distinct()
+                .sorted(Comparator.comparing(SilentThing::at))
+                .toList();
+    }
+
+    /** Removes a thing from all tiles and rows of this field, and from their alarm rules, until its next kanban. */
+    @PostMapping("/api/pages/forget")
+    void forget(@RequestParam String field, @RequestParam String name, HttpServletRequest request)
+            throws InterruptedException {
+        for (Map.Entry<ShowItem.Repeat, ShownThings> entry : pages.things().entrySet()) {
+            Optional<Thing> thing = entry.getValue().named(name);
+            if (entry.getKey().by().equals(field) && thing.isPresent()) {
+                entry.getValue().forget(thing.get(), CallerHeaders.user(request));
+            }
+        }
     }
 
     /** The history of a field that a page shows as a {@code curve}, for {@code span} milliseconds until now. */

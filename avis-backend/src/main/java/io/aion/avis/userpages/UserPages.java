@@ -10,6 +10,8 @@ import io.aion.avis.userpages.pipeline.PageSurroundings;
 import io.aion.avis.userpages.pipeline.PipelineAccess;
 import io.aion.avis.userpages.server.PageServer;
 import io.aion.avis.userpages.server.PageServlet;
+import io.aion.avis.userpages.show.ShownThings;
+import io.aion.services.ShowItem;
 import io.aion.services.UserPage;
 import io.aion.spring.Problem;
 import io.aion.spring.SecretFiles;
@@ -104,6 +106,18 @@ public final class UserPages implements SmartLifecycle, LineCopies {
         } catch (IOException e) {
             throw Problem.unavailable(PipelineAccess.keptFile(surroundings) + " can't be deleted");
         }
+    }
+
+    /** The things of all tiles and rows that have values. */
+    Map<ShowItem.Repeat, ShownThings> things() {
+        PipelineAccess shared = pipeline;
+        return shared == null
+                ? Map.of()
+                : view.current().pages().values().stream()
+                        .flatMap(page -> page.repeats().stream())
+                        .distinct()
+                        .collect(Collectors.toMap(
+                                repeat -> repeat, repeat -> new ShownThings(repeat, shared, List.of())));
     }
 
     Set<Integer> ports() {

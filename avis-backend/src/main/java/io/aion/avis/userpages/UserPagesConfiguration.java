@@ -10,6 +10,7 @@ import io.aion.messaging.BrokerAddress;
 import io.aion.spring.AionHome;
 import io.aion.spring.AionProperties;
 import io.aion.spring.ApiToken;
+import io.aion.spring.audit.AuditLog;
 import java.nio.file.Path;
 import java.time.Clock;
 import org.springframework.context.annotation.Bean;
@@ -32,6 +33,7 @@ public class UserPagesConfiguration {
             BrokerLocation serviceBroker,
             PageSignIn signIn,
             PageFiles built,
+            AuditLog audit,
             Clock clock) {
         AionHome home = new AionHome(properties.home());
         // Pages lie beside services.yml, as the programs of microservices do.
@@ -46,6 +48,7 @@ public class UserPagesConfiguration {
                 serviceBroker,
                 signIn,
                 built,
+                audit,
                 clock);
     }
 

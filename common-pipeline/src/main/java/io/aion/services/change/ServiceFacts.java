@@ -63,6 +63,9 @@ final class ServiceFacts {
                         + (one.decimals().isPresent()
                                 ? " with " + one.decimals().getAsInt() + " decimals"
                                 : "");
+            case ShowItem.Repeat one ->
+                one.kind() + " " + one.by() + " as " + one.label() + " "
+                        + one.show().stream().map(ServiceFacts::shown).toList();
             case ShowItem.Alarms one -> "alarms " + one.services();
             case ShowItem.Input one -> "input " + one.field() + " as " + (one.label() + " " + one.unit()).strip();
             case ShowItem.Button one ->

@@ -23,13 +23,22 @@ final class ShowChecks {
     /** The history of one curve takes 114 KB of memory. */
     private static final int MAX_CURVES = 100;
 
-    private static final List<String> KINDS = List.of("value", "curve", "alarms", "input", "button");
+    private static final List<String> KINDS = List.of("value", "curve", "alarms", "input", "button", "tiles", "rows");
     private static final Map<String, List<String>> OPTIONS = Map.of(
-            "value", List.of("label", "unit", "limit", "decimals"),
-            "curve", List.of("label", "unit", "limit", "decimals"),
-            "alarms", List.of(),
-            "input", List.of("label", "unit"),
-            "button", List.of("send"));
+            "value",
+            List.of("label", "unit", "limit", "decimals"),
+            "curve",
+            List.of("label", "unit", "limit", "decimals"),
+            "alarms",
+            List.of(),
+            "input",
+            List.of("label", "unit"),
+            "button",
+            List.of("send"),
+            "tiles",
+            List.of("show"),
+            "rows",
+            List.of("show", "label"));
     /** Their settings list all that they read and write. */
     private final ServicesDraft draft;
 
@@ -74,6 +83,7 @@ final class ShowChecks {
                 faults.error(field.keyAt(), "'" + key + "' has no meaning beside '" + kind + "'", "remove it");
             }
         });
+        Values.groups(entry, "show").forEach(this::entry);
         Optional<ShowItem> item = ShowKeys.item(entry, draft.names("microservices"));
         if (item.isPresent()) {
             item(item.get(), entry.at());
@@ -87,6 +97,7 @@ final class ShowChecks {
             case ShowItem.Reading reading ->
                 service(reading.field().service(), at)
                         .ifPresent(service -> read(service, reading.field().path(), at));
+            case ShowItem.Repeat repeat -> repeat(repeat, at);
             case ShowItem.Alarms alarms ->
                 alarms.services().forEach(name -> service(name, at).ifPresent(service -> alarm(service, at)));
             case ShowItem.Input input ->
@@ -96,6 +107,27 @@ final class ShowChecks {
             case ShowItem.Button button ->
                 service(button.service(), at)
                         .ifPresent(service -> written(service, button.metadata().keySet(), at));
+        }
+    }
+
+    private void repeat(ShowItem.Repeat repeat, At at) {
+        List<ShowItem.Reading> readings = ShowItem.only(ShowItem.Reading.class, repeat.show());
+        if (readings.isEmpty()
+                && ShowItem.only(ShowItem.Alarms.class, repeat.show()).isEmpty()) {
+            faults.error(
+                    at,
+                    "'" + repeat.kind() + "' needs a 'show' with a value, a curve or alarms",
+                    "as in: show: [{value: line.state}]");
+        }
+        for (String name :
+                readings.stream().map(one -> one.field().service()).distinct().toList()) {
+            draft.file().microservice(name).ifPresent(service -> read(service, repeat.by(), at));
+            if (repeat.by().startsWith(name + ".")) {
+                faults.warning(
+                        at,
+                        "'" + repeat.kind() + "' takes a field without its microservice",
+                        ScalarReader.didYouMean(repeat.by().substring(name.length() + 1)));
+            }
         }
     }
 

@@ -21,11 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /** The keys of an entry of a page's {@code show}, and the {@link ShowItem} that they make. */
 public final class ShowKeys {
 
     private static final int MAX_ITEMS = 50;
+    private static final int MAX_REPEATED_ITEMS = 20;
 
     private static final Text FIELD = new Text(TextRule.of(
             "[^.\\u0000]+(\\.[^.\\u0000]+)+", 300, "a microservice, a dot and a field of its kanban", "press.speed"));
@@ -35,8 +37,11 @@ public final class ShowKeys {
     private static final TextRule SENT_FIELD =
             TextRule.of("(?!aion-|aionPage$)[^\\u0000]+", 300, "the name of a field that is not AION's", "lamp");
 
-    public static final Group ITEM = new Group(
-            "a show item",
+    private static final Text THING = new Text(TextRule.of(
+            "(?!aion-|aionPage(\\.|$)|\\$)[^.\\u0000]+(\\.[^.\\u0000]+)*", 300, "a field of the kanban", "machine"));
+
+    private static final Group REPEATED_ITEM = new Group(
+            "a repeated item",
             List.of(
                     Key.of("value", FIELD, "none", "shows the newest value of this field", "text", "number"),
                     Key.of("curve", FIELD, "none", "the same, beside its curve of up to 7 days", "chart", "trend"),
@@ -60,7 +65,7 @@ public final class ShowKeys {
                             "label",
                             WORDS,
                             "the field",
-                            "what a `value`, `curve` or `input` is called",
+                            "what a `value`, `curve`, `input` or the first column of `rows` is called",
                             "name",
                             "title"),
                     Key.of("unit", WORDS, "none", "stands behind its number"),
@@ -74,6 +79,20 @@ public final class ShowKeys {
                             "precision")),
             true);
 
+    private static final List<Key> REPEAT_KEYS = List.of(
+            Key.of("tiles", THING, "none", "a tile for each value of this field, in the order of their names", "cards"),
+            Key.of("rows", THING, "none", "a row for each value of this field, those with an alarm first", "table"),
+            Key.of(
+                    "show",
+                    new ListOf(REPEATED_ITEM, MAX_REPEATED_ITEMS, "- {value: line.state}"),
+                    "none",
+                    "what each tile or row has: any show items but `tiles` and `rows`"));
+
+    public static final Group ITEM = new Group(
+            "a show item",
+            Stream.concat(REPEATED_ITEM.keys().stream(), REPEAT_KEYS.stream()).toList(),
+            true);
+
     static final ListOf SHOW = new ListOf(ITEM, MAX_ITEMS, "- {value: press.strokes}");
 
     private ShowKeys() {}
@@ -84,6 +103,12 @@ public final class ShowKeys {
      * @param services the names of all microservices
      */
     public static Optional<ShowItem> item(Fields entry, Collection<String> services) {
+        if (Values.has(entry, "tiles") || Values.has(entry, "rows")) {
+            String kind = Values.has(entry, "tiles") ? "tiles" : "rows";
+            return Values.text(entry, kind)
+                    .map(by -> new ShowItem.Repeat(
+                            kind, by, Values.text(entry, "label").orElse(""), items(entry, services)));
+        }
         if (entry.fields().containsKey("alarms")) {
             return Optional.of(new ShowItem.Alarms(Values.list(entry, "alarms")));
         }
@@ -94,6 +119,13 @@ public final class ShowKeys {
                 .or(() -> Values.text(entry, "curve"))
                 .or(() -> Values.text(entry, "input"))
                 .map(written -> withField(entry, FieldPath.of(written, services)));
+    }
+
+    /** The {@code show} of a page, or of tiles or rows. */
+    static List<ShowItem> items(Fields owner, Collection<String> services) {
+        return Values.groups(owner, "show").stream()
+                .flatMap(entry -> item(entry, services).stream())
+                .toList();
     }
 
     private static ShowItem withField(Fields entry, FieldPath field) {

@@ -103,9 +103,7 @@ public final class UserPageKeys {
 
     static UserPage page(Field field, String name, Collection<String> services) {
         Fields fields = (Fields) field.value();
-        List<ShowItem> show = Values.groups(fields, "show").stream()
-                .flatMap(entry -> ShowKeys.item(entry, services).stream())
-                .toList();
+        List<ShowItem> show = ShowKeys.items(fields, services);
         return new UserPage(
                 name,
                 Values.text(fields, "folder").orElse(show.isEmpty() ? name : ""),

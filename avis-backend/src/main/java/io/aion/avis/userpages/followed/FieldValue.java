@@ -63,6 +63,21 @@ public record FieldValue(String json, long at, long pause) {
         return Optional.empty();
     }
 
+    /** A kanban of a backlog, or one that was sent again, does not replace a newer value. */
+    boolean givesWayTo(long otherAt, long now) {
+        return otherAt >= at || at > now;
+    }
+
+    /** A sensor may send door and temperature in one burst. So the long pause before it fades, and is not replaced at once. */
+    FieldValue atPaceOf(@Nullable FieldValue before) {
+        return before == null ? this : new FieldValue(json, at, Math.max(pause, before.pause * 4 / 5));
+    }
+
+    /** As {@link #isOld}, but a slow source keeps its own pace: a list of sensors that send every five minutes must not be grey. */
+    public boolean isOverdue(long now) {
+        return Math.abs(now - at) > (pause == 0 ? FRESH_AT_MOST : Math.max(3 * pause, FRESH_AT_LEAST));
+    }
+
     /** A value is old when two that should have followed it are missing, and after a minute in any case. */
     public boolean isOld(long now) {
         return Math.abs(now - at) > Math.clamp(3 * pause, FRESH_AT_LEAST, FRESH_AT_MOST);

@@ -46,6 +46,10 @@ public final class FollowedKanban {
     private final PageMemory memory;
     private Set<String> services = Set.of();
     private Set<FieldPath> fields = Set.of();
+    private Set<FieldPath> curves = Set.of();
+    private Set<ThingField> thingFields = Set.of();
+    private Set<ThingField> thingCurves = Set.of();
+    private Set<String> sources = Set.of();
     private @Nullable Position read;
     private boolean changed;
 
@@ -68,7 +72,7 @@ public final class FollowedKanban {
         this.clock = clock;
         // A position from before a restart of AION then shows as a gap.
         long position = clock.millis() * 1_000;
-        PageMemory.Stored stored = load().orElse(new PageMemory.Stored(null, position, List.of(), Map.of()));
+        PageMemory.Stored stored = load().orElse(new PageMemory.Stored(null, position, List.of(), Map.of(), List.of()));
         recent =
                 new RecentItems<>(MAX_KANBAN, MAX_BYTES, kanban -> kanban.json().length(), position);
         memory = new PageMemory(stored);
@@ -82,8 +86,21 @@ public final class FollowedKanban {
                 now,
                 page -> page.readings().stream().map(ShowItem.Reading::field).toList());
         memory.keepOnly(services, fields);
-        series.keepOnly(all(now, UserPage::curves));
-        return !services.isEmpty() || !fields.isEmpty();
+        curves = all(now, UserPage::curves);
+        thingFields = allRepeated(now, ThingField::of);
+        thingCurves = allRepeated(now, ThingField::curvesOf);
+        memory.things().keepOnly(thingFields);
+        keepCurves();
+        sources = new HashSet<>(services);
+        fields.forEach(field -> sources.add(field.service()));
+        thingFields.forEach(field -> sources.add(field.field().service()));
+        return !sources.isEmpty();
+    }
+
+    private void keepCurves() {
+        Set<FieldPath> all = new HashSet<>(curves);
+        all.addAll(memory.things().curves(thingCurves));
+        series.keepOnly(all);
     }
 
     /** The last entry of the log that it has taken; null before the first. */
@@ -102,7 +119,7 @@ public final class FollowedKanban {
             List<FieldPath> shown = fields.stream()
                     .filter(field -> field.service().equals(one.service()))
                     .toList();
-            if (one.entry() != null && (services.contains(one.service()) || !shown.isEmpty())) {
+            if (one.entry() != null && sources.contains(one.service())) {
                 one.content().ifPresent(content -> add(one, content, shown, live));
                 changed = true;
             }
@@ -120,6 +137,11 @@ public final class FollowedKanban {
                 found.number().ifPresent(number -> series.add(field, at, number));
             });
         }
+        for (ThingField field : thingFields) {
+            if (field.field().service().equals(kanban.service())) {
+                addToThing(field, content, at);
+            }
+        }
         if (services.contains(kanban.service())) {
             ShownKanban one = kanban.shown(content, links, clock);
             if (live) {
@@ -129,6 +151,34 @@ public final class FollowedKanban {
             }
             memory.add(recent.position(), one);
         }
+    }
+
+    private void addToThing(ThingField field, Kanban content, long at) {
+        Optional<Thing> thing = FieldValue.find(content.metadata(), field.by())
+                .flatMap(name -> Thing.of(JsonMapper.shared().valueToTree(name.value())));
+        Optional<FieldValue.Found> found =
+                FieldValue.find(content.metadata(), field.field().path());
+        if (thing.isEmpty() || found.isEmpty()) {
+            return;
+        }
+        if (memory.things().add(field, thing.get(), found.get(), at, clock.millis()) && thingCurves.contains(field)) {
+            keepCurves();
+        }
+        found.get()
+                .number()
+                .ifPresent(number -> series.add(field.curve(thing.get().name()), at, number));
+    }
+
+    /** The newest value of each thing, by its name. */
+    public synchronized Map<String, ThingValues.Entry> values(ThingField field) {
+        return memory.things().of(field);
+    }
+
+    /** Removes a thing until its next kanban. It saves at once, or a restart would read the thing from the log again. */
+    public synchronized void forget(ShowItem.Repeat repeat, String thing) {
+        memory.things().forget(ThingField.of(repeat), thing);
+        changed = true;
+        save();
     }
 
     /** Entries of the log were not read. */
@@ -209,6 +259,13 @@ public final class FollowedKanban {
             LOG.warn("pages begin without values, because {} can't be read: {}", file, e.getClass());
             return Optional.empty();
         }
+    }
+
+    private static Set<ThingField> allRepeated(
+            ServicesFile file, Function<ShowItem.Repeat, List<ThingField>> ofRepeat) {
+        return all(file, UserPage::repeats).stream()
+                .flatMap(repeat -> ofRepeat.apply(repeat).stream())
+                .collect(Collectors.toSet());
     }
 
     private static <T> Set<T> all(ServicesFile file, Function<UserPage, Collection<T>> ofPage) {

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -22,6 +23,7 @@ public final class PageMemory {
 
     private final Map<String, Newest> kanban = new HashMap<>();
     private final Map<String, FieldValue> values = new HashMap<>();
+    private final ThingValues things;
     private long hole;
 
     public record Newest(long position, ShownKanban kanban) {}
@@ -30,17 +32,28 @@ public final class PageMemory {
      * The content of the file.
      *
      * @param read the last entry of the log that it includes
+     * @param things null in the file of an earlier release
      */
-    record Stored(@Nullable Position read, long hole, List<Newest> kanban, Map<String, FieldValue> values) {}
+    record Stored(
+            @Nullable Position read,
+            long hole,
+            List<Newest> kanban,
+            Map<String, FieldValue> values,
+            @Nullable List<ThingValues.Stored> things) {}
 
     PageMemory(Stored stored) {
         hole = stored.hole();
         stored.kanban().forEach(one -> kanban.put(one.kanban().service(), one));
         values.putAll(stored.values());
+        things = new ThingValues(Objects.requireNonNullElse(stored.things(), List.of()));
+    }
+
+    ThingValues things() {
+        return things;
     }
 
     Stored stored(@Nullable Position read) {
-        return new Stored(read, hole, List.copyOf(kanban.values()), Map.copyOf(values));
+        return new Stored(read, hole, List.copyOf(kanban.values()), Map.copyOf(values), things.stored());
     }
 
     void keepOnly(Set<String> services, Set<FieldPath> fields) {
@@ -58,10 +71,9 @@ public final class PageMemory {
         }
     }
 
-    /** A kanban of a backlog, or one that was sent again, does not replace a newer value. */
     void add(FieldPath field, FieldValue.Found found, long at, long now) {
         FieldValue before = values.get(field.toString());
-        if (before == null || at >= before.at() || before.at() > now) {
+        if (before == null || before.givesWayTo(at, now)) {
             values.put(field.toString(), FieldValue.of(found, at, before));
         }
     }
@@ -80,6 +92,7 @@ public final class PageMemory {
 
     /** A value counts as a kanban that has nothing else. */
     void erase(Predicate<ShownKanban> goes, Set<FieldPath> fields) {
+        things.erase(goes);
         kanban.values().removeIf(one -> goes.test(one.kanban()));
         for (FieldPath field : fields) {
             values.computeIfPresent(

@@ -7,6 +7,7 @@ import io.aion.avis.signin.PageSignIn;
 import io.aion.messaging.BrokerAddress;
 import io.aion.spring.AionHome;
 import io.aion.spring.ApiToken;
+import io.aion.spring.audit.AuditLog;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -28,6 +29,7 @@ public record PageSurroundings(
         BrokerLocation serviceBroker,
         PageSignIn signIn,
         PageFiles built,
+        AuditLog audit,
         Clock clock) {
 
     /** For what pages keep across restarts. */

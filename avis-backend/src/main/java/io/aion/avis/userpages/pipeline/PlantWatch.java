@@ -1,5 +1,6 @@
 package io.aion.avis.userpages.pipeline;
 
+import io.aion.topology.StuckQueue;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -9,10 +10,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.ErrorResponseException;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Asks for the raised alarms and for the microservices that are away, once for all screens and only while one is open. Each round also
+ * Asks for the alarms and for the microservices that are away, once for all screens and only while one is open. Each round also
  * wakes the screens, which then take the newest values.
  */
 public final class PlantWatch implements AutoCloseable {
@@ -30,22 +33,10 @@ public final class PlantWatch implements AutoCloseable {
     private final SeenAlarms seen;
     private @Nullable Thread thread;
     private long used;
-    private volatile Optional<List<Alarm>> alarms = Optional.empty();
+    private volatile Optional<List<PlantAlarm>> alarms = Optional.empty();
     private volatile Map<String, String> away = Map.of();
-
-    /**
-     * A raised alarm.
-     *
-     * @param by the values that tell it from the other alarms of its rule; empty for a rule without {@code by}
-     * @param since in ISO 8601
-     */
-    public record Alarm(String service, String text, String by, String since) {
-
-        /** The same until it is cleared. */
-        public String id() {
-            return service + " " + since + " " + by;
-        }
-    }
+    private volatile Map<String, String> blind = Map.of();
+    private volatile String blocked = "";
 
     PlantWatch(ServiceCalls calls, ChangeSignal changes, SeenAlarms seen) {
         this.calls = calls;
@@ -61,8 +52,8 @@ public final class PlantWatch implements AutoCloseable {
         }
     }
 
-    /** Empty while they are not known, which is not the same as none. */
-    public Optional<List<Alarm>> alarms() {
+    /** The most urgent first. Empty while they are not known, which is not the same as none. */
+    public Optional<List<PlantAlarm>> alarms() {
         return alarms;
     }
 
@@ -71,8 +62,9 @@ public final class PlantWatch implements AutoCloseable {
         return Optional.ofNullable(away.get(service));
     }
 
-    public SeenAlarms seen() {
-        return seen;
+    /** Why a rule can't judge now, so that the absence of its alarms means nothing. */
+    public Optional<String> blind(String rule) {
+        return Optional.of(blind.getOrDefault(rule, blocked)).filter(reason -> !reason.isEmpty());
     }
 
     @Override
@@ -108,18 +100,18 @@ public final class PlantWatch implements AutoCloseable {
 
     private void askAlarms() throws InterruptedException {
         try {
+            blind = calls.ruleTrouble()
+                    .valueStream()
+                    .collect(Collectors.toMap(
+                            rule -> rule.required("service").asString(),
+                            rule -> rule.required("text").asString(),
+                            (first, _) -> first));
             alarms = Optional.of(calls.alarms()
                     .valueStream()
-                    .map(alarm -> new Alarm(
-                            alarm.path("service").asString(),
-                            alarm.path("text").asString(),
-                            alarm.path("by")
-                                    .valueStream()
-                                    .map(value -> value.isString() ? value.asString() : value.toString())
-                                    .collect(Collectors.joining(", ")),
-                            alarm.path("since").asString()))
+                    .map(alarm -> seen.completed(JsonMapper.shared().treeToValue(alarm, PlantAlarm.class)))
+                    .sorted(PlantAlarm.URGENCY)
                     .toList());
-        } catch (ErrorResponseException e) {
+        } catch (ErrorResponseException | JacksonException e) {
             alarms = Optional.empty();
         }
     }
@@ -127,18 +119,22 @@ public final class PlantWatch implements AutoCloseable {
     private void askServices() throws InterruptedException {
         Map<String, String> now = new HashMap<>();
         try {
+            blocked = calls.blocked();
             for (JsonNode service : calls.services()) {
                 JsonNode first = service.path("instances").path(0);
                 String outage = first.at("/stuck/outage").asString("");
-                if (!outage.isEmpty() || DOWN.contains(first.path("state").asString(""))) {
+                // A rule that gives up its kanban recovers only by a good one, so its controls stay on.
+                boolean unreachable = !outage.isEmpty() && !outage.startsWith(StuckQueue.CANT_JUDGE);
+                if (unreachable || DOWN.contains(first.path("state").asString(""))) {
                     now.put(
                             service.path("name").asString(),
                             outage.isEmpty() ? first.path("reason").asString("") : outage);
                 }
             }
-        } catch (ErrorResponseException e) {
+        } catch (ErrorResponseException | JacksonException e) {
             // Kanban flow without the service broker. A control then still says whether its write arrived.
             now.clear();
+            blocked = "";
         }
         away = Map.copyOf(now);
     }

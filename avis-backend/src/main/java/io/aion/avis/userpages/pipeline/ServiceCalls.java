@@ -76,9 +76,26 @@ public final class ServiceCalls {
         return send(surroundings.serviceBroker().address(), method, "/api/data?" + query, headers, NO_BODY);
     }
 
-    /** The raised alarms of all rules. */
+    /** The alarms of all rules: raised, shelved, and cleared before anybody saw them. */
     public JsonNode alarms() throws InterruptedException {
-        return list(surroundings.statusKanban().address(), "/api/board/alarms");
+        return list(surroundings.statusKanban().address(), "/api/board/alarms?all=true");
+    }
+
+    /** @param action {@code seen}, {@code shelve}, {@code unshelve} or {@code forget}. It is in the rule's queue when this returns */
+    public void answerAlarm(String action, JsonNode body) throws InterruptedException {
+        json("POST", "/api/board/alarms/" + action, JsonMapper.shared().writeValueAsBytes(body));
+    }
+
+    /** The rules that can't judge now. */
+    JsonNode ruleTrouble() throws InterruptedException {
+        return list(surroundings.statusKanban().address(), "/api/board/rules/trouble");
+    }
+
+    /** Why RabbitMQ takes no kanban; empty while it does. */
+    String blocked() throws InterruptedException {
+        return list(surroundings.serviceBroker().address(), "/api/topology")
+                .required("alarm")
+                .asString("");
     }
 
     /** All microservices with their instances. */

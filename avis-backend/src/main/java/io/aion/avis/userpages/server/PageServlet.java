@@ -8,6 +8,7 @@ import io.aion.avis.userpages.sending.PageMetadata;
 import io.aion.avis.userpages.sending.PageSending;
 import io.aion.avis.userpages.sending.PageStatics;
 import io.aion.avis.userpages.show.PageShow;
+import io.aion.services.ShowItem;
 import io.aion.services.UserPage;
 import io.aion.spring.ApiGuard;
 import io.aion.spring.Problem;
@@ -194,19 +195,31 @@ public final class PageServlet extends HttpServlet {
             }
             case "GET history/" -> {
                 user(request);
-                json(response, show.history(name, parameter(request, "field"), parameter(request, "span")));
+                ShowItem.FieldPath field = new ShowItem.FieldPath(name, parameter(request, "field"));
+                json(
+                        response,
+                        show.history(
+                                field,
+                                parameter(request, "by"),
+                                parameter(request, "thing"),
+                                parameter(request, "span")));
             }
-            case "POST show/" -> {
-                String user = writer(request);
-                json(response, show.send(name, PageMetadata.parse(request.getInputStream()), user));
-            }
-            case "POST seen" -> {
-                String user = writer(request);
-                show.seen(PageMetadata.parse(request.getInputStream()), user);
-                json(response, Map.of());
-            }
+            case "POST show/" -> json(response, action(request).send(name));
+            case "POST seen" -> json(response, action(request).seen());
+            case "POST shelve" -> json(response, action(request).shelve());
+            case "POST forget/" -> json(response, action(request).forget(name));
             default -> throw Problem.notFound("all below " + OWN + " is AION's, and it has no such call");
         }
+    }
+
+    private ScreenAction action(HttpServletRequest request) throws IOException {
+        return new ScreenAction(
+                show,
+                surroundings.audit(),
+                writer(request),
+                surroundings.signIn().isOperator(page, session(request)),
+                request.getRemoteAddr() + ", page " + page.name(),
+                PageMetadata.parse(request.getInputStream()));
     }
 
     private String user(HttpServletRequest request) {

@@ -146,7 +146,10 @@ final class PageSocket extends Endpoint {
                     beat = System.nanoTime();
                     socket.getBasicRemote().sendPing(ByteBuffer.allocate(0));
                 }
-                if (updates.send(now, user.get(), beats, socket.getBasicRemote()::sendText)) {
+                boolean operator = surroundings
+                        .signIn()
+                        .isOperator(page, now.path("session").asString(""));
+                if (updates.send(now, user.get(), operator, beats, socket.getBasicRemote()::sendText)) {
                     Thread.sleep(gather());
                 }
             }

@@ -31,7 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
  * <ul>
  *   <li>{@code {type: "kanban", position, gap, age, kanban}}
  *   <li>{@code {type: "latest", age, kanban}}: the newest of a microservice, which the browser may have had
- *   <li>{@code {type: "show", now, show}}
+ *   <li>{@code {type: "show", now, operator, show}}
  *   <li>{@code {type: "answer", flow, age, kanban}}, without the last two if the flow had no answer
  *   <li>{@code {type: "static", topic, entries}}
  *   <li>{@code {type: "state", position, state: {user, maxSize, problem, detail, version, missed}}} after a change, and as the heartbeat
@@ -78,7 +78,8 @@ final class PageUpdates implements AutoCloseable {
     }
 
     /** Sends all that is new. Returns whether more kanban may gather now: it sent some, and the browser waits for no answer. */
-    boolean send(JsonNode wanted, String user, boolean heartbeat, Frames out) throws IOException, InterruptedException {
+    boolean send(JsonNode wanted, String user, boolean operator, boolean heartbeat, Frames out)
+            throws IOException, InterruptedException {
         problem = "";
         detail = "";
         boolean needsLog = !page.follows().isEmpty()
@@ -99,7 +100,7 @@ final class PageUpdates implements AutoCloseable {
         topics(names(wanted, "topics"), out);
         boolean followed = current && kanban(wanted, out);
         if (wanted.path("show").asBoolean(false)) {
-            show(heartbeat, out);
+            show(operator, heartbeat, out);
         }
         String now = JsonMapper.shared()
                 .createObjectNode()
@@ -151,11 +152,14 @@ final class PageUpdates implements AutoCloseable {
         }
     }
 
-    private void show(boolean heartbeat, Frames out) throws IOException {
-        String now = show.current().toString();
+    private void show(boolean operator, boolean heartbeat, Frames out) throws IOException {
+        String now = show.current();
         if (heartbeat || !now.equals(shown)) {
             shown = now;
-            add("{\"type\":\"show\",\"now\":" + clock.millis() + ",\"show\":" + shown + "}", out);
+            add(
+                    "{\"type\":\"show\",\"now\":" + clock.millis() + ",\"operator\":" + operator + ",\"show\":" + shown
+                            + "}",
+                    out);
         }
     }
 

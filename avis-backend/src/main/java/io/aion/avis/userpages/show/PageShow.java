@@ -2,115 +2,90 @@ package io.aion.avis.userpages.show;
 
 import io.aion.avis.series.Curve;
 import io.aion.avis.signin.Refusal;
+import io.aion.avis.userpages.followed.Thing;
+import io.aion.avis.userpages.followed.ThingField;
 import io.aion.avis.userpages.pipeline.PipelineAccess;
-import io.aion.avis.userpages.pipeline.PlantWatch;
-import io.aion.avis.userpages.pipeline.SeenAlarms;
 import io.aion.services.ShowItem;
 import io.aion.services.UserPage;
 import io.aion.spring.Problem;
 import java.time.Clock;
-import java.time.Instant;
-import java.util.Comparator;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.springframework.http.HttpStatus;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
-/** The entries of one page's {@code show} with their current values, and the calls that they grant. {@code Show} in clients/web has the form. */
+/** The entries of one page's {@code show} with their current values, and the calls that they grant. */
 public final class PageShow {
 
-    /** More than a screen can list. A rule with {@code by} may have thousands. */
-    private static final int MAX_ALARMS = 50;
+    /** Hundreds of rows are written once for all browsers of a round. {@code PlantWatch} begins one every 500 ms. */
+    private static final Duration SHARED_FOR = Duration.ofMillis(250);
 
     private final UserPage page;
     private final PipelineAccess pipeline;
     private final Clock clock;
     private final ShowControls controls;
-    private final Set<String> alarmRules;
+    private final ShowAlarms alarms;
     /** A browser names a control by its index, which means another one after a change of the file. */
     private final String revision;
+
+    private String json = "";
+    private long written = System.nanoTime() - SHARED_FOR.toNanos();
 
     public PageShow(UserPage page, PipelineAccess pipeline, Clock clock) {
         this.page = page;
         this.pipeline = pipeline;
         this.clock = clock;
         controls = new ShowControls(page, pipeline, clock);
-        alarmRules = page.show().stream()
-                .flatMap(item -> item instanceof ShowItem.Alarms alarms ? alarms.services().stream() : Stream.empty())
-                .collect(Collectors.toSet());
+        alarms = new ShowAlarms(page, pipeline);
         revision = Integer.toHexString(page.show().toString().hashCode());
     }
 
-    /** Times are on AION's clock. */
-    public ObjectNode current() {
+    /** As JSON. Times are on AION's clock. */
+    public synchronized String current() {
         pipeline.plant().use();
-        ObjectNode show = JsonMapper.shared()
-                .createObjectNode()
-                .put("title", page.title())
-                .put("revision", revision);
-        ArrayNode items = show.putArray("items");
-        for (ShowItem item : page.show()) {
-            int index = items.size();
-            switch (item) {
-                case ShowItem.Reading reading -> reading(items.addObject(), reading);
-                case ShowItem.Alarms _ -> items.addObject().put("kind", "alarms");
-                case ShowItem.Input input -> input(items.addObject(), input, index);
-                case ShowItem.Button button ->
-                    control(
-                            items.addObject().put("kind", "button").put("label", button.label()),
-                            button.service(),
-                            index);
-            }
+        if (page.repeats().isEmpty() || System.nanoTime() - written >= SHARED_FOR.toNanos()) {
+            json = new ShowJson(pipeline, controls, alarms, clock.millis())
+                    .of(page)
+                    .put("revision", revision)
+                    .toString();
+            written = System.nanoTime();
         }
-        if (alarmRules.isEmpty() || pipeline.plant().alarms().isPresent()) {
-            List<PlantWatch.Alarm> raised = alarms();
-            show.put("raised", raised.size());
-            ArrayNode alarms = show.putArray("alarms");
-            raised.stream().limit(MAX_ALARMS).forEach(alarm -> alarm(alarms.addObject(), alarm));
-        }
-        return show;
+        return json;
     }
 
-    /** Uses a control: {@code {revision, value}}. */
-    public Map<String, String> send(String index, JsonNode body, String user) throws InterruptedException {
-        if (!body.path("revision").asString("").equals(revision)) {
-            throw Problem.badRequest("'show' of the page has changed since this browser got it; nothing was sent");
-        }
-        if (!index.matches("[0-9]{1,3}")
-                || Integer.parseInt(index) >= page.show().size()) {
-            throw Problem.badRequest("'show' of the page has " + page.show().size() + " entries, counted from 0");
-        }
-        return Map.of(
-                "flow",
-                controls.send(Integer.parseInt(index), body.path("value").asString(""), user));
+    public ShowAlarms alarms() {
+        return alarms;
     }
 
-    /** Records that a person has seen these of the page's alarms: {@code [id]}. One that was cleared meanwhile is passed over. */
-    public void seen(JsonNode ids, String user) {
-        Set<String> named = ids.valueStream().map(id -> id.asString("")).collect(Collectors.toSet());
-        List<PlantWatch.Alarm> raised =
-                pipeline.plant().alarms().orElseThrow(() -> Problem.unavailable("AION does not know the alarms now"));
-        pipeline.plant()
-                .seen()
-                .add(
-                        alarms().stream()
-                                .filter(one -> named.contains(one.id()))
-                                .toList(),
-                        new SeenAlarms.Seen(clock.millis(), user),
-                        page.name(),
-                        raised);
-        pipeline.changes().raise();
+    /** Uses a control: {@code {revision, value}}, and within tiles or rows also {@code {thing, item}}. */
+    public SentControl send(String index, JsonNode body, String user) throws InterruptedException {
+        ShowItem item = entry(index, body);
+        ShowControls.Control control = item instanceof ShowItem.Repeat repeat
+                ? new ShowControls.Control(
+                        at(repeat.show(), body.path("item").asString("")),
+                        Map.of(repeat.by(), named(things(repeat), body)))
+                : ShowControls.Control.single(item);
+        return controls.send(control, body.path("value").asString(""), user);
     }
 
-    public Curve history(String service, String field, String span) {
-        ShowItem.FieldPath path = new ShowItem.FieldPath(service, field);
-        if (!page.curves().contains(path)) {
+    /** Forgets a thing of tiles or rows: {@code {revision, thing}}. */
+    public void forget(String index, JsonNode body, String user) throws InterruptedException {
+        if (!(entry(index, body) instanceof ShowItem.Repeat repeat)) {
+            throw Problem.badRequest("entry " + index + " of 'show' has no tiles and no rows");
+        }
+        ShownThings things = things(repeat);
+        things.forget(named(things, body), user);
+    }
+
+    /** @param by the field of the tiles or rows that have the curve; empty for another curve, as is {@code thing} */
+    public Curve history(ShowItem.FieldPath path, String by, String thing, String span) {
+        ThingField repeated = new ThingField(path, by);
+        if (page.repeats().stream()
+                .anyMatch(repeat -> ThingField.curvesOf(repeat).contains(repeated))) {
+            return pipeline.series().curve(repeated.curve(thing), span);
+        }
+        if (!by.isEmpty() || !page.curves().contains(path)) {
             throw Refusal.of(
                     HttpStatus.FORBIDDEN,
                     "'show' of the page " + page.name() + " in services.yml has no entry {curve: " + path + "}");
@@ -118,56 +93,27 @@ public final class PageShow {
         return pipeline.series().curve(path, span);
     }
 
-    /** Those that nobody has seen come first, and then the newest. */
-    private List<PlantWatch.Alarm> alarms() {
-        return pipeline.plant().alarms().orElse(List.of()).stream()
-                .filter(alarm -> alarmRules.contains(alarm.service()))
-                .sorted(Comparator.comparing((PlantWatch.Alarm alarm) ->
-                                pipeline.plant().seen().of(alarm).isPresent())
-                        .thenComparing(PlantWatch.Alarm::since, Comparator.reverseOrder()))
-                .toList();
+    private ShowItem entry(String index, JsonNode body) {
+        if (!body.path("revision").asString("").equals(revision)) {
+            throw Problem.badRequest("'show' of the page has changed since this browser got it; nothing was sent");
+        }
+        return at(page.show(), index);
     }
 
-    private void alarm(ObjectNode json, PlantWatch.Alarm alarm) {
-        json.put("id", alarm.id())
-                .put("service", alarm.service())
-                .put("text", alarm.text())
-                .put("by", alarm.by())
-                .put("since", Instant.parse(alarm.since()).toEpochMilli());
-        pipeline.plant().seen().of(alarm).ifPresent(seen -> json.putPOJO("seen", seen));
+    private ShownThings things(ShowItem.Repeat repeat) {
+        return new ShownThings(repeat, pipeline, alarms.current().orElse(List.of()));
     }
 
-    private void reading(ObjectNode json, ShowItem.Reading reading) {
-        field(json.put("kind", reading.curve() ? "curve" : "value"), reading.field(), reading.label(), reading.unit());
-        reading.limit().ifPresent(limit -> json.put("limit", limit));
-        reading.decimals().ifPresent(decimals -> json.put("decimals", decimals));
-        boolean away = pipeline.plant().away(reading.field().service()).isPresent();
-        pipeline.followed()
-                .value(reading.field())
-                .ifPresent(value -> json.putObject("latest")
-                        .put("json", value.json())
-                        .put("at", value.at())
-                        .put("old", away || value.isOld(clock.millis())));
+    /** Only a thing that the screen shows, so that a browser can't make up a value. */
+    private static Thing named(ShownThings things, JsonNode body) {
+        return things.named(body.path("thing").asString(""))
+                .orElseThrow(() -> Problem.notFound("this screen has no tile or row of that name; nothing was sent"));
     }
 
-    private void input(ObjectNode json, ShowItem.Input input, int index) {
-        String service = input.field().service();
-        field(json.put("kind", "input"), input.field(), input.label(), input.unit());
-        InputRange range = InputRange.of(
-                pipeline.feed().file().microservice(service), input.field().path());
-        json.put("text", range.text()).put("min", range.min()).put("max", range.max());
-        control(json, service, index);
-    }
-
-    private void control(ObjectNode json, String service, int index) {
-        json.put("service", service).put("away", pipeline.plant().away(service).isPresent());
-        controls.last(index).ifPresent(write -> json.putPOJO("write", write));
-    }
-
-    private static void field(ObjectNode json, ShowItem.FieldPath field, String label, String unit) {
-        json.put("service", field.service())
-                .put("field", field.path())
-                .put("label", label)
-                .put("unit", unit);
+    private static ShowItem at(List<ShowItem> show, String index) {
+        if (!index.matches("[0-9]{1,3}") || Integer.parseInt(index) >= show.size()) {
+            throw Problem.badRequest("'show' of the page has " + show.size() + " entries, counted from 0");
+        }
+        return show.get(Integer.parseInt(index));
     }
 }

@@ -1,16 +1,21 @@
 package io.aion.avis.userpages.show;
 
+import io.aion.avis.userpages.followed.Thing;
 import io.aion.avis.userpages.pipeline.AskedFlow;
 import io.aion.avis.userpages.pipeline.PipelineAccess;
 import io.aion.avis.userpages.sending.PageMetadata;
+import io.aion.services.Secrets;
 import io.aion.services.ShowItem;
 import io.aion.services.UserPage;
 import io.aion.spring.Problem;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.springframework.web.ErrorResponseException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -22,11 +27,13 @@ final class ShowControls {
     private static final Duration KNOWN_WITHIN = Duration.ofSeconds(45);
 
     private static final Duration FIRST_LOOK = Duration.ofSeconds(1);
+    /** Things come and go, each with its controls. */
+    private static final int MAX_WRITES = 1_000;
 
     private final UserPage page;
     private final PipelineAccess pipeline;
     private final Clock clock;
-    private final Map<Integer, Write> writes = new ConcurrentHashMap<>();
+    private final Map<Control, Write> writes = new ConcurrentHashMap<>();
 
     /**
      * The last use of a control.
@@ -37,31 +44,51 @@ final class ShowControls {
      */
     record Write(String flow, String state, long at, String reason) {}
 
+    /** @param thing the thing of its tile or row, under the field that names it; empty for another control */
+    record Control(ShowItem item, Map<String, Thing> thing) {
+        static Control single(ShowItem item) {
+            return new Control(item, Map.of());
+        }
+    }
+
     ShowControls(UserPage page, PipelineAccess pipeline, Clock clock) {
         this.page = page;
         this.pipeline = pipeline;
         this.clock = clock;
     }
 
-    Optional<Write> last(int index) {
-        return Optional.ofNullable(writes.get(index));
+    Optional<Write> last(Control control) {
+        return Optional.ofNullable(writes.get(control));
     }
 
-    /** Returns the flow when RabbitMQ has the kanban. */
-    String send(int index, String typed, String user) throws InterruptedException {
+    /** Returns when RabbitMQ has the kanban. */
+    SentControl send(Control control, String typed, String user) throws InterruptedException {
         ObjectNode metadata = JsonMapper.shared().createObjectNode();
-        String service = switch (page.show().get(index)) {
+        String service = switch (control.item()) {
             case ShowItem.Input input -> {
-                put(metadata, input.field(), typed);
+                var target = pipeline.feed().file().microservice(input.field().service());
+                put(
+                        metadata,
+                        input.field(),
+                        InputRange.of(target, input.field().path()).value(typed));
                 yield input.field().service();
             }
             case ShowItem.Button button -> {
                 button.metadata().forEach(metadata::putPOJO);
                 yield button.service();
             }
-            case ShowItem.Reading _, ShowItem.Alarms _ ->
-                throw Problem.badRequest("entry " + index + " of 'show' is no input and no button");
+            case ShowItem.Reading _, ShowItem.Alarms _, ShowItem.Repeat _ ->
+                throw Problem.badRequest("this entry of 'show' is no input and no button");
         };
+        control.thing()
+                .forEach((by, thing) -> put(
+                        metadata,
+                        new ShowItem.FieldPath(service, by),
+                        JsonMapper.shared().readTree(thing.json())));
+        String subject = metadata.propertyStream()
+                .map(field -> field.getKey() + "="
+                        + Secrets.mask(field.getKey(), field.getValue().toString()))
+                .collect(Collectors.joining(" ", service + " ", ""));
         pipeline.plant().away(service).ifPresent(reason -> {
             throw Problem.unavailable(service + " is away, so nothing was sent: " + reason);
         });
@@ -71,44 +98,46 @@ final class ShowControls {
         PageMetadata.sign(metadata, page, user);
         String flow = pipeline.calls().send(service, 1, PageMetadata.kanban(metadata));
         pipeline.feed().expect(page, AskedFlow.firstStep(flow, service));
-        writes.put(index, new Write(flow, "sent", clock.millis(), ""));
-        Thread.ofVirtual().name("page write " + page.name()).start(() -> follow(index, flow));
-        return flow;
+        if (writes.size() >= MAX_WRITES) {
+            writes.values().remove(Collections.min(writes.values(), Comparator.comparingLong(Write::at)));
+        }
+        writes.put(control, new Write(flow, "sent", clock.millis(), ""));
+        Thread.ofVirtual().name("page write " + page.name()).start(() -> follow(control, flow));
+        return new SentControl(flow, subject);
     }
 
-    private void put(ObjectNode metadata, ShowItem.FieldPath field, String typed) {
+    private void put(ObjectNode metadata, ShowItem.FieldPath field, Object value) {
         var service = pipeline.feed().file().microservice(field.service());
-        Object value = InputRange.of(service, field.path()).value(typed);
         // The name of a machine's value is one key, even with dots.
         String[] keys = InputRange.address(service, field.path()).isPresent()
                 ? new String[] {field.path()}
                 : field.path().split("\\.", -1);
         ObjectNode within = metadata;
         for (int i = 0; i < keys.length - 1; i++) {
-            within = within.putObject(keys[i]);
+            within = within.get(keys[i]) instanceof ObjectNode inner ? inner : within.putObject(keys[i]);
         }
         within.putPOJO(keys[keys.length - 1], value);
     }
 
     /** The log shows a handled kanban, but not one that was given up. To read {@code dead} is costly, so the pauses double. */
-    private void follow(int index, String flow) {
+    private void follow(Control control, String flow) {
         long began = System.nanoTime();
         long nextLook = FIRST_LOOK.toNanos();
         pipeline.feed().hurry(true);
         try {
             for (long seen = -1;
-                    last(index).filter(write -> write.flow().equals(flow)).isPresent(); ) {
+                    last(control).filter(write -> write.flow().equals(flow)).isPresent(); ) {
                 seen = pipeline.changes().await(seen, FIRST_LOOK);
                 long waited = System.nanoTime() - began;
                 if (pipeline.feed().answer(page, flow).isPresent()) {
-                    end(index, flow, "written", "");
+                    end(control, flow, "written", "");
                     return;
                 }
                 if (waited >= nextLook) {
                     nextLook = Math.min(2 * nextLook, KNOWN_WITHIN.toNanos());
                     Optional<String> reason = givenUp(flow);
                     if (reason.isPresent() || waited >= KNOWN_WITHIN.toNanos()) {
-                        end(index, flow, reason.isPresent() ? "refused" : "unknown", reason.orElse(""));
+                        end(control, flow, reason.isPresent() ? "refused" : "unknown", reason.orElse(""));
                         return;
                     }
                 }
@@ -132,9 +161,9 @@ final class ShowControls {
         }
     }
 
-    private void end(int index, String flow, String state, String reason) {
+    private void end(Control control, String flow, String state, String reason) {
         writes.computeIfPresent(
-                index, (_, last) -> last.flow().equals(flow) ? new Write(flow, state, clock.millis(), reason) : last);
+                control, (_, last) -> last.flow().equals(flow) ? new Write(flow, state, clock.millis(), reason) : last);
         pipeline.changes().raise();
     }
 }

@@ -36,9 +36,11 @@ class FollowedKanbanTest {
             microservices: {door: {}, camera: {}, press: {}}
             pages:
               wall: {port: 1, follows: [door, camera], show: [{curve: press.oil.bar}, {value: press.order}]}
+              hall: {port: 2, show: [{rows: tool.id, show: [{curve: press.oil.bar}]}]}
             """;
     private static final FieldPath BAR = new FieldPath("press", "oil.bar");
     private static final FieldPath ORDER = new FieldPath("press", "order");
+    private static final ThingField BAR_BY_TOOL = new ThingField(BAR, "tool.id");
     private static final Set<String> DOOR = Set.of("door");
 
     @TempDir
@@ -127,6 +129,46 @@ class FollowedKanbanTest {
         assertThat(followed.since(before, DOOR).kanban()).isEmpty();
         assertThat(followed.value(ORDER)).isEmpty();
         assertThat(Files.readString(home.resolve("followed"))).doesNotContain("p-17");
+    }
+
+    @Test
+    void eachThingHasItsOwnValueAndCurveAlsoAfterARestart() throws IOException {
+        finish("press", "{'tool':{'id':7},'oil':{'bar':1}}");
+        finish("press", "{'tool':{'id':'7'},'oil':{'bar':3}}");
+        finish("press", "{'tool':{'id':'007'},'oil':{'bar':9}}");
+        finish("press", "{'tool':{'id':null},'oil':{'bar':5}}");
+        finish("press", "{'oil':{'bar':5}}");
+        restartAfter(Duration.ofMinutes(1));
+        assertThat(followed.values(BAR_BY_TOOL))
+                .containsOnlyKeys("7", "007")
+                .extractingByKey("7")
+                .extracting(entry -> entry.value().json())
+                .isEqualTo("3");
+        assertThat(series.curve(BAR_BY_TOOL.curve("7"), "3600000").points())
+                .extracting(Curve.Point::mean)
+                .containsExactly(2.0);
+        followed.erase(kanban -> kanban.json().contains("007"));
+        assertThat(followed.values(BAR_BY_TOOL)).containsOnlyKeys("7");
+    }
+
+    @Test
+    void atTheLimitOnlyASilentThingMakesRoom() {
+        finish("press", "{'tool.id':'silent','oil.bar':1}", Duration.ofHours(2));
+        for (int id = 1; id <= 501; id++) {
+            finish("press", "{'tool.id':" + id + ",'oil.bar':1}");
+        }
+        assertThat(followed.values(BAR_BY_TOOL)).hasSize(500).containsKeys("1", "500");
+    }
+
+    @Test
+    void aSlowThingThatSendsInBurstsIsOverdueOnlyWhenABurstIsMissing() {
+        for (int ago : new int[] {302, 2, 1, 0}) {
+            finish("press", "{'tool.id':1,'oil.bar':1}", Duration.ofSeconds(ago));
+        }
+        FieldValue value =
+                followed.values(BAR_BY_TOOL).values().iterator().next().value();
+        assertThat(value.isOverdue(clock.millis() + 310_000)).isFalse();
+        assertThat(value.isOverdue(clock.millis() + 610_000)).isTrue();
     }
 
     private String link() {

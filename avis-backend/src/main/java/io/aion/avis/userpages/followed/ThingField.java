@@ -1,0 +1,33 @@
+package io.aion.avis.userpages.followed;
+
+import io.aion.services.ShowItem;
+import io.aion.services.ShowItem.FieldPath;
+import java.util.List;
+
+/**
+ * A field that tiles or rows show for each thing.
+ *
+ * @param by the field of the same kanban that names the thing
+ */
+public record ThingField(FieldPath field, String by) {
+
+    /** Those of all values and curves. */
+    public static List<ThingField> of(ShowItem.Repeat repeat) {
+        return ShowItem.only(ShowItem.Reading.class, repeat.show()).stream()
+                .map(reading -> new ThingField(reading.field(), repeat.by()))
+                .toList();
+    }
+
+    /** Those of the curves. */
+    public static List<ThingField> curvesOf(ShowItem.Repeat repeat) {
+        return ShowItem.only(ShowItem.Reading.class, repeat.show()).stream()
+                .filter(ShowItem.Reading::curve)
+                .map(reading -> new ThingField(reading.field(), repeat.by()))
+                .toList();
+    }
+
+    /** The name under which the curve of one thing is stored, such as {@code reading.temp[fridge=f07]}. */
+    public FieldPath curve(String thing) {
+        return new FieldPath(field.service(), field.path() + "[" + by + "=" + thing + "]");
+    }
+}

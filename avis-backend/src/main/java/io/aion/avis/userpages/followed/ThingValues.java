@@ -1,0 +1,103 @@
+package io.aion.avis.userpages.followed;
+
+import io.aion.services.ShowItem.FieldPath;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** The newest values of the things in tiles and rows. Not thread-safe. */
+public final class ThingValues {
+
+    /** For each field. A browser gets all of them with each change. */
+    public static final int MAX_THINGS = 500;
+    /** Of all things together, because each takes memory and writes to the disk. */
+    private static final int MAX_CURVES = 200;
+    /** Orders and batches come and go. At the limit, a thing that has been silent for so long makes room for a new one. */
+    private static final Duration REPLACED_AFTER = Duration.ofHours(1);
+
+    /** Things are in the order of their arrival, so that a new one never takes the curve of another. */
+    private final Map<ThingField, Map<String, Entry>> byField = new HashMap<>();
+
+    /** The newest value of one thing. */
+    public record Entry(Thing thing, FieldValue value) {}
+
+    record Stored(ThingField field, List<Entry> entries) {}
+
+    ThingValues(List<Stored> stored) {
+        stored.forEach(one -> one.entries()
+                .forEach(entry -> entries(one.field()).put(entry.thing().name(), entry)));
+    }
+
+    List<Stored> stored() {
+        return byField.entrySet().stream()
+                .map(one -> new Stored(one.getKey(), List.copyOf(one.getValue().values())))
+                .toList();
+    }
+
+    void keepOnly(Set<ThingField> fields) {
+        byField.keySet().retainAll(fields);
+    }
+
+    /** Returns whether the field has gained a thing. Times are milliseconds since the epoch. */
+    boolean add(ThingField field, Thing thing, FieldValue.Found found, long at, long now) {
+        Map<String, Entry> entries = entries(field);
+        Entry before = entries.get(thing.name());
+        if (before == null ? !makeRoom(entries, now) : !before.value().givesWayTo(at, now)) {
+            return false;
+        }
+        FieldValue last = before == null ? null : before.value();
+        entries.put(
+                thing.name(), new Entry(thing, FieldValue.of(found, at, last).atPaceOf(last)));
+        return before == null;
+    }
+
+    Map<String, Entry> of(ThingField field) {
+        return new HashMap<>(entries(field));
+    }
+
+    /** The curves to keep: each field gets an equal share, for its first things. */
+    Set<FieldPath> curves(Set<ThingField> fields) {
+        return fields.stream()
+                .flatMap(field -> entries(field).keySet().stream()
+                        .limit(MAX_CURVES / fields.size())
+                        .map(field::curve))
+                .collect(Collectors.toSet());
+    }
+
+    void forget(Collection<ThingField> fields, String thing) {
+        fields.forEach(field -> entries(field).remove(thing));
+    }
+
+    /** A value counts as a kanban that has only this value and the name of its thing. */
+    void erase(Predicate<ShownKanban> goes) {
+        byField.forEach((field, entries) -> entries.values().removeIf(entry -> {
+            String json = "[" + entry.thing().json() + "," + entry.value().json() + "]";
+            return goes.test(
+                    new ShownKanban(field.field().service(), json, entry.value().at()));
+        }));
+    }
+
+    private Map<String, Entry> entries(ThingField field) {
+        return byField.computeIfAbsent(field, _ -> new LinkedHashMap<>());
+    }
+
+    private static boolean makeRoom(Map<String, Entry> entries, long now) {
+        if (entries.size() >= MAX_THINGS) {
+            Entry oldest = Collections.min(
+                    entries.values(),
+                    Comparator.comparingLong(entry -> entry.value().at()));
+            if (now - oldest.value().at() > REPLACED_AFTER.toMillis()) {
+                entries.remove(oldest.thing().name());
+            }
+        }
+        return entries.size() < MAX_THINGS;
+    }
+}

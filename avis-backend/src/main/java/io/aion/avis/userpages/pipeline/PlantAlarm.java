@@ -1,0 +1,74 @@
+package io.aion.avis.userpages.pipeline;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * An alarm as status-kanban lists it.
+ *
+ * @param state {@code raised}, {@code cleared} before anybody saw it, or {@code shelved}
+ * @param since in ISO 8601
+ * @param by the fields that tell it from the other alarms of its rule
+ */
+public record PlantAlarm(
+        String service,
+        int number,
+        String state,
+        String priority,
+        String text,
+        String since,
+        JsonNode by,
+        @Nullable Seen seen,
+        @Nullable Shelved shelved) {
+
+    private static final List<String> PRIORITIES = List.of("high", "normal", "low");
+
+    /** The raised ones come first: those that nobody has seen, then by priority, then the newest. */
+    static final Comparator<PlantAlarm> URGENCY = Comparator.comparing((PlantAlarm alarm) -> !alarm.isRaised())
+            .thenComparing(alarm -> alarm.seen != null)
+            .thenComparingInt(alarm -> PRIORITIES.indexOf(alarm.priority))
+            .thenComparing(PlantAlarm::since, Comparator.reverseOrder());
+
+    /** @param user empty on an open page */
+    public record Seen(String user, Instant at) {}
+
+    /** Who has shelved it, and why. */
+    public record Shelved(String user, Instant until, String reason) {}
+
+    /** The same until it is raised again. */
+    public String id() {
+        return service + " " + since + " " + subject();
+    }
+
+    /** The values of {@code by} as one text; empty for a rule without it. */
+    public String subject() {
+        return by.valueStream()
+                .map(value -> value.isString() ? value.asString() : value.toString())
+                .collect(Collectors.joining(", "));
+    }
+
+    public boolean isRaised() {
+        return state.equals("raised");
+    }
+
+    /** The body of a call by which a person answers it. */
+    public ObjectNode answer(String user) {
+        return JsonMapper.shared()
+                .createObjectNode()
+                .put("service", service)
+                .put("number", number)
+                .put("since", since)
+                .put("user", user)
+                .set("by", by);
+    }
+
+    PlantAlarm with(Seen now) {
+        return new PlantAlarm(service, number, state, priority, text, since, by, now, shelved);
+    }
+}

@@ -1,0 +1,148 @@
+package io.aion.avis.userpages.show;
+
+import io.aion.avis.userpages.pipeline.PipelineAccess;
+import io.aion.avis.userpages.pipeline.PlantAlarm;
+import io.aion.services.ShowItem;
+import io.aion.services.UserPage;
+import io.aion.spring.Problem;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.ErrorResponseException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The alarms that one page's {@code show} names, and a person's answers to them. */
+public final class ShowAlarms {
+
+    /** More than a screen can list. A rule with {@code by} may have thousands. */
+    private static final int MAX_LISTED = 50;
+
+    private final PipelineAccess pipeline;
+    private final List<String> rules;
+
+    ShowAlarms(UserPage page, PipelineAccess pipeline) {
+        this.pipeline = pipeline;
+        rules = Stream.concat(Stream.of(page.show()), page.repeats().stream().map(ShowItem.Repeat::show))
+                .flatMap(show -> rulesIn(show).stream())
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Records that a person has seen these alarms: {@code [id]}. One that has gone meanwhile is passed over.
+     *
+     * @return the ids that it has recorded
+     */
+    public List<String> seen(JsonNode ids, String user) throws InterruptedException {
+        Set<String> named = ids.valueStream().map(id -> id.asString("")).collect(Collectors.toSet());
+        List<PlantAlarm> unseen = known().filter(alarm -> alarm.seen() == null && named.contains(alarm.id()))
+                .toList();
+        for (PlantAlarm alarm : unseen) {
+            try {
+                pipeline.calls().answerAlarm("seen", alarm.answer(user));
+            } catch (ErrorResponseException e) {
+                if (e.getStatusCode() != HttpStatus.NOT_FOUND) {
+                    throw e;
+                }
+            }
+        }
+        return unseen.stream().map(PlantAlarm::id).toList();
+    }
+
+    /** Shelves an alarm: {@code {id, minutes, reason}}. 0 minutes end its shelving. */
+    public void shelve(JsonNode body, String user) throws InterruptedException {
+        ObjectNode answer = known().filter(
+                        alarm -> alarm.id().equals(body.path("id").asString("")))
+                .findFirst()
+                .orElseThrow(() -> Problem.notFound("this page has no such alarm now"))
+                .answer(user);
+        String minutes = body.path("minutes").asString("");
+        if (minutes.equals("0")) {
+            pipeline.calls().answerAlarm("unshelve", answer);
+        } else {
+            pipeline.calls()
+                    .answerAlarm(
+                            "shelve",
+                            answer.put("duration", minutes + "m")
+                                    .put("reason", body.path("reason").asString("")));
+        }
+    }
+
+    /** The most urgent first. Empty while they are not known. */
+    Optional<List<PlantAlarm>> current() {
+        return rules.isEmpty()
+                ? Optional.of(List.of())
+                : pipeline.plant()
+                        .alarms()
+                        .map(all -> all.stream()
+                                .filter(alarm -> rules.contains(alarm.service()))
+                                .toList());
+    }
+
+    /** @param things the name of its thing, for each alarm that a tile or row lists */
+    void write(ObjectNode show, List<PlantAlarm> alarms, Map<PlantAlarm, String> things) {
+        ArrayNode raised = show.putArray("alarms");
+        ArrayNode inactive = show.putArray("inactive");
+        int ofThings = 0;
+        int others = 0;
+        for (PlantAlarm alarm : alarms) {
+            String thing = things.get(alarm);
+            ArrayNode list = alarm.isRaised() ? raised : inactive;
+            if (thing != null && ofThings++ < MAX_LISTED) {
+                list.add(json(alarm).put("thing", thing));
+            } else if (thing == null && others++ < MAX_LISTED) {
+                list.add(json(alarm));
+            }
+        }
+        show.put("raised", alarms.stream().filter(PlantAlarm::isRaised).count())
+                .put("unlisted", Math.max(0, others - MAX_LISTED));
+        ArrayNode blind = show.putArray("blind");
+        for (String rule : rules) {
+            pipeline.plant()
+                    .blind(rule)
+                    .ifPresent(reason -> blind.addObject().put("service", rule).put("reason", reason));
+        }
+    }
+
+    static ObjectNode json(PlantAlarm alarm) {
+        ObjectNode json = JsonMapper.shared()
+                .createObjectNode()
+                .put("id", alarm.id())
+                .put("service", alarm.service())
+                .put("text", alarm.text())
+                .put("by", alarm.subject())
+                .put("priority", alarm.priority())
+                .put("cleared", alarm.state().equals("cleared"))
+                .put("since", Instant.parse(alarm.since()).toEpochMilli());
+        PlantAlarm.Seen seen = alarm.seen();
+        if (seen != null) {
+            json.putObject("seen").put("at", seen.at().toEpochMilli()).put("user", seen.user());
+        }
+        PlantAlarm.Shelved shelved = alarm.shelved();
+        if (shelved != null) {
+            json.putObject("shelved")
+                    .put("to", shelved.until().toEpochMilli())
+                    .put("user", shelved.user())
+                    .put("reason", shelved.reason());
+        }
+        return json;
+    }
+
+    static List<String> rulesIn(List<ShowItem> show) {
+        return ShowItem.only(ShowItem.Alarms.class, show).stream()
+                .flatMap(alarms -> alarms.services().stream())
+                .toList();
+    }
+
+    private Stream<PlantAlarm> known() {
+        return current().orElseThrow(() -> Problem.unavailable("AION does not know the alarms now")).stream();
+    }
+}

@@ -1,0 +1,136 @@
+package io.aion.avis.userpages.show;
+
+import io.aion.avis.userpages.followed.FieldValue;
+import io.aion.avis.userpages.followed.Thing;
+import io.aion.avis.userpages.pipeline.PipelineAccess;
+import io.aion.avis.userpages.pipeline.PlantAlarm;
+import io.aion.services.ShowItem;
+import io.aion.services.UserPage;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Writes a page's {@code show} with the values of one moment. {@code Show} in clients/web has the form. */
+final class ShowJson {
+
+    private final PipelineAccess pipeline;
+    private final ShowControls controls;
+    private final ShowAlarms alarms;
+    private final Optional<List<PlantAlarm>> current;
+    private final long now;
+    private final Map<PlantAlarm, String> alarmsOfThings = new HashMap<>();
+
+    ShowJson(PipelineAccess pipeline, ShowControls controls, ShowAlarms alarms, long now) {
+        this.pipeline = pipeline;
+        this.controls = controls;
+        this.alarms = alarms;
+        this.now = now;
+        current = alarms.current();
+    }
+
+    ObjectNode of(UserPage page) {
+        ObjectNode show = JsonMapper.shared().createObjectNode().put("title", page.title());
+        ArrayNode items = show.putArray("items");
+        for (ShowItem item : page.show()) {
+            ObjectNode json = items.addObject();
+            describe(json, item);
+            if (item instanceof ShowItem.Reading reading) {
+                pipeline.followed()
+                        .value(reading.field())
+                        .ifPresent(value -> latest(json, reading, value, value.isOld(now)));
+            } else {
+                write(json, ShowControls.Control.single(item));
+            }
+        }
+        current.ifPresent(all -> alarms.write(show, all, alarmsOfThings));
+        return show;
+    }
+
+    private void describe(ObjectNode json, ShowItem item) {
+        switch (item) {
+            case ShowItem.Reading reading -> {
+                field(
+                        json.put("kind", reading.curve() ? "curve" : "value"),
+                        reading.field(),
+                        reading.label(),
+                        reading.unit());
+                reading.limit().ifPresent(limit -> json.put("limit", limit));
+                reading.decimals().ifPresent(decimals -> json.put("decimals", decimals));
+            }
+            case ShowItem.Alarms _ -> json.put("kind", "alarms");
+            case ShowItem.Input input -> {
+                String service = input.field().service();
+                field(json.put("kind", "input"), input.field(), input.label(), input.unit());
+                InputRange range = InputRange.of(
+                        pipeline.feed().file().microservice(service),
+                        input.field().path());
+                json.put("text", range.text())
+                        .put("min", range.min())
+                        .put("max", range.max())
+                        .put("away", isAway(service));
+            }
+            case ShowItem.Button button ->
+                json.put("kind", "button")
+                        .put("label", button.label())
+                        .put("service", button.service())
+                        .put("away", isAway(button.service()));
+            case ShowItem.Repeat repeat -> repeat(json, repeat);
+        }
+    }
+
+    private void repeat(ObjectNode json, ShowItem.Repeat repeat) {
+        ShownThings things = new ShownThings(repeat, pipeline, current.orElse(List.of()));
+        json.put("kind", repeat.kind())
+                .put("field", repeat.by())
+                .put("label", repeat.label())
+                .put("full", things.isFull());
+        ArrayNode items = json.putArray("items");
+        repeat.show().forEach(item -> describe(items.addObject(), item));
+        ArrayNode all = json.putArray("things");
+        things.all().forEach(thing -> thing(all.addObject(), repeat, things, thing));
+    }
+
+    private void thing(ObjectNode json, ShowItem.Repeat repeat, ShownThings things, Thing thing) {
+        ArrayNode states = json.put("name", thing.name()).putArray("states");
+        for (ShowItem item : repeat.show()) {
+            ObjectNode state = states.addObject();
+            if (item instanceof ShowItem.Reading reading) {
+                things.value(thing, reading.field())
+                        .ifPresent(value -> latest(state, reading, value, value.isOverdue(now)));
+            } else {
+                write(state, new ShowControls.Control(item, Map.of(repeat.by(), thing)));
+            }
+        }
+        ArrayNode own = json.putArray("alarms");
+        for (PlantAlarm alarm : things.alarms(thing)) {
+            own.add(ShowAlarms.json(alarm));
+            alarmsOfThings.put(alarm, thing.name());
+        }
+    }
+
+    private void latest(ObjectNode json, ShowItem.Reading reading, FieldValue value, boolean old) {
+        json.putObject("latest")
+                .put("json", value.json())
+                .put("at", value.at())
+                .put("old", old || isAway(reading.field().service()));
+    }
+
+    private void write(ObjectNode json, ShowControls.Control control) {
+        controls.last(control).ifPresent(write -> json.putPOJO("write", write));
+    }
+
+    private boolean isAway(String service) {
+        return pipeline.plant().away(service).isPresent();
+    }
+
+    private static void field(ObjectNode json, ShowItem.FieldPath field, String label, String unit) {
+        json.put("service", field.service())
+                .put("field", field.path())
+                .put("label", label)
+                .put("unit", unit);
+    }
+}

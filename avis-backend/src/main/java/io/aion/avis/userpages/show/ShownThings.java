@@ -1,0 +1,113 @@
+package io.aion.avis.userpages.show;
+
+import io.aion.avis.userpages.followed.FieldValue;
+import io.aion.avis.userpages.followed.Thing;
+import io.aion.avis.userpages.followed.ThingField;
+import io.aion.avis.userpages.followed.ThingValues;
+import io.aion.avis.userpages.pipeline.PipelineAccess;
+import io.aion.avis.userpages.pipeline.PlantAlarm;
+import io.aion.services.Microservice;
+import io.aion.services.ShowItem;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The things of one entry {@code tiles} or {@code rows} at one moment: all that have a value or an alarm. */
+public final class ShownThings {
+
+    private final ShowItem.Repeat repeat;
+    private final PipelineAccess pipeline;
+    private final Map<String, Thing> things = new TreeMap<>();
+    private final Map<ShowItem.FieldPath, Map<String, ThingValues.Entry>> values = new HashMap<>();
+    private final Map<String, List<PlantAlarm>> alarms = new HashMap<>();
+
+    /** @param all alarms of any rules, the most urgent first */
+    public ShownThings(ShowItem.Repeat repeat, PipelineAccess pipeline, List<PlantAlarm> all) {
+        this.repeat = repeat;
+        this.pipeline = pipeline;
+        for (ThingField field : ThingField.of(repeat)) {
+            Map<String, ThingValues.Entry> entries = pipeline.followed().values(field);
+            values.put(field.field(), entries);
+            entries.values().forEach(entry -> add(entry.thing()));
+        }
+        List<String> rules = ShowAlarms.rulesIn(repeat.show());
+        all.stream().filter(alarm -> rules.contains(alarm.service())).forEach(this::add);
+    }
+
+    /** In the order of their names. */
+    public List<Thing> all() {
+        return List.copyOf(things.values());
+    }
+
+    public Optional<Thing> named(String name) {
+        return Optional.ofNullable(things.get(name));
+    }
+
+    /** Its newest value of any field. */
+    public Optional<FieldValue> newest(Thing thing) {
+        return values.keySet().stream()
+                .flatMap(field -> value(thing, field).stream())
+                .max(Comparator.comparingLong(FieldValue::at));
+    }
+
+    /** Removes its values, and has the entry's alarm rules forget it. A rule would otherwise raise an alarm for its silence. */
+    public void forget(Thing thing, String user) throws InterruptedException {
+        ObjectNode body = JsonMapper.shared()
+                .createObjectNode()
+                .put("value", thing.name())
+                .put("user", user);
+        for (String rule : ShowAlarms.rulesIn(repeat.show())) {
+            if (hasBy(rule)) {
+                pipeline.calls().answerAlarm("forget", body.put("service", rule));
+            }
+        }
+        pipeline.followed().forget(repeat, thing.name());
+    }
+
+    private boolean hasBy(String rule) {
+        return pipeline.feed()
+                .file()
+                .microservice(rule)
+                .flatMap(Microservice::readyMade)
+                .filter(alarm -> alarm.settings().get("by") instanceof String)
+                .isPresent();
+    }
+
+    boolean isFull() {
+        return things.size() >= ThingValues.MAX_THINGS;
+    }
+
+    Optional<FieldValue> value(Thing thing, ShowItem.FieldPath field) {
+        return Optional.ofNullable(values.getOrDefault(field, Map.of()).get(thing.name()))
+                .map(ThingValues.Entry::value);
+    }
+
+    List<PlantAlarm> alarms(Thing thing) {
+        return alarms.getOrDefault(thing.name(), List.of());
+    }
+
+    private void add(Thing thing) {
+        if (!isFull()) {
+            things.putIfAbsent(thing.name(), thing);
+        }
+    }
+
+    /** A rule may have the thing in a field of another name, such as {@code mqtt.levels.fridge}. That counts only for a known thing. */
+    private void add(PlantAlarm alarm) {
+        Thing.of(alarm.by().path(repeat.by())).ifPresent(this::add);
+        alarm.by()
+                .valueStream()
+                .findFirst()
+                .flatMap(Thing::of)
+                .map(Thing::name)
+                .filter(things::containsKey)
+                .ifPresent(name ->
+                        alarms.computeIfAbsent(name, _ -> new ArrayList<>()).add(alarm));
+    }
+}

@@ -1,0 +1,37 @@
+package io.aion.avis.userpages.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.spring.OwnFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+
+class SeenAlarmsTest {
+
+    @Test
+    void anAlarmThatWasSeenBeforeTheUpgradeStaysSeenUntilItIsRaisedAgain(@TempDir Path folder) throws IOException {
+        OwnFile file = new OwnFile(folder.resolve("seen-alarms.json"));
+        file.write("{\"warm 2026-03-01T06:00:00Z f07\":{\"at\":1000,\"user\":\"night\"}}");
+        SeenAlarms earlier = new SeenAlarms(file);
+        assertThat(earlier.completed(raisedAt("2026-03-01T06:00:00Z")).seen())
+                .isEqualTo(new PlantAlarm.Seen("night", Instant.ofEpochSecond(1)));
+        assertThat(earlier.completed(raisedAt("2026-03-02T06:00:00Z")).seen()).isNull();
+    }
+
+    private static PlantAlarm raisedAt(String since) {
+        return new PlantAlarm(
+                "warm",
+                1,
+                "raised",
+                "normal",
+                "Too warm",
+                since,
+                JsonMapper.shared().createObjectNode().put("fridge", "f07"),
+                null,
+                null);
+    }
+}

@@ -1,0 +1,172 @@
+import { expect, test, type Page } from "@playwright/test";
+import { accessible, box, inEveryLook, send, signIn, token } from "./aion";
+
+const port = Number(process.env.PAGE_PORT) + 3;
+const [tiles, rows, many] = [`http://127.0.0.1:${port}/`, `http://127.0.0.1:${port + 1}/`, `http://127.0.0.1:${port + 2}/`];
+const PASSWORD = "a long enough password";
+const api = (method: string, path: string, body: string | null = null, type = "text/plain") =>
+  fetch(`${process.env.AION_URL}/api/${path}`, { method, body, headers: { Authorization: `Bearer ${token()}`, "Content-Type": type } });
+
+/** Tanks are named by a nested field, and some by a number. */
+const YARD = `
+  tanks:
+    readyMade: {compute: {where: $exists(level)}}
+    nextService: {default: [{name: low}]}
+  low:
+    readyMade: {alarm: {by: tank.id, when: level < 10, priority: high, text: "Only {level} % left"}}
+  valve:
+    readyMade: {compute: {set: {got: "$type(tank.id) & ' ' & litres"}}}
+  meters:
+    readyMade: {compute: {split: all, set: {meter: all.meter, watts: all.watts, amps: all.watts / 230}}}
+pages:
+  yard:
+    port: ${port}
+    access: open
+    title: Yard
+    show:
+      - tiles: tank.id
+        show: &tank [{alarms: [low]}, {curve: tanks.level, label: Level, unit: "%"}, {value: valve.got, label: Valve}, {input: valve.litres, label: Fill}]
+  office: {port: ${port + 1}, title: Office, show: [{rows: tank.id, show: *tank}]}
+  power:
+    port: ${port + 2}
+    access: open
+    show: [{rows: meter, show: [{curve: meters.watts}, {value: meters.amps, decimals: 1}, {value: meters.amps, decimals: 2}, {value: meters.amps}]}]
+`;
+const ODD = "<b>北 & #1</b>";
+
+let original = "";
+const measure = (id: string | number, level: number | string) => send("tanks", 1, { tank: { id }, level });
+const headline = (page: Page) => page.getByRole("heading", { level: 1 });
+const thing = (page: Page, name: string) => page.locator(".thing", { has: page.getByRole("link", { name, exact: true }) });
+
+async function enterOffice(page: Page) {
+  await page.goto(rows);
+  await page.getByLabel("Name").fill("yard-operator");
+  await page.getByLabel("Password").fill(PASSWORD);
+  await page.getByRole("button", { name: "Sign in" }).click();
+}
+
+test.beforeAll(async () => {
+  original = await (await api("GET", "file")).text();
+  const applied = await api("PUT", "file", original + YARD);
+  expect(applied.status, await applied.text()).toBe(200);
+  await api("PUT", "users/yard-operator", JSON.stringify({ role: "operator", password: PASSWORD }), "application/json");
+  await expect(async () => {
+    await fetch(many);
+    await Promise.all([measure(2, 50), measure(10, 70), measure(ODD, 90)]);
+  }).toPass();
+});
+
+test.afterAll(() => Promise.all([api("PUT", "file", original), api("DELETE", "users/yard-operator")]));
+
+test("a tile opens with its own curve, and its control sends its value along", async ({ page }) => {
+  await page.goto(tiles);
+  await expect(page.getByRole("heading", { level: 2 })).toHaveText([ODD, "2", "10"]);
+  await thing(page, ODD).click();
+  await expect(page.getByRole("img", { name: "Level: between 90 and 90" })).toBeVisible();
+  await page.getByRole("link", { name: "Yard" }).click();
+  await thing(page, "10").click();
+  const sent = page.waitForRequest("**/aion/show/0");
+  await page.getByRole("textbox", { name: "Fill" }).pressSequentially("300\n");
+  await expect(page.getByRole("status")).toContainText("Written at");
+  await expect(page.getByRole("definition")).toContainText("number 300");
+  await page.goBack();
+  await expect(thing(page, "2").getByRole("definition")).toHaveText("–");
+
+  const data = (await sent).postDataJSON() as object;
+  expect((await page.request.post(`${tiles}aion/show/0`, { data: { ...data, thing: "11" } })).status()).toBe(404);
+  for (const call of ["forget/0", "shelve"]) expect((await page.request.post(`${tiles}aion/${call}`, { data })).status()).toBe(403);
+});
+
+test("each alarm has its own Seen, and one that clears unseen stays", async ({ page }) => {
+  await page.goto(tiles);
+  await Promise.all([measure(2, 5), measure(10, 6)]);
+  await expect(headline(page)).toContainText("and 1 more alarm.");
+  await thing(page, "2").getByRole("button", { name: "Seen" }).click();
+  await expect(thing(page, "2")).toHaveClass("thing seen");
+  await expect(thing(page, "10")).toHaveClass("thing raised");
+  await Promise.all([measure(2, 50), measure(10, 70)]);
+  await expect(thing(page, "10")).toContainText("Cleared, but not seen.");
+  await thing(page, "10").getByRole("button", { name: "Seen" }).click();
+  await expect(headline(page)).toContainText("No alarm.");
+});
+
+test("an operator shelves an alarm and forgets a thing, on a screen and on AION's page", async ({ page, context }) => {
+  await measure("spare", 0);
+  await enterOffice(page);
+  await expect(page.getByRole("rowheader")).toHaveText(["spare", ODD, "2", "10"]);
+  await page.getByRole("link", { name: "spare" }).click();
+  await page.getByRole("button", { name: "Shelve" }).click();
+  await page.getByLabel("Reason").pressSequentially("Cleaning\n");
+  await expect(headline(page)).toContainText("No active alarm.");
+
+  const own = await context.newPage();
+  await signIn(own);
+  await own.goto("./#alarms");
+  await expect(own.getByText(/Shelved until .* by yard-operator: Cleaning/)).toBeVisible();
+  await accessible(own);
+  await own.getByRole("button", { name: "End shelving" }).click();
+  await own.getByRole("link", { name: "Pipeline" }).click();
+  await expect(box(own, "low")).toContainText("1 alarm");
+
+  await page.getByRole("button", { name: "Forget" }).click();
+  await page.getByRole("button", { name: "Forget" }).click();
+  await expect(page.getByRole("rowheader")).toHaveText([ODD, "2", "10"]);
+
+  await own.getByRole("link", { name: "Alarms" }).click();
+  await measure("sold", 50);
+  await expect(thing(page, "sold")).toBeVisible();
+  await measure("sold", 50);
+  const forget = own.getByRole("listitem").filter({ hasText: "sold" }).getByRole("button", { name: "Forget" });
+  await forget.click();
+  await forget.click();
+  await expect(thing(page, "sold")).toBeHidden();
+});
+
+test("does not say 'No alarm' while the rule gives up all that it gets", async ({ page }) => {
+  await page.goto(tiles);
+  await expect(async () => {
+    await measure(2, "broken");
+    await expect(page.getByText("low can't judge")).toBeVisible({ timeout: 1_000 });
+  }).toPass();
+  await expect(headline(page)).toHaveText("AION can't tell whether an alarm is raised.");
+  await measure(2, 50);
+  await expect(headline(page)).toContainText("No alarm.");
+  const dead = (await (await api("GET", "dead")).json()) as { id: string; service: string }[];
+  for (const { id } of dead.filter(({ service }) => service === "low")) await api("DELETE", `dead/${id}`);
+});
+
+inEveryLook("tiles and rows look right", async (page) => {
+  await measure(2, 5);
+  if (page.url() !== tiles) await enterOffice(page);
+  else await page.goto(rows);
+  await expect(page.locator(".rows .raised")).toBeVisible();
+  await accessible(page);
+  await page.goto(tiles);
+  await expect(page.locator(".tiles .raised")).toBeVisible();
+  await accessible(page);
+});
+
+test("keeps up with 200 rows that change each second, and says where its limits are", async ({ page }) => {
+  const seconds = Number(process.env.AION_BENCH_SECONDS ?? 5);
+  test.setTimeout(90_000 + 3_000 * seconds);
+  const report = (length: number, round: number) => send("meters", 1, { all: Array.from({ length }, (_, meter) => ({ meter, watts: meter + round })) });
+  await report(200, 0);
+  await page.goto(many);
+  await expect(page.locator(".thing")).toHaveCount(200);
+  let round = 0;
+  const source = setInterval(() => void report(200, ++round), 1_000);
+  const longest = await page.evaluate(async (length) => {
+    const frames = [await new Promise(requestAnimationFrame)];
+    for (const end = performance.now() + length; performance.now() < end; ) frames.push(await new Promise(requestAnimationFrame));
+    return Math.max(...frames.map((at, place) => at - (frames[place - 1] ?? at)));
+  }, seconds * 1_000);
+  clearInterval(source);
+  console.log(`figure: the longest frame of 200 rows with 4 values each, in ${seconds} s: ${Math.round(longest)} ms`);
+  await expect(page.locator(".thing").last().locator("td").first()).toHaveText(`${199 + round}`);
+
+  await report(510, 0);
+  await expect(page.getByText('A screen shows at most 500 values of "meter".')).toBeVisible();
+  await page.goto(`${many}#0=499`);
+  await expect(page.getByText("No curve: AION keeps 200")).toBeVisible();
+});

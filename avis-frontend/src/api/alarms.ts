@@ -1,0 +1,41 @@
+import type { ShowAlarm } from "@aion/page";
+import { addressOf } from "./address";
+import { call, change, readKanban } from "./calls";
+import type { RaisedAlarm } from "./pages";
+import { currentVisitor } from "./session";
+
+/** A worker of an older version tells only what `RaisedAlarm` has. */
+export interface ListedAlarm extends RaisedAlarm {
+  /** Missing for the shown device. */
+  device?: string;
+  number?: number;
+  state?: "raised" | "cleared" | "shelved";
+  priority?: ShowAlarm["priority"];
+  seen?: { user: string; at: string } | null;
+  shelved?: { user: string; until: string; reason: string } | null;
+}
+
+/** A tile or row whose next value is overdue. */
+export interface SilentThing {
+  field: string;
+  name: string;
+  at: string;
+}
+
+const ALL = "api/board/alarms?all=true";
+
+/** Raised, shelved, and cleared unseen. */
+export const all = async () => (await readKanban(ALL)) as ListedAlarm[];
+
+/** The same of a master's workers, and the names of those that have told them. */
+export async function ofWorkers() {
+  const answers = ((await readKanban(addressOf(ALL, "*"))) as { device: string; status: number; body: ListedAlarm[] }[]).filter(({ status }) => status === 200);
+  return { answered: answers.map(({ device }) => device), alarms: answers.flatMap(({ device, body }) => body.map((alarm) => ({ ...alarm, device }))) };
+}
+
+export const answer = (action: "seen" | "shelve" | "unshelve" | "forget", { device, service, number, by, since }: ListedAlarm, shelf?: { duration: string; reason: string }) =>
+  change(addressOf(`api/board/alarms/${action}`, device), "POST", JSON.stringify({ service, number, by, since, user: currentVisitor()?.name ?? "", ...shelf }));
+
+export const silentThings = async () => (await (await call("api/pages/silent")).json()) as SilentThing[];
+
+export const forgetThing = ({ field, name }: SilentThing) => change(`api/pages/forget?${new URLSearchParams({ field, name })}`, "POST");

@@ -1,0 +1,40 @@
+import type { ShowAlarm } from "@aion/page";
+import type { ListedAlarm } from "../api/alarms";
+import type { Words } from "../words/words";
+import { visible } from "./readable";
+
+/** The most urgent first. */
+export const PRIORITIES: readonly ShowAlarm["priority"][] = ["high", "normal", "low"];
+
+/** Whether it is raised, and not shelved. */
+export const isActive = ({ cleared, shelved }: ShowAlarm) => !cleared && !shelved;
+
+/** Its text, and what it is about unless the text begins with that. A number further on may be a limit. */
+export const textOf = ({ text, by }: Pick<ShowAlarm, "text" | "by">) => visible(!by || text.startsWith(`${by} `) ? text : `${text} (${by})`);
+
+/** An alarm of AION's own list, in the form that screens get. */
+export function shownAlarm({ device, service, number, state, priority = "normal", text, since, by, seen, shelved }: ListedAlarm): ShowAlarm {
+  return {
+    id: JSON.stringify([device, service, number, since, by]),
+    service,
+    text,
+    priority,
+    by: Object.values(by).map((value) => (typeof value === "string" ? value : JSON.stringify(value))).join(", "),
+    since: Date.parse(since),
+    cleared: state === "cleared",
+    ...(seen && { seen: { at: Date.parse(seen.at), user: seen.user } }),
+    ...(shelved && { shelved: { to: Date.parse(shelved.until), user: shelved.user, reason: shelved.reason } }),
+  };
+}
+
+/** The active ones first, then by priority, then the newest. */
+export const byUrgency = (one: ShowAlarm, other: ShowAlarm) =>
+  Number(isActive(other)) - Number(isActive(one)) || PRIORITIES.indexOf(one.priority) - PRIORITIES.indexOf(other.priority) || other.since - one.since;
+
+/** Since when it is raised, and what became of it. */
+export function timesOf({ since, seen, cleared, shelved }: ShowAlarm, now: number, { screen, alarms, format }: Words) {
+  if (shelved) return alarms.shelved(format.clock(shelved.to, now), visible(shelved.user), visible(shelved.reason));
+  if (cleared) return alarms.cleared(format.clock(since, now));
+  const raised = screen.since(format.clock(since, now), format.lasting(now - since));
+  return seen ? `${raised} ${screen.seenAt(format.clock(seen.at, now), visible(seen.user))}` : raised;
+}

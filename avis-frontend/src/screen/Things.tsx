@@ -1,0 +1,141 @@
+import type { ShowReading, ShowRepeat, ShowThing } from "@aion/page";
+import type { CSSProperties } from "react";
+import { visible } from "../model/readable";
+import { inOrder, isReading, itemsOf, lookOf, silentSince, toThing } from "../model/things";
+import { AlarmLine, type AlarmCalls } from "../view/AlarmLine";
+import { Icon } from "../view/Icon";
+import { useWords } from "../words";
+import { describe } from "./Readings";
+import "./things.css";
+
+/** More tiles than this get smaller letters. */
+const LARGE_TILES = 9;
+
+interface ThingsProps {
+  repeat: ShowRepeat;
+  /** Of the entry in `show`. */
+  index: number;
+  see: AlarmCalls["see"];
+  live: boolean;
+  now: number;
+}
+
+type ThingProps = ThingsProps & { thing: ShowThing };
+
+/** A tile or a row for each thing. A tap opens it. */
+export function Things(props: ThingsProps) {
+  const { alarms, format } = useWords();
+  const { kind, field, label, items, full } = props.repeat;
+  const things = inOrder(props.repeat);
+  const columns = items.filter(isReading);
+  if (things.length === 0) return <p className="quiet">{alarms.noThings(visible(field))}</p>;
+  return (
+    <>
+      {full && <p className="bad">{alarms.full(format.count(things.length), visible(field))}</p>}
+      {kind === "tiles" ? (
+        <ul className={things.length > LARGE_TILES ? "tiles many" : "tiles"} style={{ "--columns": Math.ceil(Math.sqrt(things.length)) } as CSSProperties}>
+          {things.map((thing) => (
+            <Tile key={thing.name} {...props} thing={thing} />
+          ))}
+        </ul>
+      ) : (
+        <table className="rows">
+          <thead>
+            <tr>
+              <th>{visible(label) || alarms.name}</th>
+              {columns.map((column, place) => (
+                <th key={place}>{visible(column.label)}</th>
+              ))}
+              <th>{alarms.title}</th>
+            </tr>
+          </thead>
+          <tbody>
+            {things.map((thing) => (
+              <Row key={thing.name} {...props} thing={thing} />
+            ))}
+          </tbody>
+        </table>
+      )}
+    </>
+  );
+}
+
+/** Its first value is the large one. */
+function Tile(props: ThingProps) {
+  const { repeat, index, thing, live } = props;
+  const [first, ...others] = itemsOf(repeat, thing).filter(isReading);
+  return (
+    <li className={`thing ${lookOf(thing, live)}`}>
+      <h2>
+        <a href={toThing(index, thing.name)}>{visible(thing.name)}</a>
+      </h2>
+      {first && (
+        <p className="first">
+          <Value {...props} item={first} /> {first.label !== first.field && <small>{visible(first.label)}</small>}
+        </p>
+      )}
+      <Trouble {...props} />
+      <dl>
+        {others.map((item, place) => (
+          <div key={place}>
+            <dt>{visible(item.label)}</dt>
+            <dd>
+              <Value {...props} item={item} />
+            </dd>
+          </div>
+        ))}
+      </dl>
+    </li>
+  );
+}
+
+function Row(props: ThingProps) {
+  const { repeat, index, thing, live } = props;
+  const readings = itemsOf(repeat, thing).filter(isReading);
+  return (
+    <tr className={`thing ${lookOf(thing, live)}`}>
+      <th scope="row">
+        <a href={toThing(index, thing.name)}>{visible(thing.name)}</a>
+      </th>
+      {readings.map((item, place) => (
+        <td key={place} data-label={visible(item.label)}>
+          <Value {...props} item={item} />
+        </td>
+      ))}
+      <td>
+        <Trouble {...props} />
+      </td>
+    </tr>
+  );
+}
+
+function Value({ item, thing, live, now }: ThingProps & { item: ShowReading }) {
+  const { text, known, stale, high, note } = describe({ item, live, now }, useWords());
+  // A silent thing says its age once.
+  const noted = high || (known && stale && live && silentSince(thing) === null);
+  return (
+    <span className={stale ? "stale" : undefined}>
+      {known ? `${text} ${visible(item.unit)}` : text}
+      {noted && (
+        <small>
+          {" "}
+          {high && <Icon mark="warning" />} {note}
+        </small>
+      )}
+    </span>
+  );
+}
+
+function Trouble({ thing, see, live, now }: ThingProps) {
+  const { alarms, format } = useWords();
+  const silent = silentSince(thing);
+  if (thing.alarms.length === 0 && silent === null) return null;
+  return (
+    <ul className="trouble">
+      {thing.alarms.map((alarm) => (
+        <AlarmLine key={alarm.id} alarm={alarm.by === thing.name ? { ...alarm, by: "" } : alarm} calls={{ see }} live={live} now={now} />
+      ))}
+      {silent !== null && <li>{alarms.lastValue(format.span(now - silent))}</li>}
+    </ul>
+  );
+}

@@ -1,0 +1,102 @@
+import type { ShowAlarm } from "@aion/page";
+import { useState, type ReactNode } from "react";
+import "../alarm.css";
+import { isActive, textOf, timesOf } from "../model/alarms";
+import { useWords } from "../words";
+import { CallButton } from "./CallButton";
+import { CallForm } from "./CallForm";
+import { Icon } from "./Icon";
+
+/** How long an alarm can be shelved, in minutes. */
+const SHELVES = [15, 60, 8 * 60, 24 * 60, 7 * 24 * 60];
+
+/** What the person may do with an alarm. The next news show the result. */
+export interface AlarmCalls {
+  see?: ((alarm: ShowAlarm) => Promise<unknown>) | undefined;
+  /** 0 minutes end the shelving. */
+  shelve?: ((alarm: ShowAlarm, minutes: number, reason: string) => Promise<unknown>) | undefined;
+}
+
+interface AlarmLineProps {
+  alarm: ShowAlarm;
+  calls: AlarmCalls;
+  /** Without a connection it says only what was raised. */
+  live: boolean;
+  now: number;
+  children?: ReactNode;
+}
+
+/** One alarm in a list, on a screen or on AION's page. */
+export function AlarmLine({ alarm, calls, live, now, children }: AlarmLineProps) {
+  const words = useWords();
+  const active = live && isActive(alarm);
+  return (
+    <li className={active ? "alarm-line active" : "alarm-line"}>
+      <Icon mark={!live ? "stale" : alarm.shelved ? "asleep" : alarm.cleared ? "waiting" : alarm.priority === "low" ? "warning" : "failed"} />
+      <p>
+        <b>{textOf(alarm)}</b> <Priority alarm={alarm} /> {live && <span className="quiet">{timesOf(alarm, now, words)}</span>}
+      </p>
+      {live && <AlarmButtons alarm={alarm} calls={calls} />}
+      {children}
+    </li>
+  );
+}
+
+export function Priority({ alarm }: { alarm: ShowAlarm }) {
+  const text = useWords().alarms.priority[alarm.priority];
+  return text && <small className="priority">{text}</small>;
+}
+
+export function AlarmButtons({ alarm, calls: { see, shelve } }: { alarm: ShowAlarm; calls: AlarmCalls }) {
+  const words = useWords();
+  const [shelving, setShelving] = useState(false);
+  const close = () => setShelving(false);
+  if (alarm.shelved) {
+    return (
+      shelve && (
+        <CallButton call={() => shelve(alarm, 0, "")} done={close}>
+          {words.alarms.unshelve}
+        </CallButton>
+      )
+    );
+  }
+  return (
+    <>
+      {see && !alarm.seen && (
+        <CallButton main={!alarm.cleared} call={() => see(alarm)} done={close}>
+          {words.screen.seen}
+        </CallButton>
+      )}
+      {shelve && (
+        <button type="button" className="plain" onClick={() => setShelving(!shelving)}>
+          {shelving ? words.alarms.cancel : words.alarms.shelve}
+        </button>
+      )}
+      {shelve && shelving && <ShelveForm shelve={(minutes, reason) => shelve(alarm, minutes, reason)} done={close} />}
+    </>
+  );
+}
+
+function ShelveForm({ shelve, done }: { shelve: (minutes: number, reason: string) => Promise<unknown>; done: () => void }) {
+  const { alarms, format } = useWords();
+  const [minutes, setMinutes] = useState(60);
+  const [reason, setReason] = useState("");
+  return (
+    <CallForm call={() => shelve(minutes, reason.trim())} done={done} submit={alarms.shelve} ready={reason.trim() !== ""}>
+      <label>
+        {alarms.reason}
+        <input value={reason} maxLength={200} autoFocus onChange={({ target }) => setReason(target.value)} />
+      </label>
+      <label>
+        {alarms.howLong}
+        <select value={minutes} onChange={({ target }) => setMinutes(Number(target.value))}>
+          {SHELVES.map((one) => (
+            <option key={one} value={one}>
+              {format.span(one * 60_000)}
+            </option>
+          ))}
+        </select>
+      </label>
+    </CallForm>
+  );
+}
