@@ -1,4 +1,4 @@
-# A whole plant application without code. docs/guides/press.md builds it step by step, and says what to start beside it.
+# A whole plant application without code. docs/guides/press.md builds it step by step.
 #
 #   press ──> to-bar ──> per-10s ──> history         gauge ──> parts
 #                   ├──> too-high ──> foreman        at-six ──> last-shift ──> report
@@ -68,6 +68,9 @@ microservices:
   report:
     readyMade:
       mail: {host: 127.0.0.1, port: 2525, security: none, from: aion@example.com, to: [plant@example.com], subject: "Press 9: at most {rows.0.most} bar"}
+
+  # Stands in for the press, the gauge and the mail server. Remove it for real ones.
+  simulator: {startup: yes, always: yes, withoutKanban: yes, command: [python3, -uB, $(AION_SERVICES_DIR)/simulator/main.py]}
 
 pages:
   press-9:

@@ -1,0 +1,1 @@
+../../press/simulator/mail_server.py

@@ -1,0 +1,45 @@
+"""As much of an MQTT 5 broker as the example needs: each subscriber gets every message, at QoS 0."""
+
+import asyncio
+import contextlib
+
+CONNECT, SUBSCRIBE, PING = 0x10, 0x82, 0xC0
+CONNACK, SUBACK, PONG, PUBLISH = 0x20, 0x90, 0xD0, 0x30
+NO_PROPERTIES = b"\0"
+
+
+class Broker:
+    def __init__(self) -> None:
+        self._subscribers: set[asyncio.StreamWriter] = set()
+
+    async def start(self, port: int) -> None:
+        await asyncio.start_server(self._serve, "127.0.0.1", port)
+
+    def publish(self, topic: str, text: str) -> None:
+        name = topic.encode()
+        for subscriber in self._subscribers:
+            subscriber.write(_packet(PUBLISH, len(name).to_bytes(2) + name + NO_PROPERTIES + text.encode()))
+
+    async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        with contextlib.closing(writer), contextlib.suppress(asyncio.IncompleteReadError, ConnectionError):
+            while True:
+                [kind] = await reader.readexactly(1)
+                body = await reader.readexactly(await _read_length(reader))
+                if kind == CONNECT:
+                    writer.write(_packet(CONNACK, b"\0\0" + NO_PROPERTIES))  # a new session, accepted
+                elif kind == SUBSCRIBE:
+                    writer.write(_packet(SUBACK, body[:2] + NO_PROPERTIES + b"\1"))  # one filter, granted
+                    self._subscribers.add(writer)
+                elif kind == PING:
+                    writer.write(_packet(PONG, b""))
+        self._subscribers.discard(writer)
+
+
+def _packet(kind: int, body: bytes) -> bytes:
+    high, low = divmod(len(body), 128)
+    return bytes([kind, low + 128, high] if high else [kind, low]) + body
+
+
+async def _read_length(reader: asyncio.StreamReader) -> int:
+    [byte] = await reader.readexactly(1)
+    return byte if byte < 128 else byte - 128 + 128 * await _read_length(reader)

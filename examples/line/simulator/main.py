@@ -1,0 +1,77 @@
+"""Six packers, the scanner of their orders, and a mail server. In each five minutes, m2 and m5 stop, and m4 overfills."""
+
+import asyncio
+import contextlib
+import http.client
+import itertools
+import json
+import random
+from dataclasses import dataclass
+
+import mail_server
+import modbus_server
+
+FIRST_PORT, SCANNER_PORT = 5021, 8101
+ROUND = 300  # seconds
+RUNNING, FAULT = 1, 2
+PRODUCTS = {"oats-500": (502, 60), "muesli-750": (753, 40)}  # grams, and packs a minute
+
+
+@dataclass
+class Packer:
+    name: str
+    order: str
+    product: str
+    stops: range = range(0)
+    overfills: range = range(0)
+    code: int = RUNNING
+    good: float = 0
+    bad: float = 0
+    grams: float = 0
+
+    def work(self, second: int) -> None:
+        self.code = FAULT if second in self.stops else RUNNING
+        if self.code == FAULT:
+            return
+        grams, per_minute = PRODUCTS[self.product]
+        self.grams = random.gauss(grams + (20 if second in self.overfills else 0), 1.5)
+        packs = random.uniform(0.75, 0.95) * per_minute / 60
+        if second in self.overfills:
+            self.bad += packs
+        else:
+            self.good += packs
+
+    def registers(self) -> list[int]:
+        return [self.code, int(self.good), int(self.bad), round(self.grams * 10)]
+
+
+PACKERS = [
+    Packer("m1", "004711", "oats-500"),
+    Packer("m2", "004712", "oats-500", stops=range(40, 200)),
+    Packer("m3", "004713", "oats-500"),
+    Packer("m4", "004714", "muesli-750", overfills=range(220, 250)),
+    Packer("m5", "004715", "muesli-750", stops=range(20, 180)),
+    Packer("m6", "004716", "muesli-750"),
+]
+
+
+def scan(packer: Packer) -> None:
+    body = json.dumps({"packer": packer.name, "order": packer.order, "product": packer.product})
+    # AION may not listen yet. Each order is scanned again and again.
+    with contextlib.suppress(OSError), contextlib.closing(http.client.HTTPConnection("127.0.0.1", SCANNER_PORT, timeout=1)) as scanner:
+        scanner.request("POST", "/", body, {"Content-Type": "application/json"})
+        scanner.getresponse().read()
+
+
+async def main() -> None:
+    await mail_server.start()
+    for port, packer in enumerate(PACKERS, FIRST_PORT):
+        await modbus_server.start(port, packer.registers)
+    for second in itertools.count():
+        for packer in PACKERS:
+            packer.work(second % ROUND)
+        await asyncio.gather(asyncio.sleep(1), asyncio.to_thread(scan, PACKERS[second % len(PACKERS)]))
+
+
+if __name__ == "__main__":
+    asyncio.run(main())

@@ -1,0 +1,32 @@
+"""A press that goes to 200 bar for ten seconds of each minute, a gauge that measures a part each minute, and a mail server."""
+
+import asyncio
+import math
+import random
+import time
+from pathlib import Path
+
+import mail_server
+import modbus_server
+
+INBOX = Path(__file__).parents[1] / "inbox"
+BEGAN = time.monotonic()
+
+
+def registers() -> list[int]:
+    strokes = int(time.monotonic() - BEGAN)
+    bar = (200 if 40 <= strokes % 60 < 50 else 100) + 8 * math.sin(strokes)
+    return [strokes >> 16, strokes, 0, 0, round(5_000 + bar * 80), 0]
+
+
+async def main() -> None:
+    await mail_server.start()
+    await modbus_server.start(5020, registers)
+    INBOX.mkdir(exist_ok=True)
+    while True:
+        (INBOX / "gauge.csv").write_text(f"part,mm\nP{int(time.time())},{random.gauss(10, 0.02):.2f}\n")
+        await asyncio.sleep(60)
+
+
+if __name__ == "__main__":
+    asyncio.run(main())

@@ -1,0 +1,36 @@
+"""As much of Modbus TCP as the examples need, so that they start without installing anything. It prints each write."""
+
+import asyncio
+import contextlib
+import struct
+from collections.abc import Callable
+
+HEADER = struct.Struct(">4sHB")  # transaction and protocol, length, unit
+READS, WRITES = (3, 4), (5, 6, 15, 16)
+ILLEGAL_FUNCTION, ILLEGAL_ADDRESS = 1, 2
+
+
+async def start(port: int, registers: Callable[[], list[int]]) -> None:
+    """Holding and input registers are the same, from address 0."""
+
+    async def serve(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        with contextlib.closing(writer), contextlib.suppress(asyncio.IncompleteReadError, ConnectionError):
+            while True:
+                transaction, length, unit = HEADER.unpack(await reader.readexactly(HEADER.size))
+                answer = _answer(await reader.readexactly(length - 1), registers())
+                writer.write(HEADER.pack(transaction, len(answer) + 1, unit) + answer)
+
+    await asyncio.start_server(serve, "127.0.0.1", port)
+
+
+def _answer(request: bytes, registers: list[int]) -> bytes:
+    function = request[0]
+    if function not in READS + WRITES:
+        return bytes([function | 0x80, ILLEGAL_FUNCTION])
+    address, count = struct.unpack_from(">HH", request, 1)
+    if function in WRITES:
+        print(f"Function {function} writes {request[3:].hex()} to address {address}")
+        return request[:5]
+    if address + count > len(registers):
+        return bytes([function | 0x80, ILLEGAL_ADDRESS])
+    return struct.pack(f">BB{count}H", function, 2 * count, *(value & 0xFFFF for value in registers[address : address + count]))
