@@ -107,3 +107,21 @@ test_watch_ends_a_stopped_server_after_two_minutes() {
   end_if_hung redis || bad "it stays"
   gone "$state/run/redis.pid" || bad "it still runs"
 }
+
+test_watch_goes_on_while_aion_waits_for_a_stopped_store() {
+  repair_parts waiting || return 0
+  # shellcheck source=/dev/null
+  . "$here/lib/watch.sh" && . "$here/lib/store.sh"
+  eval "$(sed -n '/^await_ready()/,/^}/p; /^end_hung()/,/^}/p' "$project/package/service")"
+  AION_READY_LIMIT=120 hang_limit=1 watched=(store)
+  # shellcheck disable=SC2317,SC2329 # AION is ready only with its store
+  up_within() { until_true "$1" answers store; }
+  embedded_store_up 2>"$own/err"
+  [ -e "$state/run/store.pid" ] || { left_out "the store is not built"; return 0; }
+  until_true 60 answers store || bad "the store does not answer"
+  await_ready || bad "it has ended a store that answers"
+  kill -STOP "$(pid_in "$state/run/store.pid")"
+  ! await_ready 2>"$own/err" || bad "it is taken for ready"
+  gone "$state/run/store.pid" || bad "it still runs"
+  has "$(cat "$state/home/notices/restarted.store")" "gave no answer"
+}
