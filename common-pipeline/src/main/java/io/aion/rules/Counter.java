@@ -7,10 +7,11 @@ import static java.math.BigDecimal.ZERO;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows a counter from one value to the next. A fall may be a restart, a wrap, or a wrong reading, and only the next other value
+ * Follows a counter from one value to the next. A fall may be a restart, a wrap, or a wrong reading, and only the next value
  * tells which. docs/ready-made/window.md has an example of each case.
  */
 final class Counter {
@@ -40,7 +41,7 @@ final class Counter {
     static Change next(Number last, Map<String, @Nullable Object> notes, Number value, int bits) {
         BigDecimal rise = Decimals.of(value).subtract(Decimals.of(last));
         if (rise.signum() == 0) {
-            return new Change(rise, ZERO, value, notes);
+            return repeated(value, notes);
         }
         if (rise.signum() < 0) {
             return fall(last, notes, value, bits);
@@ -52,6 +53,18 @@ final class Counter {
                     gain.max(ZERO), Decimals.stored(notes, BOOKED), gain.signum() < 0 ? level : value, Map.of());
         }
         return new Change(rise.add(Decimals.stored(notes, OWED)), ZERO, value, Map.of(STEP, rise.toString()));
+    }
+
+    /** A machine may stand after its restart, so the same value again confirms that. A 0 does not: a meter that is away reads so. */
+    private static Change repeated(Number value, Map<String, @Nullable Object> notes) {
+        BigDecimal owed = Decimals.stored(notes, OWED);
+        if (owed.signum() == 0 || Decimals.of(value).signum() == 0) {
+            return new Change(ZERO, ZERO, value, notes);
+        }
+        Map<String, @Nullable Object> noted = new HashMap<>(notes);
+        noted.remove(OWED);
+        noted.put(BOOKED, Decimals.stored(notes, BOOKED).add(owed).toString());
+        return new Change(owed, ZERO, value, noted);
     }
 
     /** One leap makes up for the fall, and the counter does not usually leap so far. */
@@ -72,9 +85,11 @@ final class Counter {
         if (small && atMost(fall, percent.max(TEN))) {
             return new Change(ZERO, ZERO, last, notes);
         }
-        BigDecimal gain = small ? ZERO : afterRestartOrWrap(Decimals.of(value), fall, bits);
+        Optional<BigDecimal> wrap = wrap(fall, bits);
+        BigDecimal gain = wrap.orElse(small ? ZERO : Decimals.of(value).max(ZERO));
         // A window may close before the next value comes, so a large gain waits for that value.
-        boolean plausible = atMost(gain, HUNDRED.max(step.multiply(TEN)));
+        boolean plausible =
+                (wrap.isPresent() && Decimals.of(value).signum() != 0) || atMost(gain, HUNDRED.max(step.multiply(TEN)));
         Map<String, @Nullable Object> noted = new HashMap<>(notes);
         noted.putIfAbsent(LEVEL, last);
         String key = plausible ? BOOKED : OWED;
@@ -89,9 +104,11 @@ final class Counter {
     }
 
     /** It is a wrap if the counter has a known width, and a step of less than a quarter of its range explains it. */
-    private static BigDecimal afterRestartOrWrap(BigDecimal value, BigDecimal fall, int bits) {
+    private static Optional<BigDecimal> wrap(BigDecimal fall, int bits) {
         BigDecimal wrapped = TWO.pow(bits).subtract(fall);
-        return bits > 0 && wrapped.signum() > 0 && !atMost(TWO.pow(bits - 2), wrapped) ? wrapped : value.max(ZERO);
+        return bits > 0 && wrapped.signum() > 0 && !atMost(TWO.pow(bits - 2), wrapped)
+                ? Optional.of(wrapped)
+                : Optional.empty();
     }
 
     private static boolean atMost(BigDecimal value, BigDecimal limit) {

@@ -1,7 +1,6 @@
 package io.aion.rules;
 
 import io.aion.kanban.Kanban;
-import io.aion.messaging.message.ByHand;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record RuleInput(Kanban kanban, String sender, long time, long arrived) {
 
-    /** Also takes the log's name for a person as the sender, so that a trial sees what the live rule saw. */
+    /** A name in brackets, as the log's "(by hand)" or a test's "(given)", is no microservice. */
     public RuleInput {
-        sender = sender.equals(ByHand.SERVICE) ? "" : sender;
+        sender = sender.startsWith("(") ? "" : sender;
     }
 
     Map<String, @Nullable Object> metadata() {

@@ -19,6 +19,8 @@ class CounterTest {
     @Test
     void aRestartAndAWrapCount() {
         gives(3, "40000 40001 0 1 2");
+        gives(901, "40000 40001 900 900");
+        gives(10_536, "60000 5000");
         gives(902, "40000 40001 900 901");
         gives(10, "65530 65535 0 4");
         gives(200, "0 50 100 0 50 100");

@@ -30,6 +30,8 @@ final class Apart implements AutoCloseable {
     private final Path home;
     private final int grpc = FreePorts.next();
     private final int gatewayHealth = FreePorts.next();
+    private final int gatewayHttp = FreePorts.next();
+    private final int brokerHttp = FreePorts.next();
     private final Part broker;
     private final Part gateway;
 
@@ -39,8 +41,8 @@ final class Apart implements AutoCloseable {
         home = Files.createDirectories(folder.resolve("home"));
         Files.writeString(Files.createDirectories(home.resolve("config")).resolve("services.yml"), services);
         int brokerHealth = FreePorts.next();
-        broker = part("service-broker", "io.aion.broker.ServiceBroker", brokerHealth);
-        gateway = part("status-kanban", "io.aion.status.StatusKanbanMain", gatewayHealth);
+        broker = part("service-broker", "io.aion.broker.ServiceBroker", brokerHttp, brokerHealth);
+        gateway = part("status-kanban", "io.aion.status.StatusKanbanMain", gatewayHttp, gatewayHealth);
         try {
             awaitReady(broker, brokerHealth);
             awaitReady();
@@ -50,7 +52,7 @@ final class Apart implements AutoCloseable {
         }
     }
 
-    private Part part(String name, String main, int healthPort) throws IOException {
+    private Part part(String name, String main, int port, int healthPort) throws IOException {
         List<String> command = Programs.service(main);
         command.addAll(List.of(
                 // All-in-one's own settings are in its jar, too.
@@ -59,7 +61,7 @@ final class Apart implements AutoCloseable {
                 "--aion.rabbitmq.url=" + host.amqp(),
                 "--aion.rabbitmq.management-url=" + host.management(),
                 "--aion.redis.url=" + TestRedis.get().url(),
-                "--server.port=0",
+                "--server.port=" + port,
                 "--management.server.port=" + healthPort,
                 "--aion.status-kanban.grpc.port=" + grpc));
         return new Part(name, folder, command, Map.of());
@@ -68,6 +70,18 @@ final class Apart implements AutoCloseable {
     /** Address of the virtual host, with its password. */
     String amqp() {
         return host.amqp();
+    }
+
+    Aionctl aionctl() {
+        return new Aionctl(
+                folder,
+                Map.of(
+                        "AION_HOME",
+                        home.toString(),
+                        "AION_URL",
+                        "http://127.0.0.1:" + brokerHttp,
+                        "AION_STATUS_URL",
+                        "http://127.0.0.1:" + gatewayHttp));
     }
 
     Part gateway() {

@@ -11,6 +11,7 @@ import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
 import io.aion.services.split.Worker.MasterAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,6 +43,14 @@ class ServicesSplitterTest {
                 nextService: {default: [{name: recorder}]}
               recorder: {}
             """;
+
+    @Test
+    void aWorkerGetsTheTimeZone() {
+        assertThat(part(split("timeZone: Asia/Tokyo\n" + FILE, PLANT), "press-1")
+                        .file()
+                        .timeZone())
+                .contains(ZoneId.of("Asia/Tokyo"));
+    }
 
     @Test
     void eachDeviceGetsItsMicroservicesWithItsValues() {

@@ -11,6 +11,7 @@ import io.aion.services.TimeSpans;
 import io.aion.spring.CallerHeaders;
 import io.aion.spring.Problem;
 import io.aion.spring.ServicesView;
+import io.aion.spring.audit.AuditFilter;
 import io.aion.status.gateway.DirectSend;
 import io.aion.status.rules.RuleHost;
 import io.aion.status.watch.LiveBoard;
@@ -153,6 +154,8 @@ public final class AlarmController {
             board.sentByHand(new Instance(rule.name(), target.getKey()), id, id);
             ids.add(id);
         }
+        // The value of 'by' may name a person. It is in the flow, which an erasure reaches.
+        AuditFilter.describe(http, action + " " + rule.name() + ", flow " + String.join(", ", ids), "sent");
         return new QueuedAction(ids);
     }
 

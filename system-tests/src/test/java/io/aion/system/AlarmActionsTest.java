@@ -1,0 +1,103 @@
+package io.aion.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.aion.client.InstanceEnvironment;
+import io.aion.client.MicroserviceClient;
+import io.aion.messaging.SenderSettings;
+import io.aion.testing.OnRabbitMq;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What people do about alarms with aionctl, and what is left of it after a SIGKILL. */
+@OnRabbitMq
+@Tag("more")
+class AlarmActionsTest {
+
+    private static final String SERVICES = """
+            microservices:
+              limit:
+                readyMade: {compute: {by: fridge, keep: {most: 7.5, label: null}, where: $exists(temp)}}
+                nextService: {default: [{name: warm}]}
+              warm:
+                readyMade: {alarm: {by: fridge, when: temp > most, text: "{fridge} is above {most}"}}
+                nextService: {default: [{name: sink}], seen: [{name: sink}]}
+              sink: {always: yes, startup: yes}
+            """;
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path folder;
+
+    private final List<String> told = new CopyOnWriteArrayList<>();
+
+    @Test
+    void keptFieldsSeenAndShelvedSurviveAKill() throws Exception {
+        try (Apart device = new Apart(folder, SERVICES);
+                MicroserviceClient sink = MicroserviceClient.connect(
+                        InstanceEnvironment.of(Map.of(
+                                "SERVICE_NAME",
+                                "sink",
+                                "AION_AMQP_URL",
+                                device.amqp(),
+                                "AION_HOME",
+                                folder.toString())),
+                        SenderSettings.DEFAULT,
+                        Clock.systemUTC())) {
+            sink.receive(work -> told.add(work.kanban().connectionKey() + " "
+                    + work.kanban().metadata().get("fridge")));
+            Aionctl ctl = device.aionctl();
+            send(ctl, 1, "most", 4);
+            send(ctl, 1, "temp", 5);
+            send(ctl, 2, "temp", 9);
+            awaitTold("raised 1", "raised 2");
+
+            assertThat(ctl.run("alarm", "seen", "warm").err()).contains("say which value");
+            assertThat(ctl.run("alarm", "seen", "warm", "3").err()).contains("no such alarm");
+            assertThat(ctl.run("alarm", "shelve", "warm", "1", "--for", "31d", "--reason", "Repair")
+                            .err())
+                    .contains("up to 30d");
+            ctl.run("alarm", "seen", "warm", "2").exits(0);
+            ctl.run("alarm", "shelve", "warm", "1", "--for", "2h", "--reason", "Repair")
+                    .exits(0);
+            device.gateway().kill();
+            device.gateway().start();
+            device.awaitReady();
+            send(ctl, 1, "temp", 3);
+            send(ctl, 1, "temp", 6);
+            awaitTold("seen 2", "seen 1", "cleared 1");
+
+            assertThat(ctl.run("get", "alarms").exits(0).out())
+                    .containsSubsequence("raised", "2 is above 7.5", "shelved", "1 is above 4", "Repair");
+            assertThat(ctl.run("get", "alarms", "-o", "json")
+                            .json()
+                            .at("/0/seen/at")
+                            .isString())
+                    .isTrue();
+            assertThat(ctl.run("describe", "limit").exits(0).out()).contains("1  {\"most\":4,\"label\":null}");
+            ctl.run("alarm", "unshelve", "warm", "1").exits(0);
+            awaitTold("raised 1");
+            ctl.run("forget", "warm", "2").exits(0);
+            awaitTold("cleared 2");
+        }
+    }
+
+    private static void send(Aionctl ctl, int fridge, String field, int value) {
+        ctl.run("send", "limit", "-m", "{\"fridge\": %d, \"%s\": %d}".formatted(fridge, field, value))
+                .exits(0);
+    }
+
+    private void awaitTold(String... expected) {
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(told).containsExactly(expected));
+        told.subList(0, expected.length).clear();
+    }
+}
