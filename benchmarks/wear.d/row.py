@@ -19,7 +19,8 @@ import pika
 from disk_cost import measure
 
 BARE_RATE = 10
-WARM_UP = 30  # seconds
+WARM_UP = 180  # seconds. After so long RabbitMQ writes its tables once, which is no part of a day
+FULL_LENGTH = 120  # a shorter row is a quick look, and does not wait for that
 
 
 class MailSink(socketserver.StreamRequestHandler):
@@ -120,7 +121,7 @@ def main() -> None:
         until(lambda: ask("/api/kanban?service=history&limit=1")["kanban"], "the first row in the press's table")
     if given.row == "full-log":
         fill_log(given.disk, given.full)
-    time.sleep(min(WARM_UP, given.seconds / 4))
+    time.sleep(WARM_UP if given.seconds >= FULL_LENGTH else given.seconds / 4)
     cells = measure(given.disk, given.seconds)
     readings = sum(at > time.time() - given.seconds for at in sent) if bare else logged_readings(given.seconds)
     print(f"| {given.label} | {readings / given.seconds:.1f} | {cells} |")
