@@ -107,12 +107,6 @@
           <artifactId>json-schema-validator</artifactId>
           <scope>test</scope>
         </dependency>
-        <!-- The type in which that validator shows a wrong value. -->
-        <dependency>
-          <groupId>tools.jackson.core</groupId>
-          <artifactId>jackson-databind</artifactId>
-          <scope>test</scope>
-        </dependency>
       </dependencies>
     </profile>
   </profiles>
