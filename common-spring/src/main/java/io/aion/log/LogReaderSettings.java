@@ -29,7 +29,7 @@ public record LogReaderSettings(
 
     /**
      * Largest segment of the stream. After a kill RabbitMQ reads through the last one, chunk by chunk, before it takes another kanban, and
-     * until then no sender gets a confirm: the smaller it is, the sooner kanban flow again (docs/reference/figures.md, "Kills").
+     * until then no sender gets a confirm: the smaller it is, the sooner kanban flow again.
      */
     public static final int MOST_SEGMENT_BYTES = 10_000_000;
 

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/** What a test found out, on standard output and in {@code system-tests/target/printed/<name>.md}, from where docs take it. */
+/** What a test found out, on standard output and in {@code system-tests/target/printed/<name>.md}. */
 final class Printed {
 
     private final Path file;
