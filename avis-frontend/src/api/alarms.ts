@@ -3,6 +3,7 @@ import { addressOf } from "./address";
 import { call, change, readKanban } from "./calls";
 import type { RaisedAlarm } from "./pages";
 import { currentVisitor } from "./session";
+import type * as Api from "./schemas";
 
 /** A worker of an older version tells only what `RaisedAlarm` has. */
 export interface ListedAlarm extends RaisedAlarm {
@@ -16,11 +17,7 @@ export interface ListedAlarm extends RaisedAlarm {
 }
 
 /** A tile or row whose next value is overdue. */
-export interface SilentThing {
-  field: string;
-  name: string;
-  at: string;
-}
+export type SilentThing = Api.PagesSilentThing;
 
 const ALL = "api/board/alarms?all=true";
 

@@ -1,48 +1,23 @@
 import { call, CallFailed, change } from "./calls";
+import type * as Api from "./schemas";
+import type { View } from "./view";
 
 /** The calls about other devices. The records in the Java code of send-anything say what each field means. */
-export interface Transfer {
-  kanban: string;
-  flow: string;
-  service: string;
-  number: number;
+export type Transfer = View<Api.TransferListOneTransfer, "kanban" | "flow" | "service" | "number" | "files" | "bytes" | "done" | "rate" | "left" | "since" | "why", {
   direction: "out" | "in";
-  files: number;
-  bytes: number;
-  done: number;
-  /** Bytes a second. */
-  rate: number;
-  /** Seconds; null where nobody knows. */
-  left: number | null;
-  since: string;
-  why: string;
-}
+}>;
 
 /** What goes on between this device and another one. */
-export interface Traffic {
-  device: string;
+export type Traffic = View<Api.TransferListOneDevice, "device" | "why" | "queued" | "limit" | "rate", {
   state: "crossing" | "idle" | "waiting" | "paused";
-  why: string;
-  queued: number | null;
-  limit: number | null;
-  rate: number;
   transfers: Transfer[];
-}
+}>;
 
 /** A device that has joined. */
-export interface Trusted {
-  name: string;
-  /** Microservices that it may send to here; `all` for each. */
-  allowed: string[];
-  connected: boolean;
-  seen: string | null;
-}
+export type Trusted = Pick<Api.TrustTrusted, "name" | "allowed" | "connected" | "seen">;
 
 /** A device of services.yml. */
-export interface Listed {
-  name: string;
-  addr: string;
-}
+export type Listed = Pick<Api.DeviceDeviceView, "name" | "addr">;
 
 const part = encodeURIComponent;
 

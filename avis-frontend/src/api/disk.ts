@@ -1,46 +1,21 @@
 import { call, CallFailed, change } from "./calls";
+import type * as Api from "./schemas";
+import type { View } from "./view";
 
 /** The calls of the data-sweeper. The records in its Java code say what each field means. */
-export interface DiskState {
-  folders: string[];
-  bytes: number;
-  freeBytes: number;
-  inodes: number;
-  freeInodes: number;
-  hoursUntilFull: number | null;
-  staysFull: boolean;
-}
+export type DiskState = Api.DiskWatchDisk;
 
-export interface Disks {
-  fullPercent: number;
-  enoughPercent: number;
+export type Disks = View<Api.DiskWatchDisks, "fullPercent" | "enoughPercent", {
   disks: DiskState[];
-}
+}>;
 
-export interface PlanLine {
-  rule: string;
-  goes: boolean;
-  reason: string;
-  files: number;
-  bytes: number;
-  example: string;
-}
+export type PlanLine = Api.SweepPlanLine;
 
-export interface SweepPlan {
+export type SweepPlan = View<Api.SweepPlan, "faults" | "troubles" | "note", {
   files: PlanLine[];
-  faults: string[];
-  troubles: string[];
-  note: string;
-}
+}>;
 
-export interface Swept {
-  at: string;
-  cause: "full" | "rule" | "asked";
-  files: number;
-  bytes: number;
-  failed: number;
-  troubles: string[];
-}
+export type Swept = Pick<Api.Swept, "at" | "cause" | "files" | "bytes" | "failed" | "troubles">;
 
 /** A million files take a while, and AION says meanwhile that it is at work. */
 const PATIENCE = 600_000;

@@ -1,5 +1,7 @@
 import { call, CallFailed, change } from "./calls";
 import { proof } from "./session";
+import type * as Api from "./schemas";
+import type { View } from "./view";
 
 const YAML = "application/yaml";
 
@@ -9,31 +11,16 @@ export interface StoredFile {
   version: string | null;
 }
 
-export interface FileFault {
-  severity: "ERROR" | "WARNING";
-  line: number;
-  message: string;
-  /** What to do; may be empty. */
-  hint: string;
-}
+export type FileFault = Pick<Api.Fault, "severity" | "line" | "message" | "hint">;
 
-export interface FileChange {
-  kind: "ADDED" | "REMOVED" | "CHANGED" | "RENAMED";
+export type FileChange = View<Api.Change, "kind" | "name" | "key" | "before" | "after", {
   subject: "file" | "device" | "microservice" | "edge" | "page";
-  name: string;
-  key: string;
-  before: string;
-  after: string;
-}
+}>;
 
-export interface PipelineEntry {
-  name: string;
-  nextService: Record<string, string[]>;
-}
+export type PipelineEntry = Api.PipelineEntry;
 
 /** What a file would change, or has changed. */
-export interface Difference {
-  changed: boolean;
+export type Difference = View<Api.Applied, "changed", {
   faults: FileFault[];
   /** Those of this device, and one with the key `part` for each of `workers`. */
   changes: FileChange[];
@@ -42,15 +29,12 @@ export interface Difference {
   pipelineAfter: PipelineEntry[];
   /** None of the microservices that run now would remain. */
   endsEverything?: boolean;
-}
+}>;
 
-export interface Revision {
-  id: string;
-  at: string;
-  bytes: number;
+export type Revision = View<Api.Revision, "id" | "at" | "bytes", {
   /** Both are empty where AION does not know. */
   author: { name: string; via: string };
-}
+}>;
 
 /** Who may change the file reads it with its secrets. */
 const shown = (): RequestInit => ({ headers: proof() });

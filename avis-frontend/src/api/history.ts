@@ -1,20 +1,13 @@
 import { call } from "./calls";
+import type * as Api from "./schemas";
+import type { View } from "./view";
 
 /** One value for each period, the oldest first. Rates are kanban a second; `waiting` is the most at one time. */
-export interface ServiceDay {
-  name: string;
-  handled: number[];
-  finished: number[];
-  waiting: number[];
-}
+export type ServiceDay = Api.LastDayServiceDay;
 
-export interface LastDay {
-  from: string;
-  periodSeconds: number;
-  /** Whether AION ran in the period. */
-  watched: boolean[];
+export type LastDay = View<Api.LastDay, "from" | "periodSeconds" | "watched", {
   services: ServiceDay[];
-}
+}>;
 
 /** @param service only this one; empty for all */
 export const lastDay = async (service = "") => (await (await call(`api/board/history?service=${encodeURIComponent(service)}`)).json()) as LastDay;

@@ -1,20 +1,12 @@
 import type { Curve } from "@aion/page";
 import { call } from "./calls";
+import type * as Api from "./schemas";
 
 /** A page of services.yml. */
-export interface UserPage {
-  name: string;
-  /** Why it is not served; empty if it is. */
-  problem: string;
-}
+export type UserPage = Pick<Api.UserPagesState, "name" | "problem">;
 
 /** An alarm that a rule has raised and not cleared. */
-export interface RaisedAlarm {
-  service: string;
-  text: string;
-  since: string;
-  by: Record<string, unknown>;
-}
+export type RaisedAlarm = Pick<Api.AlarmAlarm, "service" | "text" | "since" | "by">;
 
 export const pages = async () => (await (await call("api/pages")).json()) as UserPage[];
 

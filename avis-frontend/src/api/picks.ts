@@ -1,5 +1,7 @@
 import { call, CallFailed, change } from "./calls";
 import type { Picks, RuleFault } from "./records";
+import type * as Api from "./schemas";
+import type { View } from "./view";
 
 /** The calls about the lines that matter. Those that change something need the token. */
 const one = (id: string) => `api/picks/${encodeURIComponent(id)}`;
@@ -31,10 +33,9 @@ export const split = (group: string, position: number): Promise<unknown> => chan
 export const undoSplit = (group: string): Promise<unknown> => change(splitOf(group), "DELETE");
 export const undoMerge = (group: string): Promise<unknown> => change(splitOf(group), "POST", "{}");
 
-export interface Rules {
-  text: string;
+export type Rules = View<Api.PickRulesContent, "text", {
   faults: RuleFault[];
-}
+}>;
 
 export type Tried = Omit<Picks, "other"> & Pick<Rules, "faults">;
 

@@ -1,52 +1,26 @@
 import type { Figure, RolloutStepName, RolloutStepState } from "../model/kinds";
 import { call, change } from "./calls";
+import type * as Api from "./schemas";
+import type { View } from "./view";
 
-export interface RolloutStep {
+export type RolloutStep = View<Api.RolloutViewStepView, "size" | "devices" | "note", {
   name: RolloutStepName;
   state: RolloutStepState;
-  /** How many devices it adds. */
-  size: number;
-  /** Empty until it begins. */
-  devices: string[];
-  note: string;
-}
+}>;
 
 /** One figure of one microservice: on the changed devices, on the same ones before, and on those not changed. Null where unknown. */
-export interface Evidence {
+export type Evidence = View<Api.Evidence, "microservice" | "devices" | "worse" | "now" | "before" | "others" | "text" | "reason", {
   figure: Figure;
-  microservice: string;
-  devices: string[];
-  worse: boolean;
-  now: number;
-  before: number | null;
-  others: number | null;
-  text: string;
-  /** The last reason that the device gave for this microservice; may be empty. */
-  reason: string;
-}
+}>;
 
 /** The newest roll-out. `RolloutView` in the service broker says what each field means. */
-export interface Rollout {
+export type Rollout = View<Api.RolloutView, "summary" | "revision" | "startedAt" | "endedAt" | "secondsLeft" | "givenUp" | "away" | "held" | "untried", {
   state: "none" | "running" | "paused" | "done" | "stopped" | "undone";
-  summary: string;
-  revision: string;
-  startedAt: string | null;
-  /** Null while AION judges it, which may outlast `done`. */
-  endedAt: string | null;
-  /** Until the step ends at the earliest; 0 while it waits for more kanban. */
-  secondsLeft: number;
   steps: RolloutStep[];
   evidence: Evidence[];
-  /** Kanban given up since the change, by device. */
-  givenUp: Record<string, number>;
-  away: string[];
-  /** Workers that keep what they run, whatever the roll-out does. */
-  held: string[];
-  /** Whether the step has waited for kanban for minutes. */
-  untried: boolean;
   /** How the trial of such a step stands; empty without one. */
   trial?: string;
-}
+}>;
 
 export const rollout = async () => (await (await call("api/rollout")).json()) as Rollout;
 

@@ -1,4 +1,9 @@
 // Generated from docs/reference/openapi.json by OpenApiTest. Do not edit.
+export interface AdmissionsApplicant { address: string; asked: string; host: string; id: string; name: string }
+export interface AlarmAlarm { by: Record<string, unknown>; number: number; priority: string; seen: ListedAlarmSeen | null; service: string; shelved: ListedAlarmShelved | null; since: string; state: string; text: string }
+export interface AlarmAlarmRequest { by?: Record<string, unknown> | null; duration?: string | null; number?: number | null; reason?: string | null; service?: string | null; since?: string | null; user?: string | null; value?: string | null }
+export interface AlarmKeptEntry { by: Record<string, unknown>; changed: string; fields: Record<string, unknown>; number: number }
+export interface AlarmQueuedAction { ids: string[] }
 export interface Applied { changed: boolean; changes: Change[]; endsEverything: boolean; faults: Fault[]; pipelineAfter: PipelineEntry[]; pipelineBefore: PipelineEntry[]; servicesDir: ServicesDirUse; workers: AppliedWorkerChanges[] }
 export interface AppliedWorkerChanges { changes: Change[]; endsEverything: boolean; name: string }
 export interface AuditEntry { action: string; at: string; person: string; result: string; source: string; subject: string }
@@ -27,7 +32,7 @@ export interface DiskWrites { bytesPerDay: number | null; card: boolean; disk: s
 export interface DrainAnswer { queues: DrainDrained[]; stopping: string[] }
 export interface DrainDrained { moved: number; queue: string; to: string; trouble: string }
 export interface Erased { files: string[]; gone: number; left: string }
-export interface ErasedCounts { bytes: number; files: number; kanban: number; lines: number; parked: number; statics: number }
+export interface ErasedCounts { bytes: number; files: number; kanban: number; lines: number; parked: number; states: number; statics: number }
 export interface ErasureBegun { erasures: number }
 export interface ErasureReport { erasures: ErasureView[]; terms: Term[] }
 export interface ErasureRequest { dryRun?: boolean; from?: string | null; person?: string | null; service?: string | null; to?: string | null }
@@ -56,6 +61,8 @@ export interface LineViewAround { hit: string; lines: LineView[]; newer: string 
 export interface LineViewNews { left: number; lines: LineView[] }
 export interface LineViewPage { lines: LineView[]; next: string | null; reached: string | null }
 export interface LineViewShare { bytes: number; lines: number; newest: string; oldest: string; service: string }
+export interface ListedAlarmSeen { at: string; user: string }
+export interface ListedAlarmShelved { reason: string; until: string; user: string }
 export interface LogCallsAnswer { begin: string | null; kanban: LogCallsItem[]; more: boolean; next: string }
 export interface LogCallsChosen { erasure?: string; kanban?: LogCallsRef[]; remove?: boolean }
 export interface LogCallsItem { dataPath: string; fileList: string[]; flow: string; id: string; key: string; payloads: string[]; service: string; toDevice: string }
@@ -63,7 +70,9 @@ export interface LogCallsQuestion { erasure?: string; next?: string; wanted?: Wa
 export interface LogCallsRef { flow: string; id: string }
 export interface LogLag { behind: boolean; message: string; seconds: number; storedUntil: string }
 export interface NamedQueueView { consumers: number | null; deliverRate: number | null; messages: number | null; publishRate: number | null; queue: string; readers: string[]; reason: string; state: string; virtualHost: string; writers: string[] }
+export interface NamesInstance { number: number; service: string }
 export interface OutputBegin { reached?: Record<string, string> }
+export interface PagesSilentThing { at: string; field: string; name: string }
 export interface Parked { at: string | null; bytes: number; from: string; id: string; kanban: Kanban | null; number: number; queue: string; reason: string; service: string; text: string; trail: Trail; virtualHost: string }
 export interface Person { fields: string[]; hash: string; key: string; length: number }
 export interface PickMerge { groups?: string[] | null }
@@ -83,15 +92,18 @@ export interface QueueState { consumers: number; draining: boolean; emptySince: 
 export interface Revision { at: string; author: Author; bytes: number; id: string }
 export interface RolloutView { away: string[]; endedAt: string | null; evidence: Evidence[]; givenUp: Record<string, number>; held: string[]; previous: string; revision: string; secondsLeft: number; startedAt: string | null; state: string; steps: RolloutViewStepView[]; summary: string; trial: string; untried: boolean }
 export interface RolloutViewStepView { devices: string[]; name: string; note: string; size: number; state: string }
-export interface RuleHostAlarm { by: Record<string, unknown>; number: number; service: string; since: string; text: string }
+export interface RuleSnapshot { entries: Record<string, StateEntry>; instance: NamesInstance; kind: string; taken: Record<string, number> }
 export interface RuleTrialAnswer { faults: PickRulesLine[]; lines: number; picks: PickView[]; since: string }
+export interface RuleTrouble { cause: "GIVES_UP" | "SLOW" | "DEAD_FULL" | "NEXT_FULL" | "NO_STATE" | "NO_QUEUE" | "UPSTREAM"; number: number; service: string; text: string }
 export interface ServiceView { instances: InstanceView[]; name: string; nextService: Record<string, string[]>; readyMade: string | null; removed: boolean }
 export interface ServicesDirUse { folder: string; missing: string[]; paths: string[] }
 export interface SessionCredentials { code?: string; name?: string; password?: string }
 export interface SessionSessionView { csrf: string; here: boolean; name: string; obstacle: string; providers: ProvidersProvider[]; role: string }
 export interface SignInCode { code: string }
 export interface SignInToken { token: string }
+export interface SnapshotSummary { at: number; blank: boolean; idle: boolean }
 export interface Span { from: string; service: string; to: string }
+export interface StateEntry { due: number; evictable: boolean; value: Record<string, unknown> }
 export interface StuckQueue { flow: string; held: number; idleMs: number; kanban: string; limitMs: number; number: number; outage: string; service: string; waiting: number }
 export interface SweepKept { path: string }
 export interface SweepPlan { disks: SweepPlanFullness[]; faults: string[]; files: SweepPlanLine[]; note: string; troubles: string[] }
@@ -106,11 +118,13 @@ export interface Trail { entered: number; flow: string; id: string; left: number
 export interface TransferListOneDevice { device: string; limit: number | null; queued: number | null; rate: number; state: string; transfers: TransferListOneTransfer[]; why: string }
 export interface TransferListOneTransfer { bytes: number; direction: string; done: number; files: number; flow: string; kanban: string; left: number | null; number: number; rate: number; service: string; since: string; why: string }
 export interface TransferPauseRequest { paused?: boolean | null }
+export interface TrustAdmit { name?: string | null }
 export interface TrustAllow { allow?: string[] | null; manage?: boolean | null; only?: boolean | null }
-export interface TrustInvite { address?: string | null; allow?: string[] | null }
+export interface TrustInvite { address?: string | null; allow?: string[] | null; days?: number | null; devices?: number | null }
 export interface TrustInvited { code: string }
 export interface TrustJoin { allow?: string[] | null; code?: string | null; manage?: boolean | null }
 export interface TrustTrusted { allowed: string[]; connected: boolean; manages: boolean; masterFault: string; name: string; seen: string | null }
+export interface UpgradeFailure { id: string; reason: string }
 export interface UserPagesState { name: string; port: number; problem: string }
 export interface UsersNewUser { password?: string; role?: string }
 export interface UsersUserView { name: string; role: string }
@@ -122,6 +136,6 @@ export interface WorkerHealthService { errorLines: number; givenUp: number; hand
 export interface WorkerMasterAddress { host: string; name: string; port: number }
 export interface WorkerReport { file: WorkerReportFileStatus; health: WorkerHealth | null; master: WorkerMasterAddress; obeys: boolean; processId: number; refusal: string; refusedVersion: string }
 export interface WorkerReportAssignment { text: string; version: string }
-export interface WorkerReportFileStatus { aionVersion: string | null; edited: boolean | null; fromMaster: boolean; secrets: string[]; version: string }
+export interface WorkerReportFileStatus { aionVersion: string | null; edited: boolean | null; failedUpgrade: UpgradeFailure | null; fromMaster: boolean; secrets: string[]; version: string }
 export interface WorkerReportRoster { connected?: Record<string, WorkerReport>; duplicates?: Record<string, string>; joined?: Record<string, string> }
 export interface WorkerStatus { ageMs: number | null; aionVersion: string; health: WorkerHealth | null; microservices: number; name: string; original: boolean; revision: string; state: string; why: string }

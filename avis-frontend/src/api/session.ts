@@ -1,4 +1,6 @@
 import { keepDraftsFor, packDrafts } from "./drafts";
+import type * as Api from "./schemas";
+import type { View } from "./view";
 
 /**
  * Who looks at the page, and whether they may change something.
@@ -14,19 +16,13 @@ const BACK = "aion.back";
 export type SignIn = "none" | "in" | "refused";
 
 /** What AION knows of whoever looks. */
-export interface Visitor {
-  /** On the machine itself, where nobody signs in. */
-  here: boolean;
-  /** Empty for who came with a code, and before the sign-in. */
-  name: string;
+export type Visitor = View<Api.SessionSessionView, "here" | "name" | "csrf", {
   role: "" | "viewer" | "operator";
-  /** What each change has to show, so that pages of others can't make one. */
-  csrf: string;
   /** Why nobody can sign in now. */
   obstacle: "" | "no-users" | "plain-text";
   /** Where people can sign in besides, by OpenID Connect. */
   providers: readonly { id: string; name: string }[];
-}
+}>;
 
 let state: SignIn = stored() ? "in" : "none";
 /** Null until AION has answered. */

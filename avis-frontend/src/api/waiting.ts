@@ -1,17 +1,15 @@
 import { call, change, readKanban } from "./calls";
 import type { LoggedKanban } from "./records";
+import type * as Api from "./schemas";
+import type { View } from "./view";
 
 /** What the log knows of the kanban that wait for a microservice. */
-export interface Waiting {
+export type Waiting = View<Api.WaitingSearchWaitingKanban, "behind" | "missing" | "workMs" | "arrivalsPerMinute", {
   /** The oldest first; `since` is when it entered the queue. */
   kanban: { kanban: LoggedKanban; since: string }[];
-  behind: number;
-  missing: number;
   /** Whether the first of them is known to be the first of the queue. An older worker does not say. */
   headFound?: boolean;
-  workMs: number | null;
-  arrivalsPerMinute: number | null;
-}
+}>;
 
 const part = encodeURIComponent;
 

@@ -1,28 +1,14 @@
 import { call, CallFailed, readKanban } from "./calls";
 import type { Parked, Service, Trace } from "./records";
+import type * as Api from "./schemas";
+import type { View } from "./view";
 
 /** How a worker says it is. `WorkerHealth` in common-spring says what each field means. */
-export interface WorkerHealth {
-  /** The worst one; empty while it is well. */
-  trouble: string;
-  /** The microservice that the trouble is about; may be empty. */
-  service: string;
-  reason: string;
-  troubleMs: number;
-  waiting: number;
-  dead: number;
-  lost: number;
-}
+export type WorkerHealth = Pick<Api.WorkerHealth, "trouble" | "service" | "reason" | "troubleMs" | "waiting" | "dead" | "lost">;
 
-export interface WorkerStatus {
-  name: string;
-  /** Of its part, or `away`. */
-  state: string;
-  why: string;
-  /** Both are null if the master has heard nothing since it started. */
-  ageMs: number | null;
+export type WorkerStatus = View<Api.WorkerStatus, "name" | "state" | "why" | "ageMs", {
   health: WorkerHealth | null;
-}
+}>;
 
 export const workers = async () => (await (await call("api/workers")).json()) as WorkerStatus[];
 
@@ -43,11 +29,9 @@ export async function fleetTrace(flow: string): Promise<FleetTrace | null> {
   }
 }
 
-export interface DeviceServices {
-  device: string;
-  status: number;
+export type DeviceServices = View<Api.DeviceCallsDeviceAnswer, "device" | "status", {
   body: Service[] | null;
-}
+}>;
 
 /** The microservices of the master, then those of each worker. */
 export const fleetServices = async () => (await (await call("api/workers/*/api/services")).json()) as DeviceServices[];
