@@ -62,6 +62,7 @@
     <dependency>
       <groupId>io.aion</groupId>
       <artifactId>common-pipeline</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.aion</groupId>

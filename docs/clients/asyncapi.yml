@@ -126,6 +126,7 @@ components:
           payload: {startAt: '', finishAt: '', nextDeviceName: '', connectionKey: alert, processNumber: 1, priorSuccess: false, dataPath: '', fileList: [], metadata: {load: 0.93, seen: true}}
     receipt:
       title: A receipt
+      description: One of a rule is packed with gzip from 1 KiB on. Its content type then ends with +gzip.
       contentType: application/vnd.aion.receipt+json
       headers: {$ref: '#/components/schemas/noticeHeaders'}
       payload: {$ref: '../../common-kanban/src/main/resources/io/aion/kanban/kanban.schema.json#/$defs/receipt'}

@@ -79,10 +79,7 @@ export interface Show {
   title: string;
   /** In the order of `show`. */
   items: (ShowItem | ShowRepeat)[];
-  /**
-   * The raised alarms that are not shelved: those that nobody has seen, then by priority, then the newest. It has the first 50 of things, and the
-   * first 50 others. Missing while AION does not know them.
-   */
+  /** Raised and not shelved: the unseen, then by priority, then the newest. Up to 50 of things and 50 others. Missing while AION does not know them. */
   alarms?: ShowAlarm[];
   /** How many are raised. */
   raised?: number;

@@ -38,7 +38,8 @@ def _options_in_code(project: Path) -> dict[str, list[set[str]]]:
         for names in re.findall(r"\bnames = (\{.*?\}|\".*?\")", source, re.DOTALL):
             yield set(re.findall(r"\"(-.*?)\"", names))
         for part in re.findall(r"\bclass \w+ extends (\w+)|@Mixin\s+(?:private |final )*(\w+)", source):
-            yield from below("".join(part))
+            if name not in part:  # a nested command extends the class of its file
+                yield from below("".join(part))
 
     for name, source in sources.items():
         for command in re.findall(r"@Command\(\s*name = \"([\w-]+)\"", source):

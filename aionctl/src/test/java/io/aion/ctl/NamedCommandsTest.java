@@ -47,7 +47,8 @@ class NamedCommandsTest {
         for (Code code : code()) {
             Matcher make = MAKE.matcher(code.text());
             while (make.find()) {
-                for (String word : make.group(1).strip().split(" +")) {
+                for (String word :
+                        make.group(1).replaceAll("\"[^\"]*\"?", "").strip().split(" +")) {
                     int equals = word.indexOf('=');
                     if (equals > 0) {
                         assertThat(makefile).as("%s", code).contains("$(" + word.substring(0, equals) + ")");

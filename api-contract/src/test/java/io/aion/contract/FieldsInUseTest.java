@@ -31,7 +31,10 @@ class FieldsInUseTest {
                 .forEach(schema -> known.addAll(schema.path("properties").propertyNames()));
         Map<String, Path> used = new HashMap<>();
         try (Stream<Path> files = Files.walk(Path.of("../aionctl/src/main/java"))) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
+            // Restore reads a backup, and no answer.
+            for (Path file : files.filter(Files::isRegularFile)
+                    .filter(file -> !file.endsWith("Restore.java"))
+                    .toList()) {
                 String source = Files.readString(file);
                 found(ADDED, source).forEach(known::add);
                 found(LOOKUP, source)
