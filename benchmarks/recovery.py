@@ -17,6 +17,7 @@ import threading
 import time
 import urllib.request
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 
 PACKAGE = Path(sys.argv[2])
@@ -127,7 +128,7 @@ def hangs() -> None:
         pid = int((HOME / (f"run/{name}/pid" if name == "rows-001" else f"servers/run/{name}.pid")).read_text().split()[0])
         os.kill(pid, signal.SIGSTOP)
         began = time.monotonic()
-        until(f"the end of {name}", lambda pid=pid: not Path(f"/proc/{pid}/exe").exists())
+        until(f"the end of {name}", partial(lambda process: not process.exists(), Path(f"/proc/{pid}/exe")))
         arrives("alarm", 200)
         report(f"from SIGSTOP of {name} to an alarm after its restart", began)
         arrives("alarm", 0)
@@ -174,7 +175,7 @@ def power_cuts() -> None:
         run("mount", "-o", "loop", image, DISK)
         began = time.monotonic()
         start()
-        until("the apply", lambda file=file: call("PUT", "/file", file, "application/yaml"))
+        until("the apply", partial(call, "PUT", "/file", file, "application/yaml"))
         for service in ("rows", *added):
             arrives(service)
         until("each confirmed kanban", lambda: confirmed <= rows())

@@ -58,7 +58,9 @@ def send_bare(disk: Path, kinds: list[str], sent: list[float]) -> None:
         channel.queue_declare(kind, durable=True, arguments={"x-queue-type": kind})
         channel.queue_bind(kind, "amq.fanout")
     if "quorum" in kinds:
-        channel.basic_consume("quorum", lambda _, got, *__: got.delivery_tag % (5 * BARE_RATE) or channel.basic_ack(got.delivery_tag, multiple=True))
+        channel.basic_consume(
+            "quorum", lambda _, got, *__: None if got.delivery_tag % (5 * BARE_RATE) else channel.basic_ack(got.delivery_tag, multiple=True)
+        )
     began = time.monotonic()
     for number in itertools.count(1):
         channel.basic_publish("amq.fanout", "", *reading(number))
