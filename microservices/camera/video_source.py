@@ -22,6 +22,7 @@ GOODBYE = 5.0  # seconds for the last frame: AION ends by force after 10
 ANSWER = 10_000  # milliseconds for a network camera to answer
 FIRST_PAUSE, LONGEST_PAUSE = 1.0, 15.0  # seconds between two tries to open it
 JAM = 0.15  # seconds that a frame takes longer than the one before
+STEADY = 25  # awaited frames in a row that prove a stream live, also if its times drift or are made up
 USUAL_RATE = 25.0  # frames a second of a file that does not say
 SIZES = (1920, 1080), (1280, 720), (640, 480)  # pixels that a USB camera is asked for; in the last one, OpenCV's own, small people are lost
 USB_RATE = 30.0  # frames a second, which most of them can
@@ -151,7 +152,7 @@ class Source:
 
     def _frames(self, video: cv2.VideoCapture, step: float) -> int:
         """Keeps the newest frame until there are no more; returns how many there were. ``step``: seconds from one to the next."""
-        count, began, awaited, took = 0, time.monotonic(), 0, 0.0
+        count, began, awaited, took, least_lag = 0, time.monotonic(), 0, 0.0, float("inf")
         while not self._end.is_set():
             waits, asked = _waits(), time.monotonic()
             if not video.grab():
@@ -165,7 +166,10 @@ class Source:
             if step:
                 self._end.wait(max(0.0, began + count * step - time.monotonic()))
             now, at = time.monotonic(), time.time()
-            due, wanted = self._pace.due(now), self._wanted and (step or awaited > 1)
+            # The thread also waits for Python's lock and for the disk. So the stream's own times must agree that the frame is not late.
+            lag = now - video.get(cv2.CAP_PROP_POS_MSEC) / 1000
+            least_lag = lag if awaited >= STEADY else min(least_lag, lag)
+            due, wanted = self._pace.due(now), self._wanted and (step or (awaited > 1 and lag < least_lag + JAM))
             if not due and not wanted:
                 continue
             good, picture = video.retrieve()
