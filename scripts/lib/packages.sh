@@ -83,7 +83,7 @@ packages_rabbitmq_up() {
     "management.tcp.ip = 127.0.0.1" "management.tcp.port = $(port management)" \
     "stream.listeners.tcp.local = 127.0.0.1:$(port stream)" >"$state/rabbitmq/conf.d/10-instance.conf"
   start_daemon "$state/run/epmd.pid" "$state/log/epmd.log" "$(program epmd)" -address 127.0.0.1 -port "$(port epmd)"
-  rabbitmq_package_try || {
+  rabbitmq_package_try || { rabbitmq_cut_torn_write && rabbitmq_package_try; } || {
     local cause
     cause=$(other_rabbitmq)
     # The data of another version are whole: a person can still go back to it.
@@ -133,6 +133,9 @@ rabbitmq_package_start() {
   # and then does without that check.
   export LC_ALL=C
   export RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="-kernel inet_dist_use_interface {127,0,0,1}"
+  # The write-ahead log gets its whole length at once. Most syncs then write one block, and nothing into the file system's journal.
+  # On a full disk, the start needs that room itself.
+  [ "$(free_megabytes)" -lt 1500 ] || RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS+=" -ra wal_pre_allocate true"
   # Erlang fills its table of processes at the start. A device needs a few thousand, not RabbitMQ's million.
   export RABBITMQ_MAX_NUMBER_OF_PROCESSES=131072
   # RabbitMQ binds each of Erlang's schedulers to a core. On a shared device, a kanban then waits for that core while another is free.

@@ -49,6 +49,20 @@ rabbitmq_keep_spares() (
   [ -z "${changed:-}" ] || { cp --parents -t spare "${changed[@]}" && sync "${changed[@]/#/spare/}"; } || true
 )
 
+# After a failed start. A cut can leave a part of the last write in the preallocated write-ahead log, and RabbitMQ passes over only
+# some forms of that. Fails if it has cut nothing.
+rabbitmq_cut_torn_write() {
+  local file whole aside=$state/rabbitmq/queues.damaged status=1
+  gone "$state/run/rabbitmq.pid" || return 1
+  for file in "$state"/rabbitmq/data/*/{quorum,coordination}/*/*.wal; do
+    whole=$("$(program escript)" "$project/config/rabbitmq/whole-records.escript" "$file" 2>/dev/null) && [ -n "$whole" ] || continue
+    mkdir -p "$aside" && cp --backup=numbered "$file" "$aside/" && truncate -s "$whole" "$file" || return 1
+    notice repaired.rabbitmq "RabbitMQ's ${file##*/} had a damaged end, as after a power cut, which is cut off. The file as it was is in $aside."
+    status=0
+  done
+  return "$status"
+}
+
 # For the subshell that starts RabbitMQ. Its own VM runs the two scripts, which saves each start two further VMs.
 # shellcheck disable=SC2089,SC2090 # Erlang reads the quotes
 rabbitmq_boot_scripts() {

@@ -50,6 +50,26 @@ test_repair_of_rabbitmq_keeps_confirmed_kanban() {
   packages_down
 }
 
+test_repair_of_rabbitmq_cuts_off_a_torn_write() {
+  repair_parts torn || return 0
+  local log end
+  starts rabbitmq
+  declare_queue kept quorum
+  publish kept
+  cut_power
+  ! rabbitmq_cut_torn_write || bad "it has cut a sound file"
+  log=$(echo "$state"/rabbitmq/data/*/quorum/*/*.wal)
+  # Only the first byte of a further record has reached the disk.
+  cp "$log" "$own/probe" && echo >>"$own/probe"
+  end=$(escript "$project/config/rabbitmq/whole-records.escript" "$own/probe")
+  printf '\100' | dd of="$log" bs=1 seek="$end" conv=notrunc status=none
+  starts rabbitmq
+  holds_kanban kept
+  has "$(cat "$state/home/notices/repaired.rabbitmq")" "had a damaged end"
+  cut_power
+  packages_down
+}
+
 test_repair_of_rabbitmq_moves_data_aside_that_it_can_not_read() {
   repair_parts aside || return 0
   starts rabbitmq
