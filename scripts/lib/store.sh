@@ -58,6 +58,8 @@ embedded_store_up() {
   local small='-Xmx96m -Xss512k -XX:+UseSerialGC -XX:MaxDirectMemorySize=32m -Djdk.nio.maxCachedBufferSize=262144 -XX:ReservedCodeCacheSize=48m'
   # The second compiler stage would take more processor time and memory than a device's log ever gains from it (ADR 1).
   small+=' -Xms16m -Xmn8m -XX:+UseCompactObjectHeaders -XX:TieredStopAtLevel=1'
+  # As in config/java/service.options.
+  small+=' -XX:TrimNativeHeapInterval=60000 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0'
   # Java's counters are a mapped file, which Linux would write to the disk twice a minute.
   small+=' -XX:+PerfDisableSharedMem'
   # Behind kanban for the processors: the log may come a moment later. A session counts as one for Linux where it groups

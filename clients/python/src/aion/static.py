@@ -3,18 +3,21 @@
 from __future__ import annotations
 
 import asyncio
-import http.client
+import functools
 import json
 import threading
-import urllib.error
 import urllib.parse
-import urllib.request
 from collections.abc import AsyncIterator, Iterator
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from aion.codec import encode, from_fields
 from aion.kanban import Kanban
 from aion.wire import Pauses
+
+# The modules for HTTP take more than 1 MiB, and most microservices never need them. So the calls import them.
+if TYPE_CHECKING:
+    import urllib.error
+    import urllib.request
 
 LIMIT = 10.0  # seconds for an answer: status-kanban gives up on its store after one
 ALIVE = 30.0  # seconds without a sign of life: subscriptions have one each 10 s
@@ -44,8 +47,13 @@ class StaticKanban:
     def __init__(self, url: str) -> None:
         """``url``: AION_KANBAN_URL; empty where static kanban can't be used."""
         self._url = url
+
+    @functools.cached_property
+    def _opener(self) -> urllib.request.OpenerDirector:
+        import urllib.request
+
         # Not by a proxy: it is AION's own, on this machine or in this cluster.
-        self._opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+        return urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
     def keep(self, topic: str, kanban: Kanban) -> str:
         """Keeps a value; returns its id."""
@@ -66,6 +74,8 @@ class StaticKanban:
 
     def _follow(self, topic: str, after: str, over: threading.Event) -> Iterator[Kept]:
         """As subscribe, until it is over; that is noticed at the next sign of life."""
+        import http.client
+
         pauses = Pauses()
         while not over.is_set():
             try:
@@ -92,6 +102,9 @@ class StaticKanban:
 
     def _open(self, method: str, topic: str, rest: str, body: bytes | None = None,
               headers: dict[str, str] | None = None, limit: float = LIMIT) -> Any:
+        import urllib.error
+        import urllib.request
+
         if not self._url:
             raise StaticError("the environment variable AION_KANBAN_URL is not set: static kanban can't be used without it")
         url = f"{self._url}/api/static/{urllib.parse.quote(topic, safe='')}{rest}"
