@@ -1,0 +1,106 @@
+"""The package's service as a device. This process is the first of its namespaces, and all others there are the device's."""
+
+import contextlib
+import http.client
+import itertools
+import json
+import os
+import shutil
+import signal
+import sqlite3
+import subprocess
+import sys
+import time
+import urllib.request
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+PACKAGE = Path(sys.argv[2])
+DISK = PACKAGE / "disk"
+HOME = DISK / "home"
+LOG = PACKAGE / "service.log"
+VARIABLES = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "AION_HOME": str(HOME), "AION_SETTINGS": str(PACKAGE / "none")}
+FILE = """microservices:
+  alarm: {readyMade: {alarm: {when: bar > 180}}, nextService: {default: [{name: rows}]}}
+  rows: {readyMade: {sql: {url: "sqlite:$(AION_SERVICES_DIR)/rows.db", table: seen, columns: {n: "{n}"}}}}
+"""
+numbers = itertools.count(1)
+
+
+def run(*command: object, typed: str = "") -> None:
+    subprocess.run([str(word) for word in command], env=VARIABLES, input=typed, text=True, stdout=sys.stderr, check=True)
+
+
+def start(**variables: str) -> None:
+    with LOG.open("a") as log:
+        subprocess.Popen([PACKAGE / "scripts/launcher", HOME], env=VARIABLES | variables, stdout=log, stderr=log, cwd="/")
+
+
+def processes() -> list[int]:
+    """Without those that have a namespace of their own, as a master has."""
+    found = []
+    for one in Path("/proc").glob("[0-9]*"):
+        with contextlib.suppress(OSError):  # it has ended
+            if one.name != "1" and (one / "ns/pid_for_children").samefile("/proc/1/ns/pid"):
+                found.append(int(one.name))
+    return found
+
+
+def kill_device() -> None:
+    killed = []
+    while left := processes():
+        killed += left
+        for pid in left:
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(pid, signal.SIGKILL)
+    # Their files stay open until their last threads have ended.
+    while any(Path(f"/proc/{pid}").exists() for pid in killed):
+        os.wait()
+
+
+def first_start(file: str, **variables: str) -> None:
+    shutil.rmtree(HOME, ignore_errors=True)
+    (HOME / "config").mkdir(parents=True)
+    (HOME / "config/services.yml").write_text(file)
+    run("sync", "-f", HOME)
+    start(**variables)
+
+
+def call(method: str, path: str, body: str, kind: str) -> bool:
+    try:
+        headers = {"Authorization": "Bearer " + (HOME / "token").read_text().strip(), "Content-Type": kind}
+        urllib.request.urlopen(urllib.request.Request("http://127.0.0.1:11080/api" + path, body.encode(), headers, method=method), timeout=10).close()
+    except (OSError, http.client.HTTPException):
+        return False
+    return True
+
+
+def send(service: str, n: int, bar: int = 0) -> bool:
+    return call("POST", f"/services/{service}/1/kanban", json.dumps({"metadata": {"n": n, "bar": bar}}), "application/json")
+
+
+def rows(query: str = "SELECT n FROM seen", file: str = "rows.db") -> list[Any]:
+    with contextlib.suppress(sqlite3.Error), contextlib.closing(sqlite3.connect(f"file:{HOME}/config/{file}?mode=rw", uri=True)) as database:
+        return [row[0] for row in database.execute(query)]
+    return []
+
+
+def until(what: str, done: Callable[[], object]) -> None:
+    end = time.monotonic() + 300
+    while not done():
+        if time.monotonic() > end:
+            logs = [*HOME.glob("servers/log/*"), *HOME.glob("run/*/output.log"), LOG]
+            run("tail", "-n", "40", *logs)
+            sys.exit(f"not within 5 minutes: {what}")
+        time.sleep(0.5)
+
+
+def arrives(service: str, bar: int = 0) -> None:
+    n = next(numbers)
+    until(f"{service} takes a kanban", lambda: send(service, n, bar))
+    until(f"the row from {service}", lambda: n in rows())
+
+
+def report(what: str, since: float) -> None:
+    print(f"| {what} | {time.monotonic() - since:.0f} s |")
