@@ -126,9 +126,13 @@ final class SimulatedWorker {
                 "[{\"name\":\"press\",\"instances\":[{\"number\":1,\"state\":\"running\",\"restarts\":0,\"failures\":0}]}]";
             case "/api/board/glance" -> """
                     {"services":[{"service":"press","number":1,"in":%d,"out":%1$d,"workMicros":%d,"waiting":0}],\
-                    "totals":{"waiting":0,"unrouted":0,"lost":0,"dead":%d}}\
+                    "cycles":[],"totals":{"waiting":0,"unrouted":0,"lost":0,"dead":%d}}\
                     """.formatted(handled, handled * 20_000, givenUp);
             case "/api/dead/by/service" -> "{\"press\":{\"count\":%d,\"reason\":\"wrong size\"}}".formatted(givenUp);
+            case "/api/topology" -> "{\"alarm\":\"\"}";
+            case "/api/sweeps/disk" -> "{\"disks\":[]}";
+            case "/api/kanban/lag" -> "{\"behind\":false,\"message\":\"\"}";
+            case "/api/rollout" -> "{\"state\":\"none\",\"summary\":\"\"}";
             default -> "{}";
         };
     }

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Finds the trouble in answers that need no memory of earlier ones. */
+/** Finds the trouble in answers that need no memory of earlier ones. A missing field throws, so that it does not read as well. */
 final class DeviceFindings {
 
     private static final int HOURS_OF_WARNING = 24;
@@ -23,7 +23,7 @@ final class DeviceFindings {
             "/api/topology",
             DeviceFindings::topology,
             "/api/sweeps/disk",
-            answer -> answer.path("disks").valueStream().flatMap(DeviceFindings::disk),
+            answer -> answer.required("disks").valueStream().flatMap(DeviceFindings::disk),
             "/api/kanban/lag",
             DeviceFindings::lag,
             "/api/board/rules/trouble",
@@ -38,9 +38,9 @@ final class DeviceFindings {
     private DeviceFindings() {}
 
     static Stream<DeviceTrouble> cycles(JsonNode board) {
-        return board.path("cycles")
+        return board.required("cycles")
                 .valueStream()
-                .filter(cycle -> cycle.path("belowGoal").asBoolean(false))
+                .filter(cycle -> cycle.required("belowGoal").asBoolean(false))
                 .map(cycle -> PipelineTrouble.CYCLE.about(
                         text(cycle, "service"),
                         text(cycle, "onTime") + " % are on time, and the goal is " + text(cycle, "goal") + " %"));
@@ -74,10 +74,10 @@ final class DeviceFindings {
     }
 
     private static Stream<DeviceTrouble> disk(JsonNode disk) {
-        if (disk.path("staysFull").asBoolean(false)) {
+        if (disk.required("staysFull").asBoolean(false)) {
             return Stream.of(PipelineTrouble.DISK.about("", "the rules of the data-sweeper let too few files go"));
         }
-        JsonNode hours = disk.path("hoursUntilFull");
+        JsonNode hours = disk.required("hoursUntilFull");
         return when(
                 hours.isNumber() && hours.asDouble() <= HOURS_OF_WARNING,
                 PipelineTrouble.DISK_FILLS.about("", "'aionctl sweep plan' shows which files stay"));
@@ -91,7 +91,7 @@ final class DeviceFindings {
     }
 
     private static Stream<DeviceTrouble> lag(JsonNode lag) {
-        return when(lag.path("behind").asBoolean(false), PipelineTrouble.LOG_BEHIND.about("", text(lag, "message")));
+        return when(lag.required("behind").asBoolean(false), PipelineTrouble.LOG_BEHIND.about("", text(lag, "message")));
     }
 
     private static Stream<DeviceTrouble> page(JsonNode page) {
@@ -108,19 +108,22 @@ final class DeviceFindings {
     static Stream<DeviceTrouble> worker(JsonNode worker) {
         String name = text(worker, "name");
         String state = text(worker, "state");
-        if (state.equals("away") || worker.path("ageMs").asLong(0) > AWAY_AFTER_MS) {
+        if (state.equals("away") || worker.required("ageMs").asLong(0) > AWAY_AFTER_MS) {
             return Stream.of(PipelineTrouble.AWAY
                     .about("", "its master hears nothing from it; check its power and its network")
                     .on(name));
         }
         return Stream.concat(
                         when(WITHOUT_PART.contains(state), PipelineTrouble.NO_PART.about("", text(worker, "why"))),
-                        reported(worker.path("health")))
+                        reported(worker.required("health")))
                 .map(trouble -> trouble.on(name));
     }
 
     /** A worker of an older version names only its worst trouble. */
     private static Stream<DeviceTrouble> reported(JsonNode health) {
+        if (health.isNull()) {
+            return Stream.empty();
+        }
         if (health.path("troubles").isEmpty()) {
             PipelineTrouble worst = PipelineTrouble.ofCode(text(health, "trouble"));
             PipelineTrouble kind = worst == PipelineTrouble.GIVES_UP ? PipelineTrouble.DEAD : worst;
@@ -143,6 +146,6 @@ final class DeviceFindings {
     }
 
     private static String text(JsonNode node, String field) {
-        return node.path(field).asString("");
+        return node.required(field).asString("");
     }
 }

@@ -173,7 +173,7 @@ final class HealthTally {
         }
         parkedOf = dead.value;
         lastParked = answer;
-        found("parked", DeviceFindings.parked(answer));
+        found("/api/dead/by/service", DeviceFindings.parked(answer));
     }
 
     /** Replaces what this source has found before. While a source does not answer, its last findings stand. */

@@ -80,11 +80,11 @@ public final class HealthWatch {
             tally.board(answer, uptimeMs());
         });
         if (tally.needsParked()) {
-            optional("/api/dead/by/service").ifPresent(tally::parked);
+            optional("/api/dead/by/service", tally::parked);
         }
         if (uptimeMs() - slowLookAtMs >= SLOW_EVERY.toMillis()) {
             DeviceFindings.OF_CALLS.forEach(
-                    (path, judge) -> optional(path).ifPresent(answer -> tally.found(path, judge.apply(answer))));
+                    (path, judge) -> optional(path, answer -> tally.found(path, judge.apply(answer))));
             tally.found("local", local.apply(board));
             slowLookAtMs = uptimeMs();
         }
@@ -99,16 +99,21 @@ public final class HealthWatch {
         } catch (IOException e) {
             tally.missed(String.valueOf(e.getMessage()));
         } catch (JacksonException e) {
-            tally.missed("the answer to " + path + " can't be read; is it of another version of AION? "
-                    + e.getOriginalMessage());
+            tally.missed(unreadable(path, e));
         }
     }
 
-    private Optional<JsonNode> optional(String path) {
+    private static String unreadable(String path, JacksonException e) {
+        return "the answer to " + path + " can't be read; is it of another version of AION? " + e.getOriginalMessage();
+    }
+
+    private void optional(String path, Consumer<JsonNode> reader) {
         try {
-            return Optional.of(api.get(path, ANSWER_WITHIN));
-        } catch (IOException e) {
-            return Optional.empty();
+            reader.accept(api.get(path, ANSWER_WITHIN));
+        } catch (JacksonException e) {
+            tally.found(path, Stream.of(PipelineTrouble.UNKNOWN.about("", unreadable(path, e))));
+        } catch (IOException _) {
+            // Not each device has this service. Its last findings stand.
         }
     }
 

@@ -66,8 +66,9 @@ class HealthTallyTest {
                 "workers",
                 Stream.of(
                                 "{'name':'a','state':'away'}",
-                                "{'name':'old','state':'current','health':{'trouble':'down','service':'plc'}}",
-                                "{'name':'well','state':'current','health':{'trouble':'','troubles':[]}}")
+                                "{'name':'old','state':'current','ageMs':0,'why':'','health':{'trouble':'down','service':'plc','reason':''}}",
+                                "{'name':'new','state':'pending','ageMs':null,'why':'','health':null}",
+"{'name':'well','state':'current','ageMs':0,'why':'','health':{'trouble':'','service':'','reason':'','troubles':[]}}")
                         .map(HealthTallyTest::json)
                         .flatMap(DeviceFindings::worker));
 
@@ -86,7 +87,9 @@ class HealthTallyTest {
                 new HealthWatch((_, _) -> json("[{'name':'press','copies':[]}]"), _ -> Stream.empty()).current();
 
         assertThat(health.trouble()).isEqualTo("unknown");
-        assertThat(health.reason()).contains("/api/services", "instances");
+        assertThat(health.troubles())
+                .anySatisfy(one -> assertThat(one.reason()).contains("/api/services", "instances"))
+                .anySatisfy(one -> assertThat(one.reason()).contains("/api/kanban/lag", "behind"));
     }
 
     /** @param second the fields of the second of two instances */
@@ -95,7 +98,7 @@ class HealthTallyTest {
                 + "},{'number':2,'restarts':0," + second + "}]}]"));
         tally.board(
                 json("{'services':[{'service':'press','number':1,'out':0,'workMicros':0,'waiting':0,'in':" + handled
-                        + "}],'totals':{'waiting':0,'unrouted':0,'lost':0,'dead':" + dead + "}}"),
+                        + "}],'cycles':[],'totals':{'waiting':0,'unrouted':0,'lost':0,'dead':" + dead + "}}"),
                 now);
         if (tally.needsParked()) {
             tally.parked(json("{'press':{'count':" + dead + ",'reason':'too small'}}"));

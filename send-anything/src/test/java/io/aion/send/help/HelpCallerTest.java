@@ -94,9 +94,13 @@ class HelpCallerTest {
         return caller;
     }
 
-    private static JsonNode idle(String path) {
+    private static JsonNode idle(String path) throws IOException {
         String board = """
-                {"services": [], "totals": {"waiting": 0, "dead": 0, "unrouted": 0, "lost": 0}}""";
-        return JsonMapper.shared().readTree(path.equals("/api/board/glance") ? board : "[]");
+                {"services": [], "cycles": [], "totals": {"waiting": 0, "dead": 0, "unrouted": 0, "lost": 0}}""";
+        return JsonMapper.shared().readTree(switch (path) {
+case "/api/board/glance" -> board;
+case "/api/services", "/api/logs/errors" -> "[]";
+default -> throw new IOException("404");
+});
     }
 }
