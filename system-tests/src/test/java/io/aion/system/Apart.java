@@ -1,5 +1,9 @@
 package io.aion.system;
 
+import io.aion.client.InstanceEnvironment;
+import io.aion.client.MicroserviceClient;
+import io.aion.messaging.SenderSettings;
+import java.time.Clock;
 import io.aion.testing.FreePorts;
 import io.aion.testing.TestBroker;
 import io.aion.testing.TestRedis;
@@ -70,6 +74,12 @@ final class Apart implements AutoCloseable {
     /** Address of the virtual host, with its password. */
     String amqp() {
         return host.amqp();
+    }
+
+    MicroserviceClient client(String service) {
+        Map<String, String> variables =
+                Map.of("SERVICE_NAME", service, "AION_AMQP_URL", amqp(), "AION_HOME", folder.toString());
+        return MicroserviceClient.connect(InstanceEnvironment.of(variables), SenderSettings.DEFAULT, Clock.systemUTC());
     }
 
     Aionctl aionctl() {

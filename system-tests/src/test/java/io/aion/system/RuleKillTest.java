@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.aion.client.InstanceEnvironment;
 import io.aion.client.MicroserviceClient;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
@@ -80,7 +79,7 @@ class RuleKillTest {
     void killsChangeNoRowAndNoAlarm() {
         Seeds.once(random -> {
             try (Apart device = new Apart(folder, SERVICES);
-                    MicroserviceClient sink = sink(device);
+                    MicroserviceClient sink = device.client("sink");
                     KanbanSender press = KanbanSender.open(
                             new BrokerAddress(device.amqp()),
                             SenderSettings.DEFAULT.withWaitForExchange(true),
@@ -124,11 +123,5 @@ class RuleKillTest {
                 .file()
                 .orElseThrow();
         return new RuleRun(file.rule(file.microservice(name).orElseThrow()), time);
-    }
-
-    private MicroserviceClient sink(Apart device) {
-        Map<String, String> variables =
-                Map.of("SERVICE_NAME", "sink", "AION_AMQP_URL", device.amqp(), "AION_HOME", folder.toString());
-        return MicroserviceClient.connect(InstanceEnvironment.of(variables), SenderSettings.DEFAULT, Clock.systemUTC());
     }
 }
