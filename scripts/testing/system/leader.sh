@@ -52,7 +52,7 @@ each_pod_tells_its_health_and_version() {
   quietly k scale deployment/aion-servicebroker --replicas=1
   no_forwards
 }
-pods_have() { "$here/aionctl" get pods --url "http://127.0.0.1:$forwarded" -o wide >"$work/pods" 2>&1 && grep -Eq "$1" "$work/pods"; }
+pods_have() { "$here/aionctl" get own-pods --url "http://127.0.0.1:$forwarded" -o wide >"$work/pods" 2>&1 && grep -Eq "$1" "$work/pods"; }
 
 of_two_brokers_one_acts() {
   local leader other before token

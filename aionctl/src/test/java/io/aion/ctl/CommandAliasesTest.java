@@ -2,6 +2,7 @@ package io.aion.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aion.ctl.command.CommandAliases;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,6 +24,15 @@ class CommandAliasesTest extends CommandTest {
                 .on("GET /api/devices", 200, "[{\"name\":\"edge-1\"},{\"name\":\"edge-2\"}]")
                 .on("GET /api/board", 200, "{}")
                 .on("GET /api/queues", 200, "[]");
+    }
+
+    @Test
+    void noAliasHidesACommandOfTheManual() throws IOException {
+        assertThat(Files.readAllLines(Path.of("../docs/reference/aionctl.md")))
+                .filteredOn(line -> line.startsWith("### aionctl "))
+                .map(line -> line.substring("### aionctl ".length()).split(" "))
+                .isNotEmpty()
+                .allSatisfy(words -> assertThat(CommandAliases.known(words)).isEqualTo(words));
     }
 
     @Test

@@ -64,7 +64,7 @@ import io.aion.ctl.command.service.DescribeCommand;
 import io.aion.ctl.command.service.DrainCommand;
 import io.aion.ctl.command.service.ExplainCommand;
 import io.aion.ctl.command.service.GetHealthCommand;
-import io.aion.ctl.command.service.GetPodsCommand;
+import io.aion.ctl.command.service.GetOwnPodsCommand;
 import io.aion.ctl.command.service.GetQueuesCommand;
 import io.aion.ctl.command.service.GetServicesCommand;
 import io.aion.ctl.command.service.RestartCommand;
@@ -141,7 +141,7 @@ public final class Commands {
                             "picks",
                             "audit",
                             "health",
-                            "pods",
+                            "own-pods",
                             "erasures")),
             Map.entry("rollout", List.of("status", "pause", "resume", "promote", "first")),
             Map.entry("dead", List.of("list", "show", "resend", "drop")),
@@ -222,7 +222,7 @@ public final class Commands {
             case "get revisions" -> new GetRevisionsCommand(env);
             case "get sweeps" -> new GetSweepsCommand(env);
             case "get picks" -> new GetPicksCommand(env);
-            case "get pods" -> new GetPodsCommand(env);
+            case "get own-pods" -> new GetOwnPodsCommand(env);
             case "get health" -> new GetHealthCommand(env);
             case "get audit" -> new GetAuditCommand(env);
             case "get erasures" -> new GetErasuresCommand(env);

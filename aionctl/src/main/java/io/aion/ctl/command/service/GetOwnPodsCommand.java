@@ -13,14 +13,14 @@ import picocli.CommandLine.Mixin;
 
 /** AION's own pods. */
 @Command(
-        name = "pods",
+        name = "own-pods",
         description = "On Kubernetes: lists the pods of AION's own services, each with its health and version.")
-public final class GetPodsCommand extends ShowCommand {
+public final class GetOwnPodsCommand extends ShowCommand {
 
     @Mixin
     private final DeviceOption device = new DeviceOption();
 
-    public GetPodsCommand(Env env) {
+    public GetOwnPodsCommand(Env env) {
         super(env);
     }
 
