@@ -110,6 +110,10 @@
                     <from>${project.build.directory}/sbom</from>
                     <into>/app/sbom</into>
                   </path>
+                  <path>
+                    <from>${maven.multiModuleProjectDirectory}/target/notices</from>
+                    <into>/app</into>
+                  </path>
                 </paths>
               </extraDirectories>
             </configuration>
