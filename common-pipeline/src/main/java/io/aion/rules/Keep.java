@@ -77,6 +77,12 @@ final class Keep {
                 .toList();
     }
 
+    /** 7 and "7" have one name: a join has two sources, and a CSV file gives a number where a topic gives a text. */
+    private String name(Map<String, Object> group) {
+        return series.name(
+                group.get(series.by()) instanceof Object value ? Map.of(series.by(), Metadata.text(value)) : group);
+    }
+
     private Map<String, @Nullable Object> fields(Map<String, @Nullable Object> entry) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>(initial);
         fields.putAll(Metadata.object(entry.get(FIELDS)));
@@ -104,7 +110,7 @@ final class Keep {
         /** Remembers the kept fields that the metadata has, and returns it with those that it lacks. */
         Map<String, @Nullable Object> join(Map<String, Object> group, Map<String, @Nullable Object> metadata) {
             Map<String, @Nullable Object> kept =
-                    byName.computeIfAbsent(series.name(group), name -> fields(state.value(name)));
+                    byName.computeIfAbsent(name(group), name -> fields(state.value(name)));
             Map<String, @Nullable Object> joined = metadata;
             for (String field : initial.keySet()) {
                 if (Metadata.has(metadata, field)) {

@@ -31,6 +31,16 @@ class KeepTest {
     }
 
     @Test
+    void aNumberJoinsTheSameTextButNotOneWithZeros() {
+        RuleBench bench = new RuleBench(JOIN)
+                .live(0, "{m: 7, most: 4}")
+                .live(1, "{m: '7', v: 1}")
+                .live(2, "{m: '007', v: 1}");
+
+        assertThat(bench.take("most")).containsExactly(4L, 7.5);
+    }
+
+    @Test
     void whatSetMakesIsKeptAlsoFromOneElementToTheNext() {
         RuleBench bench = new RuleBench(
                 "compute: {split: v, keep: {was: 0}, where: $abs(v - was) >= 5, set: {was: v, from: $sender}}");
