@@ -10,6 +10,7 @@ from functools import partial
 from pathlib import Path
 
 from device import DISK, FILE, HOME, LOG, PACKAGE, arrives, call, first_start, kill_device, report, rows, run, start, until
+from master import Master
 from power_cuts import power_cuts
 
 ON_CALL = """  on-call:
@@ -25,16 +26,25 @@ def offline() -> None:
     start()
     until("a row of the press", lambda: rows("SELECT 1 FROM pressure", "press.db"))
     report("from the first start to the press's first row", began)
-    until("the apply", lambda: call("PUT", "/file", FILE, "application/yaml"))
+    kill_device()
+    with Master(FILE) as master:
+        replace_worker(master)
+
+
+def replace_worker(master: Master) -> None:
+    first_start("microservices: {}", AION_SEND_ANYTHING_INVITATION=master.invite())
+    master.admit()
     arrives("alarm", 200)
     run(PACKAGE / "bin/aionctl", "backup", PACKAGE / "backup", "--with-log", typed="passphrase")
     kill_device()
+    until("the master to miss it", lambda: not master.lists_alarm())
     shutil.rmtree(HOME)
     began = time.monotonic()
     run(PACKAGE / "bin/aion", "restore", PACKAGE / "backup", typed="passphrase")
     start()
+    until("its alarm on the master", master.lists_alarm)
     arrives("alarm", 0)  # only an alarm that is raised has an output for this
-    report("from a backup to the end of its raised alarm", began)
+    report("from a backup to a worker that has its master again, and clears its raised alarm", began)
 
 
 def subjects() -> list[str]:

@@ -52,6 +52,9 @@ class Master:
         until("the worker's request", applicants)
         aionctl("device", "admit", *applicants(), "press-1")
 
+    def lists_alarm(self) -> bool:
+        return "bar > 180" in aionctl("get", "alarms", "-o", "json")
+
     def send_aion(self, name: str) -> None:
         """The same archive each time. A further file in its folder makes it another version."""
         folder = HOME / "config" / name
