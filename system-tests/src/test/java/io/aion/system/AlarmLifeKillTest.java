@@ -82,7 +82,8 @@ class AlarmLifeKillTest {
     }
 
     private void awaitAlarms(int count) {
-        await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> assertThat(alarms).hasSizeGreaterThanOrEqualTo(count));
+        await().atMost(Duration.ofMinutes(2))
+                .untilAsserted(() -> assertThat(alarms).hasSizeGreaterThanOrEqualTo(count));
     }
 
     private static void kill(Apart device) throws IOException {

@@ -91,7 +91,8 @@ final class DeviceFindings {
     }
 
     private static Stream<DeviceTrouble> lag(JsonNode lag) {
-        return when(lag.required("behind").asBoolean(false), PipelineTrouble.LOG_BEHIND.about("", text(lag, "message")));
+        return when(
+                lag.required("behind").asBoolean(false), PipelineTrouble.LOG_BEHIND.about("", text(lag, "message")));
     }
 
     private static Stream<DeviceTrouble> page(JsonNode page) {

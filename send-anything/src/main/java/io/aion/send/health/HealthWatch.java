@@ -4,7 +4,6 @@ import io.aion.spring.DeviceTrouble;
 import io.aion.spring.WorkerHealth;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;

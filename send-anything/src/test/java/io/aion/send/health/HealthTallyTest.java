@@ -68,7 +68,7 @@ class HealthTallyTest {
                                 "{'name':'a','state':'away'}",
                                 "{'name':'old','state':'current','ageMs':0,'why':'','health':{'trouble':'down','service':'plc','reason':''}}",
                                 "{'name':'new','state':'pending','ageMs':null,'why':'','health':null}",
-"{'name':'well','state':'current','ageMs':0,'why':'','health':{'trouble':'','service':'','reason':'','troubles':[]}}")
+                                "{'name':'well','state':'current','ageMs':0,'why':'','health':{'trouble':'','service':'','reason':'','troubles':[]}}")
                         .map(HealthTallyTest::json)
                         .flatMap(DeviceFindings::worker));
 
@@ -89,7 +89,7 @@ class HealthTallyTest {
         assertThat(health.trouble()).isEqualTo("unknown");
         assertThat(health.troubles())
                 .anySatisfy(one -> assertThat(one.reason()).contains("/api/services", "instances"))
-                .anySatisfy(one -> assertThat(one.reason()).contains("/api/kanban/lag", "behind"));
+                .anySatisfy(one -> assertThat(one.reason()).contains("/api/pages", "problem"));
     }
 
     /** @param second the fields of the second of two instances */

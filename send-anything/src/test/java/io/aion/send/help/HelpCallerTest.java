@@ -97,10 +97,12 @@ class HelpCallerTest {
     private static JsonNode idle(String path) throws IOException {
         String board = """
                 {"services": [], "cycles": [], "totals": {"waiting": 0, "dead": 0, "unrouted": 0, "lost": 0}}""";
-        return JsonMapper.shared().readTree(switch (path) {
-case "/api/board/glance" -> board;
-case "/api/services", "/api/logs/errors" -> "[]";
-default -> throw new IOException("404");
-});
+        return JsonMapper.shared()
+                .readTree(
+                        switch (path) {
+                            case "/api/board/glance" -> board;
+                            case "/api/services", "/api/logs/errors" -> "[]";
+                            default -> throw new IOException("404");
+                        });
     }
 }
