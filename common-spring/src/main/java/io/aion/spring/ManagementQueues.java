@@ -4,6 +4,7 @@ import io.aion.json.JsonErrors;
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.BrokerTls;
 import io.aion.messaging.connection.ManagementAddress;
+import io.aion.messaging.message.Target;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -17,7 +18,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What RabbitMQ's management has counted in the queues of AION's virtual host; a few seconds old. */
+/** What RabbitMQ's management says about the queues of AION's virtual host. */
 public final class ManagementQueues {
 
     private static final int MILLIS = 5_000;
@@ -36,23 +37,41 @@ public final class ManagementQueues {
     public record Queue(boolean counted, long ready, long unacknowledged, long left, boolean oneConsumer) {}
 
     private final URI management;
-    private final URI queues;
+    private final URI api;
+    private final String host;
     private final String authorization;
 
     /** @param management see {@link ManagementAddress} */
     public ManagementQueues(URI management, BrokerAddress address) {
         this.management = management;
         ManagementAddress place = new ManagementAddress(management);
-        String host = URLEncoder.encode(address.virtualHost(), StandardCharsets.UTF_8);
-        queues = URI.create(
-                place.api() + "/queues/" + host.replace("+", "%20") + "?disable_stats=false&columns=" + COLUMNS);
+        api = place.api();
+        host = URLEncoder.encode(address.virtualHost(), StandardCharsets.UTF_8).replace("+", "%20");
         authorization = place.authorization();
     }
 
-    /** All queues by their names. */
+    /** All queues by their names. The counts are a few seconds old. */
     public Map<String, Queue> read() throws IOException {
+        Map<String, Queue> all = new HashMap<>();
+        for (JsonNode queue : get("/queues/" + host + "?disable_stats=false&columns=" + COLUMNS)) {
+            all.put(queue.path("name").asString(""), queue(queue));
+        }
+        return all;
+    }
+
+    /** Whether a direct exchange has a binding for the target's key now. False if the exchange does not exist. */
+    public boolean isBound(Target target) throws IOException {
+        return get("/bindings/" + host)
+                .valueStream()
+                .anyMatch(binding -> target.equals(new Target(
+                        binding.path("source").asString(""),
+                        binding.path("routing_key").asString(""))));
+    }
+
+    private JsonNode get(String path) throws IOException {
         // Once in five seconds: the JDK's HttpClient would keep threads and buffers for that.
-        HttpURLConnection connection = (HttpURLConnection) queues.toURL().openConnection();
+        HttpURLConnection connection =
+                (HttpURLConnection) URI.create(api + path).toURL().openConnection();
         if (connection instanceof HttpsURLConnection secure) {
             secure.setSSLSocketFactory(BrokerTls.context(management).getSocketFactory());
         }
@@ -60,11 +79,7 @@ public final class ManagementQueues {
         connection.setReadTimeout(MILLIS);
         connection.setRequestProperty("Authorization", authorization);
         try (InputStream in = connection.getInputStream()) {
-            Map<String, Queue> all = new HashMap<>();
-            for (JsonNode queue : JsonMapper.shared().readTree(in)) {
-                all.put(queue.path("name").asString(""), queue(queue));
-            }
-            return all;
+            return JsonMapper.shared().readTree(in);
         } catch (JacksonException e) {
             throw new IOException("not what RabbitMQ's management answers: " + JsonErrors.describe(e), e);
         }

@@ -7,6 +7,7 @@ import io.aion.services.ServicesFile;
 import io.aion.spring.AionHome;
 import io.aion.spring.AionProperties;
 import io.aion.spring.CommonConfiguration;
+import io.aion.spring.ManagementQueues;
 import io.aion.spring.MeterSource;
 import io.aion.spring.OpenPath;
 import io.aion.spring.ServicesView;
@@ -279,8 +280,8 @@ public class StatusKanbanConfiguration {
     }
 
     @Bean(destroyMethod = "")
-    DirectSend directSend(GatewayConnections links) {
-        return new DirectSend(links);
+    DirectSend directSend(GatewayConnections links, AionProperties aion, BrokerAddress address, ServicesView file) {
+        return new DirectSend(links, new ManagementQueues(aion.rabbitmq().managementUrl(), address), file);
     }
 
     @Bean(destroyMethod = "")

@@ -169,6 +169,8 @@ class StatusKanbanTest {
         try (Service early = new Service(fresh, wires)) {
             CompletableFuture<HttpResponse<String>> answer = early.later("/api/services/late/1/kanban", "{}");
             await().during(Duration.ofSeconds(1)).until(() -> !answer.isDone());
+            wires.addDirectExchange("late");
+            await().during(Duration.ofSeconds(1)).until(() -> !answer.isDone());
             wires.add("late");
             HttpResponse<String> sent = answer.get();
             assertThat(sent.statusCode()).as(sent.body()).isEqualTo(202);

@@ -12,9 +12,14 @@ import io.aion.messaging.message.Micros;
 import io.aion.messaging.message.Target;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.messaging.sending.KanbanSender;
+import io.aion.spring.ManagementQueues;
+import io.aion.spring.ServicesView;
 import io.aion.topology.Names;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,8 +41,15 @@ public final class DirectSend implements AutoCloseable {
     private final GatewayConnections links;
     private final KanbanSender sender;
 
-    public DirectSend(GatewayConnections links) {
+    private final ManagementQueues management;
+
+    /** Seen since the last change of the file. */
+    private final Set<Target> bound = ConcurrentHashMap.newKeySet();
+
+    public DirectSend(GatewayConnections links, ManagementQueues management, ServicesView file) {
         this.links = links;
+        this.management = management;
+        file.onChange(_ -> bound.clear());
         sender = links.sceptic();
     }
 
@@ -76,10 +88,11 @@ public final class DirectSend implements AutoCloseable {
         return id;
     }
 
-    /** Whether it was; not where the service's exchange is still being made. */
+    /** False while the way to the instance is still being made. */
     private boolean taken(Target target, Sent kanban, Trail trail, long began) throws InterruptedException {
-        long deadline = Math.min(System.nanoTime() + CONFIRM_WITHIN.toNanos(), began + ANSWER_WITHIN.toNanos());
         try {
+            requireBinding(target);
+            long deadline = Math.min(System.nanoTime() + CONFIRM_WITHIN.toNanos(), began + ANSWER_WITHIN.toNanos());
             links.confirm(sender, target, kanban, trail, deadline);
             return true;
         } catch (KanbanRefused e) {
@@ -89,6 +102,20 @@ public final class DirectSend implements AutoCloseable {
             }
             throw e;
         }
+    }
+
+    /** An exchange is there before the binding of a new instance. Until then RabbitMQ would confirm the kanban, and park it. */
+    private void requireBinding(Target target) {
+        try {
+            if (!bound.contains(target) && !management.isBound(target)) {
+                throw new KanbanRefused("no queue takes it: the service broker has not connected " + target.exchange()
+                        + " yet; 'aionctl get services' says why");
+            }
+        } catch (IOException e) {
+            // Kanban flow without the management too.
+            LOG.debug("the binding of {} is not checked: {}", target, e.toString());
+        }
+        bound.add(target);
     }
 
     /** So that a trace begins with it. Nobody waits for that, and the kanban is on its way without it. */

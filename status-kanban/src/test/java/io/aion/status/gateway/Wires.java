@@ -69,9 +69,15 @@ public final class Wires implements AutoCloseable {
     public final void add(String service) throws IOException {
         channel.exchangeDeclare(Names.after(service), "topic", true);
         channel.queueBind(Names.LOG, Names.after(service), "#");
-        channel.exchangeDeclare(Names.before(service), "direct", true);
+        addDirectExchange(service);
         channel.queueDeclare(Names.beforeQueue(service, 1), true, false, false, ORDERED);
         channel.queueBind(Names.beforeQueue(service, 1), Names.before(service), "1");
+    }
+
+    /** The service broker's step before it binds the queue. */
+    public final void addDirectExchange(String service) throws IOException {
+        channel.exchangeDeclare(
+                Names.before(service), "direct", true, false, Map.of("alternate-exchange", Names.UNROUTED));
     }
 
     /** Everything that {@code from} finishes goes to number 1 of {@code to}. */
