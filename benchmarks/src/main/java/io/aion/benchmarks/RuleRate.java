@@ -95,6 +95,8 @@ final class RuleRate {
     }
 
     private boolean handledAll(String side, Map<String, JsonNode> before) {
+        // Without a pause, these answers would take the processor from the rules.
+        LockSupport.parkNanos(50_000_000);
         Map<String, JsonNode> now = board();
         return STAGES.stream()
                 .map(stage -> side + "-" + stage)
