@@ -29,6 +29,9 @@ final class LogTail implements LogHandler {
     private final EntryQueue recent = new EntryQueue();
     private final List<TailListener> listeners = new ArrayList<>();
 
+    /** Entries since a follower last tried to join. */
+    private long sinceJoin;
+
     @Override
     public Start start() {
         return new Start.Now();
@@ -38,7 +41,10 @@ final class LogTail implements LogHandler {
     public synchronized void handle(List<LogEntry> entries) {
         listeners.removeIf(listener -> !listener.offer(entries));
         entries.forEach(recent::add);
-        while (recent.entries.size() > 1 && recent.exceeds(RECENT_ENTRIES, RECENT_BYTES)) {
+        sinceJoin += entries.size();
+        // The garbage collector copies each entry that is kept. A follower that is behind tries after each batch.
+        int kept = sinceJoin > BACKLOG_ENTRIES ? 1 : RECENT_ENTRIES;
+        while (recent.entries.size() > 1 && recent.exceeds(kept, RECENT_BYTES)) {
             recent.remove();
         }
     }
@@ -58,6 +64,7 @@ final class LogTail implements LogHandler {
 
     /** A listener for all entries after this one. Null if that is not a recent entry of this stream. */
     synchronized @Nullable TailListener join(Position last, LogReaderSettings settings) {
+        sinceJoin = 0;
         List<LogEntry> from = recent.entries.stream()
                 .dropWhile(entry -> entry.offset() != last.offset())
                 .toList();

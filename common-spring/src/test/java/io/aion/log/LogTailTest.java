@@ -60,6 +60,17 @@ class LogTailTest {
     }
 
     @Test
+    void entriesAreKeptOnlyWhileAFollowerTriesToJoin() throws Exception {
+        long end = LogTail.BACKLOG_ENTRIES + 1;
+        append(0, end, 1);
+        assertThat(tail.join(position(end - 2), SETTINGS)).isNull();
+
+        append(end, end + 2, 1);
+
+        assertThat(next(join(end - 1))).containsExactly(end, end + 1);
+    }
+
+    @Test
     void aListenerWithTooManyEntriesIsDetached() throws Exception {
         append(0, 1, 1);
         TailListener slow = join(0);
