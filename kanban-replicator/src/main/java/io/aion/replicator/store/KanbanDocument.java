@@ -106,7 +106,8 @@ public record KanbanDocument(Document document, long at, String bad) {
     }
 
     private static Document envelope(Trail trail, LogEntry entry, String key, long now) {
-        Document document = new Document(Fields.ID, trail.id()).append(Fields.FLOW, trail.flow());
+        Document document = new Document(Fields.ID, StorableText.storable(trail.id()))
+                .append(Fields.FLOW, StorableText.storable(trail.flow()));
         if (!trail.parents().isEmpty()) {
             document.append(Fields.PARENTS, trail.parents());
         }

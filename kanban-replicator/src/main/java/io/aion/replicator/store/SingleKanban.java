@@ -30,13 +30,12 @@ final class SingleKanban {
         return Fitting.most(Bucket.MOST_KANBAN, most -> {
             List<RawKanban> oldest = new ArrayList<>();
             try (Stream<Document> found =
-                            mongo.stream(new Query().with(Sort.by(Fields.AT)).limit(most), Document.class, COLLECTION);
-                    BsonBuffer buffer = new BsonBuffer()) {
+                    mongo.stream(new Query().with(Sort.by(Fields.AT)).limit(most), Document.class, COLLECTION)) {
                 Iterator<Document> documents = found.iterator();
                 for (long bytes = 0;
                         bytes < Bucket.MOST_BYTES && documents.hasNext();
                         bytes += oldest.getLast().size()) {
-                    oldest.add(RawKanban.of(buffer.encode(documents.next())));
+                    oldest.add(RawKanban.of(documents.next()));
                 }
             }
             return oldest;

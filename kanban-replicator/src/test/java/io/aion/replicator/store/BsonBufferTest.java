@@ -1,0 +1,30 @@
+package io.aion.replicator.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import org.bson.Document;
+import org.bson.RawBsonDocument;
+import org.bson.codecs.DocumentCodec;
+import org.junit.jupiter.api.Test;
+
+class BsonBufferTest {
+
+    @Test
+    void itWritesTheBytesOfTheLibraryAlsoAfterALargerDocument() {
+        Document small = new Document("_id", "")
+                .append("圧力", "a\0ü𠮷")
+                .append("numbers", List.of(Long.MIN_VALUE, Long.MAX_VALUE, -1, 256, -0.0, 0.1, Double.NaN))
+                .append("others", Arrays.asList(true, false, null, List.of(), new Document()));
+        Document large = new Document("many", Collections.nCopies(1_000, small)).append("long", "x".repeat(1 << 20));
+        BsonBuffer buffer = new BsonBuffer();
+
+        for (Document document : List.of(small, large, small)) {
+            RawBsonDocument expected = new RawBsonDocument(document, new DocumentCodec());
+            assertThat(buffer.encode(document).getByteBuffer().asNIO())
+                    .isEqualTo(expected.getByteBuffer().asNIO());
+        }
+    }
+}
