@@ -11,6 +11,7 @@ from readymade.simulation import press, simulate
 
 REGISTERS = 1_000
 BITS = 16
+ANY_UNIT = 0
 
 
 def raw_pressure(seconds: int) -> int:
@@ -28,7 +29,7 @@ async def serve(port: int) -> None:
 
     bits = [[SimData(0, values=[False] * BITS, datatype=DataType.BITS)] for _ in range(2)]
     registers = [[SimData(0, count=REGISTERS, datatype=DataType.REGISTERS)] for _ in range(2)]
-    server = ModbusTcpServer(SimDevice(1, (bits[0], bits[1], registers[0], registers[1]), action=on_request), address=("127.0.0.1", port))
+    server = ModbusTcpServer(SimDevice(ANY_UNIT, (bits[0], bits[1], registers[0], registers[1]), action=on_request), address=("127.0.0.1", port))
     await server.serve_forever()
 
 
