@@ -49,8 +49,8 @@ final class TopologyObserver {
 
     private Map<String, Exchange> exchanges() throws IOException, InterruptedException {
         Map<String, Exchange> exchanges = new LinkedHashMap<>();
-        for (JsonNode node :
-                api.get("/exchanges/" + host + "?columns=name,type,durable,auto_delete,internal,arguments")) {
+        for (JsonNode node : api.get("/exchanges/" + host
+                + "?disable_stats=true&columns=name,type,durable,auto_delete,internal,arguments")) {
             String name = text(node, "name");
             if (name.isEmpty() || name.startsWith("amq.")) {
                 continue;
