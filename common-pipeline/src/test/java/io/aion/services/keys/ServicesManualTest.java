@@ -123,7 +123,9 @@ class ServicesManualTest {
             case Shape.Scalar any -> any.called();
             case ListOf list
             when list.item() instanceof Group group ->
-                "list of " + group.title().replaceFirst("an? ", "") + "s";
+                group.title().startsWith("'")
+                        ? "list of entries, see below"
+                        : "list of " + group.title().replaceFirst("an? ", "") + "s";
             case ListOf list -> "list of texts";
             case MapOf map
             when map.value() instanceof Group group ->
