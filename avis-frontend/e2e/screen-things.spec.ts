@@ -1,7 +1,8 @@
 import { expect, test, type Page } from "@playwright/test";
 import { accessible, box, inEveryLook, send, signIn, token } from "./aion";
 
-const port = Number(process.env.PAGE_PORT) + 3;
+// The Actuator listens right behind these three.
+const port = Number(process.env.PAGE_PORT) + 2;
 const [tiles, rows, many] = [`http://127.0.0.1:${port}/`, `http://127.0.0.1:${port + 1}/`, `http://127.0.0.1:${port + 2}/`];
 const PASSWORD = "a long enough password";
 const api = (method: string, path: string, body: string | null = null, type = "text/plain") =>
