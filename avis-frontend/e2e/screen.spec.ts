@@ -52,6 +52,21 @@ async function replay(first: number, last: number, every: number) {
   await send("replay", 1, { past });
 }
 
+/** Returns the milliseconds until both curves are drawn. The page clicks and measures, because Playwright pauses between its looks. */
+async function openWeek(page: Page) {
+  await page.goto(screen, { waitUntil: "commit" });
+  return page.evaluate(async () => {
+    const frame = () => new Promise(requestAnimationFrame);
+    const button = () => [...document.querySelectorAll("button")].find(({ textContent }) => textContent === "7 days");
+    const answers = () => performance.getEntriesByType("resource").filter(({ name }) => name.includes("span=604800000"));
+    while (!button()) await frame();
+    button()?.click();
+    while (answers().length < 2 || document.querySelectorAll(".curve canvas").length < 2) await frame();
+    await frame();
+    return Math.round(performance.now());
+  });
+}
+
 test.beforeAll(async () => {
   original = await (await fetch(`${url}/api/file`, { headers: authorized() })).text();
   const applied = await apply(original + PRESS);
@@ -69,16 +84,18 @@ test.afterAll(async () => {
   await apply(original);
 });
 
-test("draws a curve of 7 days, and shows only what `show` names", async ({ page }) => {
+test("draws a curve of 7 days, and shows only what `show` names", async ({ page, browser }) => {
   await expect.poll(async () => (await ask<{ points: unknown[] }>("curve?service=press&field=bar&span=604800000")).points.length).toBeGreaterThan(1_000);
   await measure(150, "<b>4711-020</b>");
   const frames: string[] = [];
   page.on("websocket", (socket) => socket.on("framereceived", ({ payload }) => frames.push(payload.toString())));
-  const began = performance.now();
-  await page.goto(screen);
-  await Promise.all([page.waitForResponse(/field=bar&span=604800000/), page.getByRole("button", { name: "7 days" }).click()]);
-  await page.waitForFunction(() => document.querySelectorAll(".curve canvas").length === 2);
-  console.log(`figure: from the address to a screen with two curves of 7 days: ${Math.round(performance.now() - began)} ms`);
+  const times = [await openWeek(page)];
+  while (times.length < 5) {
+    const uncached = await browser.newPage();
+    times.push(await openWeek(uncached));
+    await uncached.close();
+  }
+  console.log(`figure: from the address to a screen with two curves of 7 days, five times: ${times.join(", ")} ms`);
   await expect(page.getByRole("img", { name: /^Pressure: between 142(\.\d+)? and 16[12]/ })).toBeVisible();
   await expect(headline(page)).toHaveText("No alarm.");
   await expect(page.getByRole("definition").first()).toContainText("<b>4711-020</b>");
