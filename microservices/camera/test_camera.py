@@ -1,5 +1,6 @@
 """Against GStreamer's RTSP server, and a video file."""
 
+import json
 import os
 import signal
 import statistics
@@ -12,7 +13,7 @@ import numpy as np
 import pytest
 from aion import ids
 from conftest import free_port, listens, until
-from tests.contract import warnings
+from tests.contract import SourceContract, odd_readings, put_all, warnings
 
 PASSWORD = "ses/a@me#1"
 PYTHON = "/usr/bin/python3"  # which has Debian's GStreamer
@@ -50,6 +51,26 @@ def age(device, then=lambda: None):
     metadata, picture = next_frame(device)
     assert metadata["part"] == "007"
     return asked % 2**32 - sum(int(picture[32, 16 * bit + 8] > 127) << bit for bit in range(32))
+
+
+class TestSourceContract(SourceContract):
+    @pytest.fixture
+    def offer(self, device, camera):
+        device.start("camera", {"url": camera.url, "maxAge": 3600})
+        return lambda messages: put_all(device, map(json.loads, messages))
+
+
+def test_triggers_outlast_an_outage_and_a_kill_in_their_order(device, camera):
+    settings = {"url": camera.url, "maxAge": 3600}
+    camera.send_signal(signal.SIGSTOP)
+    sent = put_all(device, odd_readings())
+    device.start("camera", settings)
+    device.reports_outage("127.0.0.1")
+    device.kill()
+    camera.send_signal(signal.SIGCONT)
+    device.start("camera", settings)
+    assert [next_frame(device)[0]["n"] for _ in sent] == [fields["n"] for fields in sent.values()]
+    assert device.count("dead") == 0
 
 
 def test_a_trigger_gets_a_fresh_frame_also_after_idling_and_after_a_backlog(device, camera):
