@@ -4,11 +4,15 @@ import io.aion.kanbanpb.Request;
 import io.aion.kanbanpb.ResponseStatus;
 import io.aion.kanbanpb.StatusKanban;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -27,6 +31,7 @@ public final class KanbanThrough {
 
     private static final int LIMIT_SECONDS = 60;
     private static final int RATE = 200;
+    private static final int CALLS_AT_ONCE = 16;
 
     private KanbanThrough() {}
 
@@ -70,8 +75,23 @@ public final class KanbanThrough {
                 .build();
     }
 
+    /** Calls again after UNAVAILABLE, as each client must: a busy RabbitMQ takes longer than the gateway waits. */
+    private static void sendUntilConfirmed(ManagedChannel channel, Request request) {
+        while (true) {
+            try {
+                KanbanGrpc.newBlockingStub(channel).sendKanban(request);
+                return;
+            } catch (StatusRuntimeException e) {
+                if (e.getStatus().getCode() != Status.Code.UNAVAILABLE || channel.isShutdown()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
     private static void flow(ManagedChannel channel, String from, String to, int first, int count) throws InterruptedException {
-        KanbanGrpc.KanbanFutureStub calls = KanbanGrpc.newFutureStub(channel);
+        Executor sending = Executors.newFixedThreadPool(CALLS_AT_ONCE, Thread.ofPlatform().daemon().factory());
+        Executor answering = Executors.newFixedThreadPool(CALLS_AT_ONCE, Thread.ofPlatform().daemon().factory());
         Set<String> received = ConcurrentHashMap.newKeySet();
         // A kanban is handled when what its receiver sent next is confirmed: whoever goes before that gets it again.
         Semaphore confirmed = new Semaphore(0);
@@ -81,12 +101,17 @@ public final class KanbanThrough {
                     .receiveKanban(InitializeService.newBuilder().setMicroserviceName(to).setProcessNumber(1).build());
             for (int i = 0; received.size() < count; i++) {
                 received.add(coming.next().getDataPath());
-                calls.sendKanban(request(to, i)).addListener(confirmed::release, Runnable::run);
+                Request answer = request(to, i);
+                answering.execute(() -> {
+                    sendUntilConfirmed(channel, answer);
+                    confirmed.release();
+                });
             }
         });
         for (int i = 0; i < count; i++) {
             LockSupport.parkNanos(began + i * (1_000_000_000L / RATE) - System.nanoTime());
-            calls.sendKanban(request(from, first + i));
+            Request request = request(from, first + i);
+            sending.execute(() -> sendUntilConfirmed(channel, request));
         }
         receiver.join(Duration.ofSeconds(LIMIT_SECONDS));
         if (received.size() < count) {
