@@ -282,7 +282,7 @@ a_master_that_was_deleted_finds_its_data_again() {
   no_forwards
   quietly aion delete-master
   # Passwords and the authority stay: what is in the folders was made with them.
-  same "$(k get pods,services,configmaps,deployments,jobs,secrets -o name | grep -v -e kube-root-ca -E -e '^secret/aion-(rabbitmq|rabbitmq-tls|mysql|authority)$')" ""
+  same "$(k get pods,services,configmaps,deployments,jobs,secrets -o name | grep -v -e kube-root-ca -E -e '^secret/aion-(rabbitmq|rabbitmq-tls|redis|mysql|authority)$')" ""
   quietly aion apply-master
   kanban receive 41 5
   no_forwards
