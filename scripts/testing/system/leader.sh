@@ -184,7 +184,7 @@ services_come_from_a_config_map() {
   config_map_is "microservices: none"
   until_true 30 has_fault "$leader" "services.yml" || bad "$(ask "$leader" /api/file/faults)"
   k delete configmap aion-services >/dev/null
-  until_true 30 has_fault "$leader" "there is no ConfigMap aion-services" || bad "$(ask "$leader" /api/file/faults)"
+  until_true 30 has_fault "$leader" "ConfigMap aion-services of namespace prj, services.yml does not exist" || bad "$(ask "$leader" /api/file/faults)"
   same "$(instances)" "$before"
   # And back to the folder.
   quietly aion build-master HOST=master WITH="ferretdb envoy"
