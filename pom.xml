@@ -14,7 +14,7 @@
   </licenses>
 
   <modules>
-    <module>common-testing</module>
+    <module>testing/common-testing</module>
     <module>common-kanban</module>
     <module>common-pipeline</module>
     <module>embedded-store</module>
@@ -28,12 +28,12 @@
     <module>avis-backend</module>
     <module>aionctl</module>
     <module>all-in-one</module>
-    <module>api-contract</module>
+    <module>testing/api-contract</module>
     <module>clients/java</module>
     <module>clients/java/conformance</module>
     <module>examples/host-watch</module>
     <module>benchmarks</module>
-    <module>system-tests</module>
+    <module>testing/system-tests</module>
   </modules>
 
   <properties>

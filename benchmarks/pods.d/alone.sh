@@ -72,7 +72,7 @@ pods_alone() {
   forward aion-avis 11085
   code=$(on_master device invite --address 198.18.0.1:31112 2>"$work/said") || bad "$(cat "$work/said")"
   quietly on_shop device join "$code" --manage --name shop
-  program="java, -Xmx32m, -XX:+UseSerialGC, -XX:TieredStopAtLevel=1, -cp, '$project/system-tests/target/test-classes:$project/benchmarks/target/runtime/*'"
+  program="java, -Xmx32m, -XX:+UseSerialGC, -XX:TieredStopAtLevel=1, -cp, '$project/testing/system-tests/target/test-classes:$project/benchmarks/target/runtime/*'"
   quietly on_master apply -f - <<Y
 deviceName: master
 microservices:

@@ -71,7 +71,7 @@ parts_onto() {
   local name
   quietly "$cluster/load" -n "$1" "$images/host-sensor.tar"
   on "$1" mkdir -p /var/lib/aion/parts
-  tar -C "$project/system-tests/target/test-classes" -c io/aion/system/parts | on "$1" tar -C /var/lib/aion/parts -x
+  tar -C "$project/testing/system-tests/target/test-classes" -c io/aion/system/parts | on "$1" tar -C /var/lib/aion/parts -x
   tar -C "$project/benchmarks/target/runtime" -c . | on "$1" tar -C /var/lib/aion/parts -x
   for name in "${@:2}"; do
     quietly on "$1" ctr -n k8s.io images tag --force "docker.io/latonaio/host-sensor:$(tag)" "docker.io/latonaio/$name:$(tag)"

@@ -145,7 +145,7 @@ test_restore_of_backups_of_earlier_versions() {
   local taken home=$own/node/edge
   a_running_aion
   : >"$own/runs"
-  for taken in "$project"/system-tests/stored/*.tar.gz; do
+  for taken in "$project"/testing/system-tests/stored/*.tar.gz; do
     rm -rf "$own/node"/* "$own/to"/* "$own/applied"
     tar -xzf "$taken" -C "$own/to" ./edge.aion ./edge.aion.sha256
     restore_to edge 2>"$own/said" || bad "$taken: $(cat "$own/said")"

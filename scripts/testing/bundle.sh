@@ -46,7 +46,7 @@ test_bundle_is_believed_and_applied() {
 test_bundles_of_earlier_versions_are_applied() {
   command -v openssl >/dev/null || { left_out "openssl is not installed"; return 0; }
   local taken
-  for taken in "$project"/system-tests/stored/*.tar.gz; do
+  for taken in "$project"/testing/system-tests/stored/*.tar.gz; do
     tar -xzf "$taken" -C "$own" ./a.bundle ./key.pub
     rm -rf "$own/at" && mkdir "$own/at"
     apply_it "$own/a.bundle" 2>"$own/said" || bad "$taken: $(cat "$own/said")"

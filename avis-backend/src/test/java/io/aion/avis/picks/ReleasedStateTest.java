@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Log lines, picks and curves of a release in {@code system-tests/stored}. They age, so these tests go by the time of that release. */
+/** Log lines, picks and curves of a release in {@code testing/system-tests/stored}. They age, so these tests go by the time of that release. */
 class ReleasedStateTest {
 
     @TempDir
@@ -39,7 +39,7 @@ class ReleasedStateTest {
     @BeforeAll
     static void unpack() throws Exception {
         Process tar = new ProcessBuilder(
-                        "tar", "-xzf", "../system-tests/stored/a26fb969.tar.gz", "-C", taken.toString())
+                        "tar", "-xzf", "../testing/system-tests/stored/a26fb969.tar.gz", "-C", taken.toString())
                 .start();
         assertThat(tar.waitFor()).isZero();
         curve = JsonMapper.shared().readValue(taken.resolve("curve.json"), Curve.class);

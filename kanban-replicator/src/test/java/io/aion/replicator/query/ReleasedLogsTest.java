@@ -21,13 +21,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The log of each release in {@code system-tests/stored} answers as it did then. */
+/** The log of each release in {@code testing/system-tests/stored} answers as it did then. */
 class ReleasedLogsTest {
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
     static List<Path> releases() throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("../system-tests/stored"))) {
+        try (Stream<Path> files = Files.list(Path.of("../testing/system-tests/stored"))) {
             return files.filter(file -> file.toString().endsWith(".tar.gz")).toList();
         }
     }

@@ -9,7 +9,7 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The master's side of an upgrade. {@code system-tests/upgrade} has real workers. */
+/** The master's side of an upgrade. {@code testing/system-tests/upgrade} has real workers. */
 class UpgradeRolloutTest {
 
     @TempDir

@@ -6,6 +6,7 @@
     <groupId>io.aion</groupId>
     <artifactId>aion</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>api-contract</artifactId>
   <description>Makes docs/reference/openapi.json from the controllers. It has only tests, so that springdoc is in nothing that runs.</description>

@@ -6,6 +6,7 @@
     <groupId>io.aion</groupId>
     <artifactId>aion</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>system-tests</artifactId>
   <description>The whole suite on real processes: what must never happen.</description>

@@ -26,11 +26,11 @@ class FieldsInUseTest {
     void aionctlLooksUpOnlyFieldsThatAnAnswerHasOrThatItAddsItself() throws IOException {
         Set<String> known = new HashSet<>(OF_ERRORS);
         JsonMapper.shared()
-                .readTree(Path.of("../docs/reference/openapi.json"))
+                .readTree(Path.of("../../docs/reference/openapi.json"))
                 .at("/components/schemas")
                 .forEach(schema -> known.addAll(schema.path("properties").propertyNames()));
         Map<String, Path> used = new HashMap<>();
-        try (Stream<Path> files = Files.walk(Path.of("../aionctl/src/main/java"))) {
+        try (Stream<Path> files = Files.walk(Path.of("../../aionctl/src/main/java"))) {
             // Restore reads a backup, and no answer.
             for (Path file : files.filter(Files::isRegularFile)
                     .filter(file -> !file.endsWith("Restore.java"))

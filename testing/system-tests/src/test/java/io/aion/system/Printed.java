@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/** What a test found out, on standard output and in {@code system-tests/target/printed/<name>.md}. */
+/** What a test found out, on standard output and in {@code testing/system-tests/target/printed/<name>.md}. */
 final class Printed {
 
     private final Path file;
 
     Printed(String name) {
-        file = Programs.root().resolve("system-tests/target/printed/" + name + ".md");
+        file = Programs.root().resolve("testing/system-tests/target/printed/" + name + ".md");
         try {
             Files.createDirectories(file.getParent());
             Files.writeString(file, "");

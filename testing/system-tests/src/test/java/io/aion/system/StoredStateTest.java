@@ -42,13 +42,13 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
- * What earlier AIONs have stored opens whole. {@code system-tests/stored/README.md} says what each file there holds, and how
+ * What earlier AIONs have stored opens whole. {@code testing/system-tests/stored/README.md} says what each file there holds, and how
  * to add one.
  */
 @OnRabbitMq
 class StoredStateTest {
 
-    private static final Path STORED = Programs.root().resolve("system-tests/stored");
+    private static final Path STORED = Programs.root().resolve("testing/system-tests/stored");
 
     /** The stored kanban grow older than the log keeps them by default. */
     private static final String KEEP_ALL = "--aion.kanban-replicator.retention.max-age=36500d";

@@ -78,7 +78,7 @@ final class Programs {
     }
 
     private static Path target() {
-        return root().resolve("system-tests/target");
+        return root().resolve("testing/system-tests/target");
     }
 
     /** All-in-one's jar of jars, unpacked once for all tests. */

@@ -102,13 +102,13 @@ class OpenApiTest {
                 .replaceAll("\"description\":\"\",|,?\"description\":\"\"|\n *\"description\": \"\",", "");
         // springdoc takes a body of bytes for base64.
         text = text.replace("\"schema\":{\"type\":\"string\",\"format\":\"byte\"}", "\"schema\":{}");
-        Generated.whole(Path.of("../docs/reference/openapi.json"), text + "\n");
+        Generated.whole(Path.of("../../docs/reference/openapi.json"), text + "\n");
     }
 
     @Test
     void theTypesOfTheWebPageAreThoseOfTheDocument() throws IOException {
         Generated.whole(
-                Path.of("../avis-frontend/src/api/schemas.ts"), TypeScript.of(document.at("/components/schemas")));
+                Path.of("../../avis-frontend/src/api/schemas.ts"), TypeScript.of(document.at("/components/schemas")));
     }
 
     @Test

@@ -6,6 +6,7 @@
     <groupId>io.aion</groupId>
     <artifactId>aion</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>common-testing</artifactId>
   <description>Real RabbitMQ, Redis and MongoDB servers for tests. Depends on no other module, so that every module can test with it.</description>
@@ -70,7 +71,7 @@
       </resource>
       <resource>
         <!-- The settings that ship with the project are the ones that tests run on. -->
-        <directory>${project.basedir}/../config/rabbitmq</directory>
+        <directory>${project.basedir}/../../config/rabbitmq</directory>
         <targetPath>io/aion/testing/rabbitmq</targetPath>
         <includes>
           <include>rabbitmq.conf</include>
@@ -79,7 +80,7 @@
         </includes>
       </resource>
       <resource>
-        <directory>${project.basedir}/../k8s/components/envoy</directory>
+        <directory>${project.basedir}/../../k8s/components/envoy</directory>
         <targetPath>io/aion/testing/envoy</targetPath>
         <includes>
           <include>envoy.yaml</include>
