@@ -29,14 +29,13 @@ services:
 
   redis:
     image: redis:8.2
-    entrypoint: ["redis-server", "/etc/aion-redis.conf", "--include", "/etc/aion-redis-user.conf", "--bind", "0.0.0.0", "--protected-mode", "no", "--dir", "/data"]
+    entrypoint: ["sh", "/etc/aion-redis/start.sh", "/data", "6379", "--include", "/etc/aion-redis/compose.conf", "--bind", "0.0.0.0", "--protected-mode", "no"]
     ports: ["127.0.0.1:6379:6379"]
     volumes:
-      - ./config/redis/redis.conf:/etc/aion-redis.conf:ro
-      - ./config/redis/compose.conf:/etc/aion-redis-user.conf:ro
+      - ./config/redis:/etc/aion-redis:ro
       - redis:/data
     healthcheck:
-      test: ["CMD", "redis-cli", "ping"]
+      test: ["CMD", "redis-cli", "-e", "ping"]
       interval: 10s
       timeout: 5s
       retries: 6

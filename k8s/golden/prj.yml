@@ -208,7 +208,7 @@ metadata:
 apiVersion: v1
 data:
   redis.conf: |
-    # Redis's settings for AION, the same for the package, the container and Kubernetes (Redis 7.0 and 8.0).
+    # Redis's settings for AION, the same for the package, the container and Kubernetes (Redis 7.0 to 8). Start it by start.sh.
 
     # Kept values survive a kill -9: each write is handed to the system before it is answered, and to the disk each second.
     appendonly yes
@@ -221,15 +221,119 @@ data:
     maxmemory-policy volatile-ttl
 
     # Microservices, as those of the original, come without a password: all of database 0. AION's own keys are in database 1,
-    # with a user of its own, whose password is made at the first start.
-    user default on nopass ~* &* +@all -@admin -select +select|0 -move -copy -swapdb -flushall
+    # with a user of its own, whose password is made at the first start. start.sh limits the microservices' user, and switches it on.
+    user default off nopass ~* &* +@all
+  start.sh: |
+    #!/bin/sh
+    # start.sh FOLDER PORT [OPTION...]: becomes AION's Redis, with its data in FOLDER, and lets microservices in once it has read them.
+    # Redis 7.4 and 8.0, among others, replay the transactions in their file with the rights of the user `default`
+    # (https://github.com/redis/redis/issues/14541). So that user starts with all rights, but switched off.
+    set -eu
+    here=$(dirname "$0") folder=$1 port=$2
+    shift 2
+    password=$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')
+    ask() { REDISCLI_AUTH=$password redis-cli -e -p "$port" --user start "$@"; }
+
+    open_when_loaded() {
+      until ask PING >/dev/null 2>&1; do
+        kill -0 $$ 2>/dev/null || return 0
+        sleep 0.1
+      done
+      # Only once, or a microservice could slip keys into AION's database.
+      if [ ! -e "$folder/strays-returned" ] && ask --eval "$here/strays.lua"; then
+        sync "$folder"/appendonlydir/* && touch "$folder/strays-returned" || true
+      fi
+      ask ACL SETUSER default on -@admin -select '+select|0' -move -copy -swapdb -flushall >/dev/null
+      ask ACL DELUSER start >/dev/null
+    }
+
+    (open_when_loaded &)
+    exec redis-server "$here/redis.conf" --dir "$folder" --port "$port" "$@" \
+      --user start on "#$(printf %s "$password" | sha256sum | cut -d' ' -f1)" '~*' +@all
+  strays.lua: |
+    -- Returns AION's keys from database 0, where a Redis that started without start.sh has replayed them, to database 1.
+    -- AION has worked on since then, so what database 1 has counts as newer, unless the clock of a rule says otherwise.
+    local call = redis.call
+    local stray = 'aion:stray'
+
+    local function mergeHash(key, command)
+      local fields = call('HGETALL', stray)
+      for i = 1, #fields, 2 do call(command, key, fields[i], fields[i + 1]) end
+    end
+
+    -- The fields of a rule belong together: one that is missing may be an alarm that was cleared.
+    local function mergeRule(key)
+      local function clock(hash) return tonumber(call('HGET', hash, 'now')) or 0 end
+      local onlyStarted = call('HLEN', key) <= 4 -- kind, seed, now, version
+      if onlyStarted or clock(stray) > clock(key) then mergeHash(key, 'HSET') end
+    end
+
+    -- A stream takes entries only in the order of their ids.
+    local function mergeStream(key)
+      local entries, order = {}, {}
+      for _, stream in ipairs({stray, key}) do
+        for _, entry in ipairs(call('XRANGE', stream, '-', '+')) do
+          local place = string.format('%20s%20s', entry[1]:match('(%d+)-(%d+)')):gsub(' ', '0')
+          if not entries[place] then order[#order + 1] = place end
+          entries[place] = entry
+        end
+      end
+      table.sort(order)
+      call('DEL', key)
+      for _, place in ipairs(order) do call('XADD', key, entries[place][1], unpack(entries[place][2])) end
+    end
+
+    local function bringBack(key)
+      call('SELECT', 0)
+      if call('MOVE', key, 1) == 1 then return end
+      call('RENAME', key, stray)
+      call('MOVE', stray, 1)
+      call('SELECT', 1)
+      local types = call('TYPE', stray).ok .. ' ' .. call('TYPE', key).ok
+      if types == 'stream stream' then
+        mergeStream(key)
+      elseif types == 'hash hash' and key:find('^aion:{rules:') then
+        mergeRule(key)
+      elseif types == 'hash hash' then
+        mergeHash(key, 'HSETNX')
+      end
+      call('DEL', stray)
+    end
+
+    -- The list of topics and the sum of their bytes follow from the streams.
+    local function recountStatics(prefix)
+      local bytes = 0
+      call('DEL', prefix .. 'topics')
+      for _, key in ipairs(call('KEYS', prefix .. 'topic:*')) do
+        for _, entry in ipairs(call('XRANGE', key, '-', '+')) do
+          bytes = bytes + #entry[2][2]
+          call('SADD', prefix .. 'topics', key:sub(#prefix + #'topic:' + 1))
+          call('PERSIST', key)
+        end
+      end
+      call('SET', prefix .. 'bytes', bytes)
+    end
+
+    local count = 0
+    for _, kind in ipairs({'{rules', '{static', 'history', 'cycles', 'snapshots'}) do
+      call('SELECT', 0)
+      for _, key in ipairs(call('KEYS', 'aion:' .. kind .. ':*')) do
+        bringBack(key)
+        count = count + 1
+      end
+    end
+    call('SELECT', 1)
+    for _, key in ipairs(call('KEYS', 'aion:{static:*}:bytes')) do
+      if key:find('^[^}]*}:bytes$') then recountStatics(key:match('^[^}]*}:')) end
+    end
+    return 'Keys of AION that were returned from database 0: ' .. count
 kind: ConfigMap
 metadata:
   labels:
     app.kubernetes.io/component: server
     app.kubernetes.io/name: redis-cluster
     app.kubernetes.io/part-of: aion
-  name: redis-dgfb7ffmfm
+  name: redis-fgf2t2tf6d
   namespace: prj
 ---
 apiVersion: v1
@@ -1647,7 +1751,7 @@ spec:
             echo "Redis's last file is damaged. It is cut off before the fault. The files as they were: /data/appendonlydir.damaged"
             rm -rf appendonlydir.damaged && cp -R appendonlydir appendonlydir.damaged && echo y | redis-check-aof --fix $manifest
           fi
-          exec redis-server /etc/aion-redis/redis.conf --include /etc/aion-redis/user.conf --bind "*" --protected-mode no --dir /data
+          exec sh /etc/aion-redis/start.sh /data 6379 --include /etc/aion-redis/user.conf --bind "*" --protected-mode no
         image: redis:8.2
         imagePullPolicy: IfNotPresent
         livenessProbe:
@@ -1678,10 +1782,14 @@ spec:
             - ALL
           readOnlyRootFilesystem: true
         startupProbe:
+          exec:
+            command:
+            - redis-cli
+            - -e
+            - ping
           failureThreshold: 150
           periodSeconds: 2
-          tcpSocket:
-            port: redis
+          timeoutSeconds: 5
         volumeMounts:
         - mountPath: /data
           name: data
@@ -1717,7 +1825,7 @@ spec:
         projected:
           sources:
           - configMap:
-              name: redis-dgfb7ffmfm
+              name: redis-fgf2t2tf6d
           - secret:
               items:
               - key: user.conf

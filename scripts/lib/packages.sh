@@ -179,8 +179,8 @@ packages_redis_up() {
 }
 
 redis_package_start() {
-  start_daemon "$state/run/redis.pid" "$state/log/redis.log" "$(program redis-server)" "$project/config/redis/redis.conf" \
-    --include "$state/redis/user.conf" --bind 127.0.0.1 --port "$(port redis)" --dir "$state/redis" --daemonize no
+  start_daemon "$state/run/redis.pid" "$state/log/redis.log" env "PATH=$programs:$PATH" sh "$project/config/redis/start.sh" \
+    "$state/redis" "$(port redis)" --include "$state/redis/user.conf" --bind 127.0.0.1 --daemonize no
   until_true "${AION_READY_LIMIT:-30}" redis_answers_or_ended && running "$state/run/redis.pid"
 }
 redis_answers_or_ended() { redis_answers || ! running "$state/run/redis.pid"; }

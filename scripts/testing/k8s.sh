@@ -315,10 +315,11 @@ test_k8s_redis_starts_after_a_power_cut() {
 pod_redis_up() {
   local command
   command=$("${KUBECTL:-kubectl}" annotate --local -f "$project/k8s/base/redis/statefulset.yaml" any=one -o 'jsonpath={.spec.template.spec.containers[0].command[2]}')
+  command=${command/6379/$(port redis)}
   command=${command//\/etc\/aion-redis/$state/settings}
   command=${command//\/data/$state/redis}
   mkdir -p "$state/settings" "$state/redis"
-  { cat "$project/config/redis/redis.conf" && echo "port $(port redis)"; } >"$state/settings/redis.conf"
+  cp "$project"/config/redis/* "$state/settings"
   redis_user >"$state/settings/user.conf"
   detached "$state/log/redis.log" sh -c "${command/'"*"'/127.0.0.1}"
   remember "$state/run/redis.pid" "$detached_pid"

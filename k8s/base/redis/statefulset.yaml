@@ -24,11 +24,12 @@ spec:
                 echo "Redis's last file is damaged. It is cut off before the fault. The files as they were: /data/appendonlydir.damaged"
                 rm -rf appendonlydir.damaged && cp -R appendonlydir appendonlydir.damaged && echo y | redis-check-aof --fix $manifest
               fi
-              exec redis-server /etc/aion-redis/redis.conf --include /etc/aion-redis/user.conf --bind "*" --protected-mode no --dir /data
+              exec sh /etc/aion-redis/start.sh /data 6379 --include /etc/aion-redis/user.conf --bind "*" --protected-mode no
           ports:
             - {name: redis, containerPort: 6379}
           startupProbe:
-            tcpSocket: {port: redis}
+            exec: {command: [redis-cli, -e, ping]} # answered once start.sh lets microservices in
+            timeoutSeconds: 5
             periodSeconds: 2
             failureThreshold: 150
           livenessProbe:

@@ -1,0 +1,26 @@
+#!/bin/sh
+# start.sh FOLDER PORT [OPTION...]: becomes AION's Redis, with its data in FOLDER, and lets microservices in once it has read them.
+# Redis 7.4 and 8.0, among others, replay the transactions in their file with the rights of the user `default`
+# (https://github.com/redis/redis/issues/14541). So that user starts with all rights, but switched off.
+set -eu
+here=$(dirname "$0") folder=$1 port=$2
+shift 2
+password=$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')
+ask() { REDISCLI_AUTH=$password redis-cli -e -p "$port" --user start "$@"; }
+
+open_when_loaded() {
+  until ask PING >/dev/null 2>&1; do
+    kill -0 $$ 2>/dev/null || return 0
+    sleep 0.1
+  done
+  # Only once, or a microservice could slip keys into AION's database.
+  if [ ! -e "$folder/strays-returned" ] && ask --eval "$here/strays.lua"; then
+    sync "$folder"/appendonlydir/* && touch "$folder/strays-returned" || true
+  fi
+  ask ACL SETUSER default on -@admin -select '+select|0' -move -copy -swapdb -flushall >/dev/null
+  ask ACL DELUSER start >/dev/null
+}
+
+(open_when_loaded &)
+exec redis-server "$here/redis.conf" --dir "$folder" --port "$port" "$@" \
+  --user start on "#$(printf %s "$password" | sha256sum | cut -d' ' -f1)" '~*' +@all
