@@ -72,21 +72,43 @@ rabbitmq_boot_scripts() {
   rm -f "$AION_BOOT_REPORT"
 }
 
-# Redis's manifest only lists the files beside it: the last base, and the increments.
+# Redis's manifest only lists the files beside it: the last base, and the increments. After a restore, the base is appendonly.aof.
 redis_mend_manifest() (
   cd "$state/redis/appendonlydir" 2>/dev/null && [ -e appendonly.aof.manifest ] && [ ! -s appendonly.aof.manifest ] || exit 0
-  { compgen -G 'appendonly.aof.*.base.*' | sort -V | tail -n 1 || true; compgen -G 'appendonly.aof.*.incr.aof' | sort -V || true; } |
-    awk -F. '{ print "file", $0, "seq", $3, "type", substr($4, 1, 1) }' >appendonly.aof.manifest
+  {
+    { [ ! -e appendonly.aof ] || echo appendonly.aof; compgen -G 'appendonly.aof.*.base.*' | sort -V || true; } | tail -n 1
+    compgen -G 'appendonly.aof.*.incr.aof' | sort -V || true
+  } | awk -F. '{ print "file", $0, "seq", ($3 ? $3 : 1), "type", ($4 == "incr" ? "i" : "b") }' >appendonly.aof.manifest
   notice repaired.redis "Redis's list of its files was empty, as after a power cut, and was made again."
 )
 
+# reports_damage SERVER OUTPUT: whether the server itself has given up, for no cause that lies in the machine. A killed one says nothing.
+reports_damage() {
+  local damage machine
+  if [ "$1" = RabbitMQ ]; then
+    damage='BOOT FAILED|Kernel pid terminated|terminating (in do_|during )boot|is missing or damaged'
+    machine='\b(eacces|eaddrinuse|eagain|emfile|enfile|enomem|enospc|erofs|system_limit)\b|Cannot allocate|epmd.error|nodistribution|dist_port_already_used|timeout_waiting'
+  else
+    damage="Bad file format|Unknown command|Unexpected end of file|AOF MANIFEST FILE ERROR|rror (in|reading the) RDB|Short read|RDB CRC error|No such file|is not the last file"
+    machine="Out Of Memory|Permission denied|Can't handle RDB format"
+  fi
+  grep -qE "$damage" <<<"$2" && ! grep -qE "$machine" <<<"$2"
+}
+
 # start_without SERVER FOLDER CONTENT START: the last resort for a server that ends at its start. The data stay aside only if it
-# fails with them once more and then starts without them. So a slow start, a full disk or a wrong setting moves nothing.
+# fails with them once more, reports damage, and then starts without them. So a kill, a full disk or a wrong setting moves nothing.
 start_without() {
-  local aside
+  local aside log=$state/log/redis.log
+  [ "$1" = Redis ] || log=$state/log/rabbitmq.out
   aside=$2.damaged-$(date -u +%Y%m%dT%H%M%SZ)
   gone "$state/run/${1,,}.pid" && [ -d "$2" ] && [ "$(free_megabytes)" -ge 1000 ] || return 1
-  ! "$4" || return 0
+  # This start prints into an empty file, because the service may not read the journal.
+  [ ! -e "$log" ] || mv "$log" "$log.before" || return 1
+  if AION_LOGS='' "$4"; then
+    [ "${AION_LOGS:-}" != journal ] || { stop "$state/run/${1,,}.pid" 40 && "$4"; }
+    return
+  fi
+  reports_damage "$1" "$(<"$log")" || return 1
   gone "$state/run/${1,,}.pid" && echo "$aside" >"$2.trying" && sync "$2.trying" && mv -T "$2" "$aside" || return 1
   if ! "$4"; then
     stop "$state/run/${1,,}.pid" 5

@@ -9,7 +9,7 @@ repair_parts() { # NAME
   cd "$state/log" || exit # for core files
   write_properties "$(amqp_url)" "$(management_url)" "$(redis_url)"
 }
-starts() { "packages_$1_up" 2>"$own/err" || bad "$(cat "$own/err")"; }
+starts() { ("packages_$1_up") 2>"$own/err" || bad "$(cat "$own/err")"; }
 cut_power() { kill -KILL -- "-$(pid_in "$state/run/rabbitmq.pid")" && until_true 30 none_open "$(port distribution)"; }
 declare_queue() { management "$state" PUT "/queues/default/$1" '{"durable":true,"arguments":{"x-queue-type":"'"$2"'"}}'; }
 publish() {
@@ -98,6 +98,71 @@ test_repair_of_redis_moves_only_data_that_are_at_fault() {
   starts redis
   grep -q kept "$state"/redis/appendonlydir.damaged-*/*.incr.aof || bad "the data are gone"
   has "$(cat "$state/home/notices/repaired.redis")" "has begun without them"
+  packages_down
+}
+
+# killed_twice PROGRAM: its next two starts end as when memory is short.
+killed_twice() {
+  mkdir "$own/bin"
+  printf '%s\n' '#!/bin/sh' "[ \"\$1\" = --version ] || ! { mkdir $own/first || mkdir $own/second; } 2>/dev/null || kill -KILL \$\$" \
+    "exec $(program "$1") \"\$@\"" >"$own/bin/$1"
+  chmod +x "$own/bin/$1"
+  programs=$own/bin:$programs
+}
+
+test_repair_of_rabbitmq_takes_no_kill_for_damage() {
+  repair_parts killed || return 0
+  starts rabbitmq
+  declare_queue kept quorum
+  publish kept
+  packages_down
+  killed_twice rabbitmq-server
+  refused packages_rabbitmq_up
+  starts rabbitmq
+  holds_kanban kept
+  cut_power
+  packages_down
+}
+
+test_repair_of_redis_takes_no_kill_for_damage() {
+  repair_parts killed-redis || return 0
+  starts redis
+  redis "$state" "SET topic kept" >/dev/null
+  packages_down
+  # An earlier start's words are no evidence.
+  echo "Bad file format reading the append only file" >>"$state/log/redis.log"
+  killed_twice redis-server
+  refused packages_redis_up
+  starts redis
+  same "$(redis "$state" "STRLEN topic")" :4
+  packages_down
+}
+
+test_repair_of_redis_lists_a_restored_file() {
+  repair_parts restored || return 0
+  mkdir "$state/redis"
+  printf '%s\r\n' '*3' \$3 SET \$5 topic \$4 kept >"$state/redis/appendonly.aof"
+  starts redis
+  redis "$state" "APPEND topic !" >/dev/null
+  packages_down
+  truncate -s 0 "$state"/redis/appendonlydir/*.manifest
+  starts redis
+  same "$(redis "$state" "STRLEN topic")" :5
+  packages_down
+}
+
+test_repair_of_redis_knows_each_kind_of_damage() {
+  repair_parts kinds || return 0
+  local damage
+  starts redis
+  # shellcheck disable=SC2016 # Redis's protocol
+  for damage in 'rm *.base.*' 'truncate -s 20 *.base.*' 'printf "*1\r\n\$3\r\nSXT\r\n" | tee -a *.incr.aof'; do
+    packages_down
+    rm -rf "$state"/redis/*.damaged-*
+    (cd "$state/redis/appendonlydir" && sh -c "$damage" >/dev/null)
+    starts redis
+    has "$(cat "$own/err")" "has begun without them"
+  done
   packages_down
 }
 
