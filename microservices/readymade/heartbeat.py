@@ -6,6 +6,8 @@ import time
 from collections.abc import Callable
 from typing import TypeVar
 
+from readymade.memory_file import memory_file
+
 STILL_LIMIT = 480  # beats, a second each, for which a delivery may stand still; far above each timeout of a counterpart
 
 T = TypeVar("T")
@@ -15,7 +17,7 @@ class Heartbeat:
     """A counter in a file in memory, which AION reads through /proc."""
 
     def __init__(self) -> None:
-        self._file = os.memfd_create("aion-heartbeat")
+        self._file = memory_file("aion-heartbeat")
         self._count = 0
         self._delivery: int | None = None  # the processor clock of the thread that delivers now
         self._used = 0

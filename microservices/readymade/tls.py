@@ -1,9 +1,10 @@
 """TLS from the settings `ca`, `certificate` and `privateKey`, which hold PEM texts."""
 
-import os
 import ssl
 from collections.abc import Mapping
 from typing import Any
+
+from readymade.memory_file import memory_file
 
 
 def client_context(settings: Mapping[str, Any]) -> ssl.SSLContext:
@@ -26,7 +27,7 @@ def server_context(settings: Mapping[str, Any]) -> ssl.SSLContext:
 def _with_certificate(context: ssl.SSLContext, settings: Mapping[str, Any]) -> ssl.SSLContext:
     if "certificate" in settings:
         # Python reads a key only from a file. This one is in memory, so the key reaches no disk.
-        with open(os.memfd_create("key"), "w") as file:
+        with open(memory_file("key"), "w") as file:
             file.write(_pem(settings["certificate"]) + _pem(settings["privateKey"]))
             file.flush()
             try:

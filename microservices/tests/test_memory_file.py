@@ -1,0 +1,14 @@
+import os
+from pathlib import Path
+
+import pytest
+from readymade.memory_file import memory_file
+
+
+def test_a_python_without_memfd_create_gets_the_file_that_aion_looks_for(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.delattr(os, "memfd_create", raising=False)
+    with open(memory_file("beat"), "wb", buffering=0) as file:
+        file.write(b"7")
+        link = Path(f"/proc/self/fd/{file.fileno()}")
+        assert (str(link.readlink()), link.read_text()) == ("/memfd:beat (deleted)", "7")
+        assert not os.get_inheritable(file.fileno())
