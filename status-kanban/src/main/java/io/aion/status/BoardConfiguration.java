@@ -1,0 +1,165 @@
+package io.aion.status;
+
+import io.aion.cache.CacheSettings;
+import io.aion.log.LogReaderFactory;
+import io.aion.messaging.BrokerAddress;
+import io.aion.services.ServicesFile;
+import io.aion.spring.AionHome;
+import io.aion.spring.AionProperties;
+import io.aion.spring.CommonConfiguration;
+import io.aion.spring.ManagementQueues;
+import io.aion.spring.MeterSource;
+import io.aion.spring.OpenPath;
+import io.aion.spring.ServicesView;
+import io.aion.spring.audit.AuditConfiguration;
+import io.aion.status.api.AlarmController;
+import io.aion.status.api.ApiFaults;
+import io.aion.status.api.BoardController;
+import io.aion.status.api.BoardFeed;
+import io.aion.status.api.HistoryController;
+import io.aion.status.api.KanbanController;
+import io.aion.status.api.LiveVideoController;
+import io.aion.status.api.RuleController;
+import io.aion.status.api.SnapshotController;
+import io.aion.status.api.StaticController;
+import io.aion.status.api.StaticErasureController;
+import io.aion.status.board.Board;
+import io.aion.status.cache.RedisConnections;
+import io.aion.status.gateway.DirectSend;
+import io.aion.status.gateway.GatewayConnections;
+import io.aion.status.gateway.GatewaySending;
+import io.aion.status.gateway.GatewaySettings;
+import io.aion.status.gateway.GrpcServer;
+import io.aion.status.gateway.Instances;
+import io.aion.status.gateway.KanbanCalls;
+import io.aion.status.gateway.UnlistedSenders;
+import io.aion.status.history.BoardHistory;
+import io.aion.status.rules.RuleHost;
+import io.aion.status.snapshots.SnapshotKeeper;
+import io.aion.status.snapshots.SnapshotStore;
+import io.aion.status.statics.StaticStore;
+import io.aion.status.statics.StaticTopics;
+import io.aion.status.watch.CyclePrecedence;
+import io.aion.status.watch.CycleWatch;
+import io.aion.status.watch.DepthWatch;
+import io.aion.status.watch.InstanceProcesses;
+import io.aion.status.watch.LiveBoard;
+import io.aion.status.watch.LogWatch;
+import io.aion.status.window.Rules;
+import io.grpc.ServerInterceptor;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.grpc.MetricCollectingServerInterceptor;
+import java.net.URI;
+import java.time.Clock;
+import java.util.function.Supplier;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
+import org.springframework.data.redis.core.StringRedisTemplate;
+
+/** The board, and the watches that feed it. */
+@Configuration(proxyBeanMethods = false)
+@Import({BoardController.class, HistoryController.class})
+class BoardConfiguration {
+
+
+    @Bean
+    LiveBoard liveBoard(StatusKanbanProperties properties, ServicesView file, Clock clock) {
+        StatusKanbanProperties.Board board = properties.board();
+        LiveBoard live = new LiveBoard(
+                new Board.Limits(Board.Limits.DEFAULT.instances(), board.ids(), board.expected(), board.grace()),
+                clock);
+        file.onChange(live::routes);
+        return live;
+    }
+
+    @Bean
+    MeterSource boardMeters(LiveBoard board, AionProperties aion, ObjectProvider<MeterRegistry> registry) {
+        return registry.stream()
+                .findFirst()
+                .<MeterSource>map(
+                        meters -> new BoardMeters(board, meters, aion.meters().maxInstances()))
+                .orElse(() -> {});
+    }
+
+    @Bean
+    MeterSource cycleMetrics(LiveBoard board, AionProperties aion, ObjectProvider<MeterRegistry> registry) {
+        return registry.stream()
+                .findFirst()
+                .<MeterSource>map(
+                        meters -> new CycleMetrics(board, meters, aion.meters().maxInstances()))
+                .orElse(() -> {});
+    }
+
+    @Bean
+    CycleWatch cycleWatch(
+            LiveBoard board,
+            LogWatch log,
+            ServicesView file,
+            AionHome home,
+            StatusKanbanProperties properties,
+            Clock clock) {
+        CycleWatch watch = new CycleWatch(
+                board,
+                log::reading,
+                new InstanceProcesses(home.root()),
+                new CyclePrecedence(properties.storePidFile()),
+                clock);
+        file.onChange(watch::file);
+        return watch;
+    }
+
+    /** Part of readiness. Redis is not asked: without it kanban flow, and calls about static kanban say what is amiss. */
+    @Bean
+    HealthIndicator statusKanbanHealthIndicator(LogWatch log) {
+        return () -> log.reading()
+                ? Health.up().build()
+                : Health.down()
+                        .withDetail("reason", "the board can't read the log of finished kanban on RabbitMQ")
+                        .build();
+    }
+
+    @Bean(destroyMethod = "")
+    LogWatch logWatch(LogReaderFactory readers, LiveBoard board, StatusKanbanProperties properties, Clock clock) {
+        return new LogWatch(
+                readers,
+                board,
+                properties.board().lookBack(),
+                properties.board().depthsEvery(),
+                clock);
+    }
+
+    @Bean(destroyMethod = "")
+    DepthWatch depthWatch(
+            LogWatch log,
+            LiveBoard live,
+            AionProperties aion,
+            BrokerAddress address,
+            StatusKanbanProperties properties) {
+        StatusKanbanProperties.Board board = properties.board();
+        return new DepthWatch(
+                log,
+                live,
+                aion.rabbitmq().managementUrl(),
+                address,
+                board.depthsEvery(),
+                board.countsEvery(),
+                board.maxQueues());
+    }
+
+    @Bean(destroyMethod = "")
+    BoardFeed boardFeed(LiveBoard board, StatusKanbanProperties properties) {
+        return new BoardFeed(
+                board, properties.board().every(), properties.board().maxSubscribers());
+    }
+
+    @Bean(initMethod = "start", destroyMethod = "")
+    BoardHistory boardHistory(LiveBoard board, StringRedisTemplate redis, BrokerAddress address, Clock clock) {
+        return new BoardHistory(board::glance, redis, address.virtualHost(), clock);
+    }
+}
