@@ -19,6 +19,7 @@
     <module>common-pipeline</module>
     <module>embedded-store</module>
     <module>common-spring</module>
+    <module>fleet</module>
     <module>service-broker</module>
     <module>service-broker-kubernetes</module>
     <module>status-kanban</module>
@@ -134,6 +135,11 @@
       <dependency>
         <groupId>io.aion</groupId>
         <artifactId>common-spring</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.aion</groupId>
+        <artifactId>fleet</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

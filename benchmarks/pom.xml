@@ -46,6 +46,11 @@
     </dependency>
     <dependency>
       <groupId>io.aion</groupId>
+      <artifactId>fleet</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.aion</groupId>
       <artifactId>status-kanban</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>

@@ -30,6 +30,10 @@
       <artifactId>common-spring</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.aion</groupId>
+      <artifactId>fleet</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
@@ -127,7 +131,7 @@
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
-    <!-- Its exception, where a worker's answer is no JSON. -->
+    <!-- Its exception, where a stored invitation is no JSON. -->
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>

@@ -23,6 +23,10 @@
       <groupId>io.aion</groupId>
       <artifactId>common-spring</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.aion</groupId>
+      <artifactId>fleet</artifactId>
+    </dependency>
     <!-- Null-marked packages. -->
     <dependency>
       <groupId>org.jspecify</groupId>

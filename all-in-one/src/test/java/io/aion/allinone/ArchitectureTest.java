@@ -38,7 +38,7 @@ class ArchitectureTest {
         "io.aion.broker.topology..",
         "io.aion.broker.named..",
         "io.aion.broker.explain..",
-        "io.aion.broker.fleet.rollout..",
+        "io.aion.fleet.rollout..",
         "io.aion.broker.kubernetes.objects..",
         "io.aion.broker.leadership..",
         "io.aion.status.window..",

@@ -2,13 +2,13 @@ package io.aion.benchmarks;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.aion.broker.desired.TextVersion;
-import io.aion.send.health.HealthWatch;
+import io.aion.fleet.desired.TextVersion;
+import io.aion.fleet.health.HealthWatch;
+import io.aion.fleet.workers.DeviceApi;
+import io.aion.fleet.workers.LinkSettings;
+import io.aion.fleet.workers.MasterLink;
+import io.aion.fleet.workers.ServiceBrokerClient;
 import io.aion.send.trust.TrustedSockets;
-import io.aion.send.workers.DeviceApi;
-import io.aion.send.workers.LinkSettings;
-import io.aion.send.workers.MasterLink;
-import io.aion.send.workers.ServiceBrokerClient;
 import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
 import io.aion.spring.ApiToken;
@@ -73,12 +73,19 @@ final class SimulatedWorker {
 
     /** As {@code aionctl device join CODE --manage}, without connecting. */
     void join(String code) throws IOException {
-        sockets.masterChoice().obey(sockets.join(code, Set.of()));
+        sockets.masterChoice().obey(sockets.join(code, Set.of()).name());
     }
 
     void connect() {
         link = new MasterLink(
-                sockets, broker, api, new HealthWatch(api, _ -> Stream.empty()), programs, () -> file, SETTINGS);
+                sockets::connectToMaster,
+                sockets.masterChoice(),
+                broker,
+                api,
+                new HealthWatch(api, _ -> Stream.empty()),
+                programs,
+                () -> file,
+                SETTINGS);
         link.start();
     }
 

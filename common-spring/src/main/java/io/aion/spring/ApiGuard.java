@@ -6,12 +6,10 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.net.URI;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.filter.OncePerRequestFilter;
@@ -25,7 +23,6 @@ public final class ApiGuard extends OncePerRequestFilter {
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]", "::1");
     private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
     private static final String BEARER = "Bearer ";
-    private static final Pattern AMBIGUOUS = Pattern.compile("(?i)(\\.|%2e){1,2}|.*(;|\\\\|%2f|%5c).*");
 
     private final ApiToken token;
     private final AionProperties.Api api;
@@ -75,12 +72,6 @@ public final class ApiGuard extends OncePerRequestFilter {
         }
     }
 
-    /** Whether somebody may take a segment of the path for something else: a way up, or a path parameter. */
-    public static boolean isAmbiguous(String path) {
-        return Arrays.stream(path.split("/"))
-                .anyMatch(segment -> AMBIGUOUS.matcher(segment).matches());
-    }
-
     /** Whether host and origin are names of this AION. Nobody else gets past this guard. */
     public boolean isAddressed(HttpServletRequest request) {
         return refuseName(request).isEmpty();
@@ -105,7 +96,7 @@ public final class ApiGuard extends OncePerRequestFilter {
 
     /** Whether no token is asked for a path as it was sent. An ambiguous one is not open, whatever server and Spring make of it. */
     public boolean isOpen(String path) {
-        return open.stream().anyMatch(one -> one.has(path)) && !isAmbiguous(path);
+        return open.stream().anyMatch(one -> one.has(path)) && !OpenPath.isAmbiguous(path);
     }
 
     private Optional<Refusal> refuse(HttpServletRequest request) {

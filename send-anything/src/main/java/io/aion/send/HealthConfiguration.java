@@ -1,10 +1,10 @@
 package io.aion.send;
 
+import io.aion.fleet.health.HealthWatch;
+import io.aion.fleet.health.HomeWatch;
+import io.aion.fleet.help.HelpCaller;
+import io.aion.fleet.workers.DeviceApi;
 import io.aion.send.api.HealthController;
-import io.aion.send.health.HealthWatch;
-import io.aion.send.health.HomeWatch;
-import io.aion.send.help.HelpCaller;
-import io.aion.send.workers.DeviceApi;
 import io.aion.spring.AionHome;
 import java.time.Clock;
 import org.springframework.boot.context.event.ApplicationReadyEvent;

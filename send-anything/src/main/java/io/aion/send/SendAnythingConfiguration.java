@@ -1,6 +1,7 @@
 package io.aion.send;
 
 import io.aion.cache.CacheSettings;
+import io.aion.fleet.workers.MasterLink;
 import io.aion.messaging.BrokerAddress;
 import io.aion.send.api.TransferController;
 import io.aion.send.api.TransferList;
@@ -16,7 +17,6 @@ import io.aion.send.transfer.Transfers;
 import io.aion.send.trust.HttpProxy;
 import io.aion.send.trust.OwnAddress;
 import io.aion.send.trust.TrustedSockets;
-import io.aion.send.workers.MasterLink;
 import io.aion.spring.AionHome;
 import io.aion.spring.AionMeter;
 import io.aion.spring.AionProperties;

@@ -1,16 +1,16 @@
 package io.aion.send;
 
+import io.aion.fleet.health.HealthWatch;
+import io.aion.fleet.workers.DeviceApi;
+import io.aion.fleet.workers.DeviceCalls;
+import io.aion.fleet.workers.LinkSettings;
+import io.aion.fleet.workers.MasterLink;
+import io.aion.fleet.workers.ServiceBrokerClient;
+import io.aion.fleet.workers.WorkerLinks;
 import io.aion.send.api.WorkerCallController;
-import io.aion.send.health.HealthWatch;
 import io.aion.send.incoming.RefusalDelay;
+import io.aion.send.trust.Enrolment;
 import io.aion.send.trust.TrustedSockets;
-import io.aion.send.workers.DeviceApi;
-import io.aion.send.workers.DeviceCalls;
-import io.aion.send.workers.Enrolment;
-import io.aion.send.workers.LinkSettings;
-import io.aion.send.workers.MasterLink;
-import io.aion.send.workers.ServiceBrokerClient;
-import io.aion.send.workers.WorkerLinks;
 import io.aion.spring.AionHome;
 import io.aion.spring.ApiGuard;
 import io.aion.spring.ApiToken;
@@ -56,7 +56,14 @@ class WorkerLinkConfiguration {
             LocalDeviceView device,
             LinkSettings settings) {
         MasterLink link = new MasterLink(
-                sockets, broker, api, health, new ProgramStore(home.root()), device.view()::current, settings);
+                sockets::connectToMaster,
+                sockets.masterChoice(),
+                broker,
+                api,
+                health,
+                new ProgramStore(home.root()),
+                device.view()::current,
+                settings);
         link.whileSteady(new UpgradeFiles(home.root())::connected);
         return link;
     }
@@ -64,7 +71,7 @@ class WorkerLinkConfiguration {
     @Bean
     WorkerLinks workerLinks(TrustedSockets sockets, ServiceBrokerClient broker, DeviceApi api, LinkSettings settings) {
         WorkerLinks links = new WorkerLinks(sockets.devices(), broker, api, settings);
-        sockets.onWorker(links::serve);
+        sockets.onWorker(accepted -> links.serve(accepted.socket(), accepted.device(), accepted.refusal()));
         return links;
     }
 

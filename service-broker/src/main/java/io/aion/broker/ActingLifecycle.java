@@ -1,12 +1,12 @@
 package io.aion.broker;
 
 import io.aion.broker.dead.DeadLetters;
-import io.aion.broker.desired.DesiredFile;
 import io.aion.broker.leadership.Leadership;
 import io.aion.broker.rabbit.NamedQueuesOwner;
 import io.aion.broker.rabbit.TopologyOwner;
 import io.aion.broker.reconciler.InstanceReconciler;
 import io.aion.broker.runtime.InstanceRuntime;
+import io.aion.fleet.desired.DesiredFile;
 import org.springframework.context.SmartLifecycle;
 
 /**

@@ -1,8 +1,6 @@
 package io.aion.broker;
 
 import io.aion.broker.api.ShownInstances;
-import io.aion.broker.desired.DesiredFile;
-import io.aion.broker.desired.ServicesDir;
 import io.aion.broker.explain.CauseSource;
 import io.aion.broker.explain.Explainer;
 import io.aion.broker.explain.RabbitFacts;
@@ -27,6 +25,8 @@ import io.aion.broker.runtime.LaunchSettings;
 import io.aion.broker.runtime.Launches;
 import io.aion.broker.runtime.LocalRuntime;
 import io.aion.broker.runtime.LocalRuntimeSettings;
+import io.aion.fleet.desired.DesiredFile;
+import io.aion.fleet.desired.ServicesDir;
 import io.aion.messaging.BrokerAddress;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;

@@ -1,12 +1,12 @@
 package io.aion.broker;
 
-import io.aion.broker.desired.ServicesSource;
 import io.aion.broker.explain.CauseSource;
 import io.aion.broker.leadership.Leadership;
 import io.aion.broker.runtime.InstanceRuntime;
 import io.aion.broker.runtime.LaunchResolver;
 import io.aion.broker.runtime.LaunchSettings;
 import io.aion.broker.runtime.pods.PodFinder;
+import io.aion.fleet.desired.ServicesSource;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.ServiceLoader;

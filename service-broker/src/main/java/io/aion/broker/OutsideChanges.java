@@ -1,6 +1,6 @@
 package io.aion.broker;
 
-import io.aion.broker.desired.Revision;
+import io.aion.fleet.desired.Revision;
 import io.aion.spring.AionHome;
 import io.aion.spring.OwnFile;
 import io.aion.spring.audit.AuditEntry;

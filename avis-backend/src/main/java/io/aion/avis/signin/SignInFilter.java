@@ -7,6 +7,7 @@ import io.aion.avis.signin.access.Role;
 import io.aion.avis.signin.access.Session;
 import io.aion.spring.ApiGuard;
 import io.aion.spring.ApiToken;
+import io.aion.spring.OpenPath;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -80,14 +81,14 @@ public final class SignInFilter extends OncePerRequestFilter {
                 || guard.showsTokenAsViewer(request)
                 || path.equals(SignInController.SIGN_IN)
                 || ApiGuard.isReading(request)
-                        && !ApiGuard.isAmbiguous(path)
+                        && !OpenPath.isAmbiguous(path)
                         && (page.has(path) || path.startsWith(ACTUATOR))
                 || isStaticKanban(path) && !caller.proxied()
                 || isEarly(request, path) && !providers.any() && !users.anyEver();
     }
 
     private boolean isEarly(HttpServletRequest request, String path) {
-        return ApiGuard.isReading(request) && !ApiGuard.isAmbiguous(path) && EarlyCalls.reads(path)
+        return ApiGuard.isReading(request) && !OpenPath.isAmbiguous(path) && EarlyCalls.reads(path)
                 || isStaticKanban(path);
     }
 

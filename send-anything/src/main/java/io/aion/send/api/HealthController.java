@@ -1,9 +1,9 @@
 package io.aion.send.api;
 
-import io.aion.send.health.DiskWrites;
-import io.aion.send.health.HealthWatch;
-import io.aion.send.health.HomeWatch;
-import io.aion.send.help.HelpCaller;
+import io.aion.fleet.health.DiskWrites;
+import io.aion.fleet.health.HealthWatch;
+import io.aion.fleet.health.HomeWatch;
+import io.aion.fleet.help.HelpCaller;
 import io.aion.spring.DeviceTrouble;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

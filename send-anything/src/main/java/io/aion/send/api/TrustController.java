@@ -1,10 +1,10 @@
 package io.aion.send.api;
 
+import io.aion.fleet.workers.MasterLink;
 import io.aion.send.trust.Admissions;
 import io.aion.send.trust.TrustedDevice;
 import io.aion.send.trust.TrustedDevices;
 import io.aion.send.trust.TrustedSockets;
-import io.aion.send.workers.MasterLink;
 import io.aion.spring.Problem;
 import java.io.IOException;
 import java.time.Instant;

@@ -1,11 +1,11 @@
 package io.aion.send.api;
 
-import io.aion.send.workers.DeviceApi;
-import io.aion.send.workers.DeviceCalls;
-import io.aion.send.workers.DeviceCalls.DeviceAnswer;
-import io.aion.send.workers.FlowAcrossDevices;
-import io.aion.send.workers.LinkAnswer;
-import io.aion.send.workers.LinkCall;
+import io.aion.fleet.workers.DeviceApi;
+import io.aion.fleet.workers.DeviceCalls;
+import io.aion.fleet.workers.DeviceCalls.DeviceAnswer;
+import io.aion.fleet.workers.FlowAcrossDevices;
+import io.aion.fleet.workers.LinkAnswer;
+import io.aion.fleet.workers.LinkCall;
 import io.aion.spring.ApiGuard;
 import io.aion.spring.Problem;
 import jakarta.servlet.http.HttpServletRequest;

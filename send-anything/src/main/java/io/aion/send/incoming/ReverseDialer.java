@@ -1,5 +1,6 @@
 package io.aion.send.incoming;
 
+import io.aion.fleet.workers.ConnectionFaults;
 import io.aion.messaging.connection.Backoff;
 import io.aion.send.protocol.DeviceConnection;
 import io.aion.send.protocol.DeviceSockets;
@@ -107,10 +108,10 @@ final class ReverseDialer implements AutoCloseable {
             pauses.reset();
             Thread.ofVirtual().name("device-connection").start(() -> take(connection.socket(), answer));
         } catch (ProtocolViolation e) {
-            report(DeviceSockets.describe(e));
+            report(ConnectionFaults.describe(e));
             return UPDATE;
         } catch (IOException | RuntimeException e) {
-            report(DeviceSockets.describe(e));
+            report(ConnectionFaults.describe(e));
         } finally {
             if (!taken) {
                 end.run();

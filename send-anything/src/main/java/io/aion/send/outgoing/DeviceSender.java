@@ -1,11 +1,11 @@
 package io.aion.send.outgoing;
 
+import io.aion.fleet.workers.ConnectionFaults;
 import io.aion.messaging.connection.Backoff;
 import io.aion.messaging.receiving.Delivery;
 import io.aion.send.plan.Peer;
 import io.aion.send.protocol.DeviceConnection;
 import io.aion.send.protocol.DeviceRefused;
-import io.aion.send.protocol.DeviceSockets;
 import io.aion.send.protocol.FrameSocket;
 import io.aion.send.transfer.Traffic;
 import java.io.IOException;
@@ -131,7 +131,7 @@ final class DeviceSender implements AutoCloseable {
                     }
                 } catch (IOException | RuntimeException e) {
                     answered |= e instanceof DeviceRefused;
-                    report(DeviceSockets.describe(e));
+                    report(ConnectionFaults.describe(e));
                 }
             } while (!pause());
         } catch (InterruptedException e) {

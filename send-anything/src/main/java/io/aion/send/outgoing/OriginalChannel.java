@@ -1,13 +1,13 @@
 package io.aion.send.outgoing;
 
 import com.google.protobuf.Empty;
+import io.aion.fleet.workers.ConnectionFaults;
 import io.aion.kanbanpb.devices.SendAnythingGrpc;
 import io.aion.kanbanpb.devices.SendContext;
 import io.aion.kanbanpb.devices.UploadStatus;
 import io.aion.send.plan.Peer;
 import io.aion.send.plan.PlainText;
 import io.aion.send.protocol.DeviceRefused;
-import io.aion.send.protocol.DeviceSockets;
 import io.aion.send.protocol.OriginalProtocol;
 import io.aion.services.Device;
 import io.grpc.CallOptions;
@@ -119,7 +119,7 @@ final class OriginalChannel implements AutoCloseable {
         }
         throw new DeviceRefused("an AION answers at port " + port
                 + " there, but not at the one for other devices. If the devices have not joined, "
-                + DeviceSockets.HOW_TO_JOIN
+                + ConnectionFaults.HOW_TO_JOIN
                 + "; else correct aionPort here, or aion.send-anything.device.address there");
     }
 

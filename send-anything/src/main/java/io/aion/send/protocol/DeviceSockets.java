@@ -1,30 +1,13 @@
 package io.aion.send.protocol;
 
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Optional;
 
 /** Opens sockets to other devices, and accepts the sockets that they open. */
 public interface DeviceSockets {
-
-    /** What to do about devices that do not know one another, for a person at either. */
-    String HOW_TO_JOIN =
-            "run 'aionctl device invite' on one of the two devices, and 'aionctl device join CODE' on the other";
-
-    /** Why there is no connection, for a person. */
-    static String describe(Exception failure) {
-        return switch (failure) {
-            case UnknownHostException _ -> "no such host";
-            case ConnectException _ -> "nobody answers there (" + failure.getMessage() + ")";
-            case SocketTimeoutException _ -> "no answer in time";
-            default -> failure.getMessage() == null ? failure.toString() : failure.getMessage();
-        };
-    }
 
     /**
      * Connects to another device.

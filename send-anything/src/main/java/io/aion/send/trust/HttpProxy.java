@@ -1,6 +1,6 @@
 package io.aion.send.trust;
 
-import io.aion.send.protocol.DeviceSockets;
+import io.aion.fleet.workers.ConnectionFaults;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -57,7 +57,7 @@ public final class HttpProxy {
                 throw e;
             }
         } catch (IOException e) {
-            throw new IOException("the proxy " + host + ":" + port + ": " + DeviceSockets.describe(e), e);
+            throw new IOException("the proxy " + host + ":" + port + ": " + ConnectionFaults.describe(e), e);
         }
     }
 

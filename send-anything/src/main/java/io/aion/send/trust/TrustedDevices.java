@@ -1,5 +1,6 @@
 package io.aion.send.trust;
 
+import io.aion.fleet.workers.JoinedDevices;
 import io.aion.send.plan.Permits;
 import io.aion.services.Device;
 import io.aion.spring.OwnFile;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * The devices that this one trusts, in a file: a line for the format, then one for each device, its fields separated by tabs. A reader, and
  * every start after a power cut, finds the old file or the new one.
  */
-public final class TrustedDevices {
+public final class TrustedDevices implements JoinedDevices {
 
     private static final Logger LOG = LoggerFactory.getLogger(TrustedDevices.class);
     private static final String FORMAT = "AION-DEVICES 1";
@@ -113,7 +114,17 @@ public final class TrustedDevices {
         permits = allPermits();
     }
 
-    /** Why nobody is trusted, for a person; empty if the file is all right. */
+    @Override
+    public Map<String, String> keys() {
+        return all().stream().collect(Collectors.toMap(TrustedDevice::name, TrustedDevice::key));
+    }
+
+    @Override
+    public Optional<String> keyOf(String device) {
+        return named(device).map(TrustedDevice::key);
+    }
+
+    @Override
     public String fault() {
         return fault;
     }

@@ -1,5 +1,7 @@
 package io.aion.send.trust;
 
+import io.aion.fleet.workers.ConnectionFaults;
+import io.aion.fleet.workers.MasterChoice;
 import io.aion.send.protocol.DeviceRefused;
 import io.aion.send.protocol.DeviceSockets;
 import io.aion.services.ServicesFile;
@@ -152,7 +154,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
         } catch (IOException e) {
             throw new IOException(
                     "no device answers to the code at " + code.host() + ":" + code.port() + ": "
-                            + DeviceSockets.describe(e),
+                            + ConnectionFaults.describe(e),
                     e);
         }
     }
@@ -191,7 +193,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
                 return socket;
             }
             // No refusal of the other device: it may run the original AION.
-            throw new IOException("the devices have not joined; " + HOW_TO_JOIN);
+            throw new IOException("the devices have not joined; " + ConnectionFaults.HOW_TO_JOIN);
         }
         return connect(device, host, port, within, DeviceTls::client);
     }
@@ -220,7 +222,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
                     master ? byProxy(host, port, within) : TlsHandshaker.reach(host, port, within), within, purpose);
         } catch (IOException e) {
             // A refusal, so that nobody gets its kanban in the original's protocol.
-            throw new DeviceRefused(DeviceSockets.describe(e));
+            throw new DeviceRefused(ConnectionFaults.describe(e));
         }
         String refusal = refusal(device, socket.device());
         if (!refusal.isEmpty()) {
@@ -255,7 +257,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
         open.put(socket, device);
         if (devices.named(device).isEmpty()) {
             socket.close();
-            throw new DeviceRefused("the devices have not joined; " + HOW_TO_JOIN);
+            throw new DeviceRefused("the devices have not joined; " + ConnectionFaults.HOW_TO_JOIN);
         }
         devices.seen(device);
         return socket;
@@ -309,7 +311,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
                 return Optional.of(new AcceptedSocket(
                         new SocketWrapper(socket, in),
                         "",
-                        plainText ? "" : "kanban come here only encrypted; " + HOW_TO_JOIN));
+                        plainText ? "" : "kanban come here only encrypted; " + ConnectionFaults.HOW_TO_JOIN));
             }
             handshakes.add(socket);
             TlsSocket accepted = handshaker.accept(socket, in);
@@ -339,7 +341,9 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
         Optional<TrustedDevice> device = devices.withKey(accepted.device());
         if (device.isEmpty()) {
             return new AcceptedSocket(
-                    accepted, "", "the devices have not joined, or one has removed the other; " + HOW_TO_JOIN);
+                    accepted,
+                    "",
+                    "the devices have not joined, or one has removed the other; " + ConnectionFaults.HOW_TO_JOIN);
         }
         return new AcceptedSocket(
                 entered(accepted, device.get().name()), device.get().name(), "");

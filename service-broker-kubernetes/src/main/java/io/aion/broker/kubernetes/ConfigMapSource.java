@@ -1,7 +1,7 @@
 package io.aion.broker.kubernetes;
 
-import io.aion.broker.desired.CannotApply;
-import io.aion.broker.desired.ServicesSource;
+import io.aion.fleet.desired.CannotApply;
+import io.aion.fleet.desired.ServicesSource;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.io.IOException;

@@ -2,7 +2,6 @@ package io.aion.broker.kubernetes;
 
 import io.aion.broker.KubernetesSupport;
 import io.aion.broker.ServiceBrokerProperties;
-import io.aion.broker.desired.ServicesSource;
 import io.aion.broker.explain.CauseSource;
 import io.aion.broker.kubernetes.explain.PodExplainer;
 import io.aion.broker.kubernetes.objects.PodSettings;
@@ -11,6 +10,7 @@ import io.aion.broker.runtime.InstanceRuntime;
 import io.aion.broker.runtime.LaunchResolver;
 import io.aion.broker.runtime.LaunchSettings;
 import io.aion.broker.runtime.pods.PodFinder;
+import io.aion.fleet.desired.ServicesSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -1,8 +1,8 @@
 package io.aion.broker.api;
 
 import io.aion.broker.dead.CannotResend;
-import io.aion.broker.desired.CannotApply;
-import io.aion.broker.desired.ChangedMeanwhile;
+import io.aion.fleet.desired.CannotApply;
+import io.aion.fleet.desired.ChangedMeanwhile;
 import io.aion.spring.Problem;
 import java.io.IOException;
 import org.springframework.http.HttpStatus;

@@ -1,8 +1,8 @@
 package io.aion.broker.api;
 
-import io.aion.broker.desired.DesiredFile;
 import io.aion.broker.rabbit.TopologyOwner;
 import io.aion.broker.rabbit.TopologyStatus;
+import io.aion.fleet.desired.DesiredFile;
 import java.util.List;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;

@@ -2,10 +2,10 @@ package io.aion.broker.api;
 
 import io.aion.broker.dead.Drain;
 import io.aion.broker.dead.Drain.Drained;
-import io.aion.broker.desired.DesiredFile;
 import io.aion.broker.instances.InstanceId.Numbered;
 import io.aion.broker.instances.Intervention;
 import io.aion.broker.reconciler.InstanceReconciler;
+import io.aion.fleet.desired.DesiredFile;
 import io.aion.services.Microservice;
 import io.aion.spring.Problem;
 import java.io.IOException;

@@ -1,15 +1,15 @@
 package io.aion.broker.api;
 
-import io.aion.broker.desired.Applied;
-import io.aion.broker.desired.Author;
-import io.aion.broker.desired.CannotApply;
-import io.aion.broker.desired.DesiredFile;
-import io.aion.broker.desired.MaskedYaml;
-import io.aion.broker.desired.Revision;
-import io.aion.broker.desired.RevisionChanges;
-import io.aion.broker.desired.ServicesDir;
-import io.aion.broker.desired.TextVersion;
-import io.aion.broker.fleet.ProgramApply;
+import io.aion.fleet.desired.Applied;
+import io.aion.fleet.desired.Author;
+import io.aion.fleet.desired.CannotApply;
+import io.aion.fleet.desired.DesiredFile;
+import io.aion.fleet.desired.MaskedYaml;
+import io.aion.fleet.desired.Revision;
+import io.aion.fleet.desired.RevisionChanges;
+import io.aion.fleet.desired.ServicesDir;
+import io.aion.fleet.desired.TextVersion;
+import io.aion.fleet.master.ProgramApply;
 import io.aion.services.Fault;
 import io.aion.services.ProgramPins;
 import io.aion.services.change.Change;

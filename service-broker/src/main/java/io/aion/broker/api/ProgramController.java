@@ -1,7 +1,7 @@
 package io.aion.broker.api;
 
-import io.aion.broker.desired.ServicesDir;
-import io.aion.broker.fleet.Workers;
+import io.aion.fleet.desired.ServicesDir;
+import io.aion.fleet.master.Workers;
 import io.aion.spring.AionHome;
 import io.aion.spring.CallerHeaders;
 import io.aion.spring.Problem;

@@ -1,8 +1,8 @@
 package io.aion.broker.api;
 
-import io.aion.broker.fleet.Workers;
-import io.aion.broker.fleet.rollout.Rollout.State;
-import io.aion.broker.fleet.rollout.RolloutView;
+import io.aion.fleet.master.Workers;
+import io.aion.fleet.rollout.Rollout.State;
+import io.aion.fleet.rollout.RolloutView;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;

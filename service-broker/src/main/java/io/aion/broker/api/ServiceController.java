@@ -1,6 +1,5 @@
 package io.aion.broker.api;
 
-import io.aion.broker.desired.DesiredFile;
 import io.aion.broker.explain.Explainer;
 import io.aion.broker.explain.Explanation;
 import io.aion.broker.instances.InstanceId;
@@ -11,6 +10,7 @@ import io.aion.broker.reconciler.InstanceReconciler;
 import io.aion.broker.reconciler.InstanceView;
 import io.aion.broker.runtime.InstanceLog;
 import io.aion.broker.runtime.InstanceRuntime;
+import io.aion.fleet.desired.DesiredFile;
 import io.aion.services.Microservice;
 import io.aion.spring.AionHome;
 import io.aion.spring.Answers;

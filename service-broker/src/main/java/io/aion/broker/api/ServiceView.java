@@ -1,7 +1,7 @@
 package io.aion.broker.api;
 
-import io.aion.broker.desired.PipelineEntry;
 import io.aion.broker.reconciler.InstanceView;
+import io.aion.fleet.desired.PipelineEntry;
 import io.aion.services.Microservice;
 import io.aion.services.ReadyMade;
 import io.aion.services.ServicesFile;

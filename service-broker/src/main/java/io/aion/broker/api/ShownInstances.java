@@ -1,6 +1,5 @@
 package io.aion.broker.api;
 
-import io.aion.broker.desired.DesiredFile;
 import io.aion.broker.explain.InstanceFacts;
 import io.aion.broker.instances.Backlog;
 import io.aion.broker.instances.InstanceId;
@@ -13,6 +12,7 @@ import io.aion.broker.rabbit.TopologyView;
 import io.aion.broker.reconciler.InstanceReconciler;
 import io.aion.broker.reconciler.InstanceView;
 import io.aion.broker.topology.Ownership;
+import io.aion.fleet.desired.DesiredFile;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import java.time.Clock;

@@ -1,6 +1,6 @@
 package io.aion.broker.api;
 
-import io.aion.broker.runtime.TrialRunner;
+import io.aion.fleet.master.TrialRunner;
 import io.aion.spring.Answers;
 import io.aion.spring.Problem;
 import jakarta.servlet.http.HttpServletResponse;

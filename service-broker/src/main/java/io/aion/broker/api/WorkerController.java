@@ -1,11 +1,11 @@
 package io.aion.broker.api;
 
-import io.aion.broker.desired.DesiredFile;
-import io.aion.broker.desired.ServicesDir;
-import io.aion.broker.desired.TextVersion;
-import io.aion.broker.fleet.OriginalWorkers;
-import io.aion.broker.fleet.WorkerStatus;
-import io.aion.broker.fleet.Workers;
+import io.aion.fleet.desired.DesiredFile;
+import io.aion.fleet.desired.ServicesDir;
+import io.aion.fleet.desired.TextVersion;
+import io.aion.fleet.master.OriginalWorkers;
+import io.aion.fleet.master.WorkerStatus;
+import io.aion.fleet.master.Workers;
 import io.aion.services.DevicePart;
 import io.aion.spring.AionHome;
 import io.aion.spring.SecretFiles;

@@ -2,7 +2,7 @@ package io.aion.broker.api.original;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.aion.broker.fleet.OriginalWorkers;
+import io.aion.fleet.master.OriginalWorkers;
 import io.aion.services.ServicesFile;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;

@@ -1,12 +1,12 @@
 package io.aion.broker.api.original;
 
-import io.aion.broker.desired.Applied;
-import io.aion.broker.desired.Author;
-import io.aion.broker.desired.CannotApply;
-import io.aion.broker.desired.DesiredFile;
 import io.aion.broker.explain.InstanceFacts;
-import io.aion.broker.fleet.OriginalWorkers;
-import io.aion.broker.fleet.ProgramApply;
+import io.aion.fleet.desired.Applied;
+import io.aion.fleet.desired.Author;
+import io.aion.fleet.desired.CannotApply;
+import io.aion.fleet.desired.DesiredFile;
+import io.aion.fleet.master.OriginalWorkers;
+import io.aion.fleet.master.ProgramApply;
 import io.aion.services.Fault;
 import io.aion.services.ProgramPins;
 import io.aion.services.change.ServicesEdits;

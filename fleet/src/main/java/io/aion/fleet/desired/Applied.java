@@ -1,0 +1,122 @@
+package io.aion.fleet.desired;
+
+import io.aion.services.DevicePart;
+import io.aion.services.Fault;
+import io.aion.services.ServicesFile;
+import io.aion.services.change.Change;
+import io.aion.services.change.Changes;
+import io.aion.services.split.SplitFile;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What came, or would come, of a new file.
+ *
+ * @param changed whether the file is another one now (or would be)
+ * @param faults errors and warnings; with an error nothing was changed
+ * @param changes what it means for devices, microservices and edges; empty where only comments or layout differ. Each worker whose part
+ *     changes has one entry, with the key {@code part}
+ * @param workers those workers, and what changes on each
+ * @param pipelineBefore the microservices of the earlier file; empty without changes
+ * @param pipelineAfter those of the new file; empty without changes
+ * @param endsEverything whether the earlier file has microservices and the new one keeps none of them. A client should ask first
+ * @param servicesDir what the new file takes from {@code AION_SERVICES_DIR}
+ */
+public record Applied(
+        boolean changed,
+        List<Fault> faults,
+        List<Change> changes,
+        List<WorkerChanges> workers,
+        List<PipelineEntry> pipelineBefore,
+        List<PipelineEntry> pipelineAfter,
+        boolean endsEverything,
+        ServicesDirUse servicesDir) {
+
+    public Applied {
+        faults = List.copyOf(faults);
+        changes = List.copyOf(changes);
+        workers = List.copyOf(workers);
+        pipelineBefore = List.copyOf(pipelineBefore);
+        pipelineAfter = List.copyOf(pipelineAfter);
+    }
+
+    /** A file that means no change. */
+    public Applied(boolean changed, List<Fault> faults) {
+        this(changed, faults, List.of(), List.of(), List.of(), List.of(), false, ServicesDirUse.NONE);
+    }
+
+    /**
+     * What changes in a worker's part.
+     *
+     * @param name of the worker
+     * @param changes empty where only the order or the spelling differs
+     * @param endsEverything whether it runs microservices, and is left without any. A client should ask first
+     */
+    public record WorkerChanges(String name, List<Change> changes, boolean endsEverything) {}
+
+    /** What lies between two files without errors. */
+    static Applied between(SplitFile before, SplitFile after, boolean changed, List<Fault> warnings) {
+        List<Change> changes = new ArrayList<>(Changes.between(
+                before.own().orElse(ServicesFile.empty()), after.own().orElse(ServicesFile.empty())));
+        List<WorkerChanges> workers = new ArrayList<>();
+        after.workers().forEach((name, part) -> {
+            DevicePart was = before.workers().getOrDefault(name, new DevicePart("", ServicesFile.empty(), List.of()));
+            boolean runsAny = !was.file().microservices().isEmpty()
+                    || !part.file().microservices().isEmpty();
+            if (runsAny && part.errors().isEmpty() && !was.text().equals(part.text())) {
+                List<Change> its = Changes.between(was.file(), part.file());
+                workers.add(
+                        new WorkerChanges(name, its, part.file().microservices().isEmpty()));
+                changes.add(new Change(
+                        Change.Kind.ADDED,
+                        "device",
+                        name,
+                        "part",
+                        "",
+                        its.size() + (its.size() == 1 ? " change" : " changes")));
+            }
+        });
+        if (changes.isEmpty()) {
+            return new Applied(changed, warnings);
+        }
+        ServicesFile all = before.overview();
+        ServicesFile next = after.overview();
+        return new Applied(
+                changed,
+                warnings,
+                changes,
+                workers,
+                PipelineEntry.of(all),
+                PipelineEntry.of(next),
+                endsEverything(all, next),
+                ServicesDirUse.NONE);
+    }
+
+    /** A renamed microservice goes on. */
+    static boolean endsEverything(ServicesFile before, ServicesFile after) {
+        Set<String> running = before.microservices().keySet();
+        return !running.isEmpty()
+                && after.microservices().values().stream()
+                        .noneMatch(
+                                service -> running.contains(service.name()) || running.contains(service.renamedFrom()));
+    }
+
+    /** The same answer with what the file takes from {@code AION_SERVICES_DIR}. */
+    public Applied with(ServicesDirUse use) {
+        return new Applied(changed, faults, changes, workers, pipelineBefore, pipelineAfter, endsEverything, use);
+    }
+
+    public Applied withFaults(List<Fault> all) {
+        return new Applied(changed, all, changes, workers, pipelineBefore, pipelineAfter, endsEverything, servicesDir);
+    }
+
+    /** Whether the file was refused. */
+    public boolean wrong() {
+        return anyError(faults);
+    }
+
+    public static boolean anyError(List<Fault> faults) {
+        return faults.stream().anyMatch(fault -> fault.severity() == Fault.Severity.ERROR);
+    }
+}

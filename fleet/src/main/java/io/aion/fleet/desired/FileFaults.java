@@ -1,0 +1,94 @@
+package io.aion.fleet.desired;
+
+import io.aion.services.DevicePart;
+import io.aion.services.Fault;
+import io.aion.services.Fault.Severity;
+import io.aion.services.ServicesFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What is to be said of a file that its text is not to blame for, and how faults are written. */
+final class FileFaults {
+
+    /** aionctl recognises the warning by these words. */
+    private static final String ENDS_EVERYTHING = "THIS FILE ENDS EVERY MICROSERVICE THAT RAN BEFORE: ";
+
+    private static final int MOST_NAMES = 10;
+
+    private FileFaults() {}
+
+    static List<Fault> unreadable(String name, IOException e) {
+        return e instanceof AccessDeniedException
+                ? error(name, "the file can't be read", "give AION's user read permission")
+                : error(name, "the file can't be read: " + e.getMessage(), "put a readable file in its place");
+    }
+
+    /** Nobody can be asked before a watched file takes effect, so this warning comes first and stays until the next change. */
+    static List<Fault> withEndsEverything(List<Fault> faults, String name, ServicesFile before) {
+        List<String> names = List.copyOf(before.microservices().keySet());
+        String listed = String.join(", ", names.subList(0, Math.min(names.size(), MOST_NAMES)))
+                + (names.size() > MOST_NAMES ? ", ..." : "");
+        Fault warning = new Fault(
+                Severity.WARNING, name, 1, 1, ENDS_EVERYTHING + listed, "if that was not meant: aionctl rollback");
+        return Stream.concat(Stream.of(warning), faults.stream()).toList();
+    }
+
+    static List<Fault> withoutEndsEverything(List<Fault> faults) {
+        return faults.stream()
+                .filter(fault -> !fault.message().startsWith(ENDS_EVERYTHING))
+                .toList();
+    }
+
+    /** @param advice how a person makes one */
+    static List<Fault> missing(String name, String place, String advice) {
+        return error(name, place + " does not exist", advice);
+    }
+
+    static List<Fault> takenBack(String name, String why) {
+        return error(
+                name,
+                "the roll-out of this file was taken back" + (why.isEmpty() ? "" : ": " + why),
+                "correct it and apply it again, or keep the earlier one with: aionctl rollback");
+    }
+
+    /** For errors that only keep a worker from getting its part. */
+    static List<Fault> asWarnings(List<Fault> faults) {
+        return faults.stream()
+                .map(fault -> fault.severity() == Severity.WARNING
+                        ? fault
+                        : new Fault(
+                                Severity.WARNING,
+                                fault.file(),
+                                fault.line(),
+                                fault.column(),
+                                "a worker gets no part: " + fault.message(),
+                                fault.hint()))
+                .toList();
+    }
+
+    /** For a person who is about to replace a worker's part. */
+    static Optional<Fault> replacesPart(String name, byte[] inEffect) {
+        return DevicePart.masterOf(new String(inEffect, StandardCharsets.UTF_8))
+                .map(master -> new Fault(
+                        Severity.WARNING,
+                        name,
+                        1,
+                        1,
+                        "this device has its file from '" + master
+                                + "', which undoes this change while it may manage the device",
+                        "change the file there, or run here: aionctl device allow " + master + " --no-manage"));
+    }
+
+    /** For the log. */
+    static String lines(List<Fault> faults) {
+        return String.join("\n  ", faults.stream().map(Fault::toString).toList());
+    }
+
+    private static List<Fault> error(String name, String message, String advice) {
+        return List.of(new Fault(Severity.ERROR, name, 1, 1, message, advice));
+    }
+}

@@ -1,0 +1,142 @@
+package io.aion.fleet.desired;
+
+import io.aion.services.Secrets;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+
+/** A good services.yml as it may be shown: every value that is a secret, and nothing else of the text, is {@code ***}. */
+public final class MaskedYaml {
+
+    /** To the end of its line. It may also be a part of a text: then too much is hidden. */
+    private static final Pattern COMMENT = Pattern.compile("(?<!\\S)#.*");
+    /** A name and what follows it, also as an option of a command. */
+    private static final Pattern NAMED =
+            Pattern.compile("(?<![\\w.-]|\\$\\{)([\\w.-]+)[\"']?(?:\\s*[:=,]\\s*|(?<=-[\\w.-]{1,99})\\s+)(?=\\S)");
+    /** A name at the end of a comment line, whose value is on the lines that follow. */
+    private static final Pattern UNFINISHED = Pattern.compile(
+            "(?<![\\w.-])([\\w.-]+)[\"']?(?:\\s*[:=]\\s*(?:[|>]\\S*)?|(?<=-[\\w.-]{1,99}[\"']?),?)\\s*$");
+    /** An option of a command with its value, in one text as {@code sh -c} takes it. */
+    private static final Pattern OPTION =
+            Pattern.compile("(?<![\\w.-])(-[\\w.-]+)\\s+(?=\\S)(?!\\$\\{secret:[^}]*}(?:\\s|$))");
+
+    private MaskedYaml() {}
+
+    /**
+     * The text with its secrets hidden, also those in comments.
+     *
+     * @param content a text that the parser of services.yml has accepted
+     * @throws IllegalArgumentException where it is no YAML: its secrets can't be found, so nothing of it may be shown
+     */
+    public static String of(byte[] content) {
+        String text = new String(content, StandardCharsets.UTF_8);
+        LoaderOptions options = new LoaderOptions();
+        options.setCodePointLimit(Math.max(1, text.length()));
+        // The parser of services.yml has its own limit, which is higher than SnakeYAML's.
+        options.setMaxAliasesForCollections(Integer.MAX_VALUE);
+        // A node that an alias stands for is met again, and stands in the text once.
+        Set<ScalarNode> found = Collections.newSetFromMap(new IdentityHashMap<>());
+        try {
+            // A line '---' at the end begins another document, which is empty.
+            for (Node root : new Yaml(options).composeAll(new StringReader(text))) {
+                collect("", root, found, 0);
+            }
+        } catch (YAMLException e) {
+            // Without its cause, which quotes the text.
+            throw new IllegalArgumentException("the secrets in this text can't be found");
+        }
+        List<ScalarNode> secrets = new ArrayList<>(found);
+        secrets.sort(Comparator.comparingInt(node -> -node.getStartMark().getIndex()));
+        StringBuilder out = new StringBuilder(text);
+        for (ScalarNode secret : secrets) {
+            // Marks count code points from the start of the text.
+            int start = text.offsetByCodePoints(0, secret.getStartMark().getIndex());
+            int end = text.offsetByCodePoints(0, secret.getEndMark().getIndex());
+            boolean ownLines = end > start && text.charAt(end - 1) == '\n';
+            out.replace(start, end, Secrets.HIDDEN + (ownLines ? "\n" : ""));
+        }
+        return comments(out.toString());
+    }
+
+    private static String comments(String text) {
+        StringBuilder out = new StringBuilder();
+        Matcher comment = COMMENT.matcher(text);
+        int end = 0;
+        boolean unfinished = false;
+        while (comment.find()) {
+            String between = text.substring(end, comment.start());
+            unfinished &= between.isBlank();
+            out.append(between).append(unfinished ? "# " + Secrets.HIDDEN : comment(comment.group()));
+            unfinished |= namesSecret(UNFINISHED, comment.group());
+            end = comment.end();
+        }
+        return out.append(text.substring(end)).toString();
+    }
+
+    private static boolean namesSecret(Pattern pattern, String text) {
+        return pattern.matcher(text).results().anyMatch(found -> Secrets.isSecret(found.group(1)));
+    }
+
+    private static String comment(String text) {
+        Matcher named = NAMED.matcher(text);
+        while (named.find()) {
+            if (Secrets.hides(named.group(1), text.substring(named.end()).strip())
+                    && Secrets.isSecret(named.group(1))) {
+                return text.substring(0, named.end()) + Secrets.HIDDEN;
+            }
+        }
+        return Secrets.mask(text);
+    }
+
+    private static void collect(String key, Node node, Set<ScalarNode> secrets, int depth) {
+        if (depth > 300) {
+            return; // the parser refuses deeper ones
+        }
+        switch (node) {
+            case ScalarNode scalar -> {
+                if (Secrets.hides(key, scalar.getValue()) || namesSecret(OPTION, scalar.getValue())) {
+                    secrets.add(scalar);
+                }
+            }
+            case SequenceNode sequence -> {
+                List<Node> items = sequence.getValue();
+                List<String> texts = items.stream()
+                        .map(item -> item instanceof ScalarNode scalar ? scalar.getValue() : "")
+                        .toList();
+                List<String> shown = Secrets.maskArguments(texts);
+                for (int i = 0; i < items.size(); i++) {
+                    if (items.get(i) instanceof ScalarNode scalar
+                            && !shown.get(i).equals(texts.get(i))) {
+                        secrets.add(scalar);
+                    } else {
+                        collect(key, items.get(i), secrets, depth + 1);
+                    }
+                }
+            }
+            case MappingNode mapping -> {
+                for (NodeTuple entry : mapping.getValue()) {
+                    String name = entry.getKeyNode() instanceof ScalarNode scalar ? scalar.getValue() : "";
+                    collect(name, entry.getValueNode(), secrets, depth + 1);
+                }
+            }
+            default -> {
+                // An alias is resolved by then; there is no other kind.
+            }
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.aion.fleet.desired;
+
+import io.aion.services.Microservice;
+import io.aion.services.ProgramFolders;
+import io.aion.services.ProgramPins;
+import io.aion.services.ServicesFile;
+import io.aion.services.UserPage;
+import io.aion.services.parser.ServicesParser;
+import io.aion.spring.programs.ProgramStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The folder in which microservices find what lies beside {@code services.yml}. It is a setting, and does not follow an applied
+ * file: that may be a copy in {@code /tmp}, on another machine, or in a folder that AION's user can't read.
+ *
+ * @param folder {@code AION_SERVICES_DIR}
+ * @param home {@code AION_HOME}
+ * @param local whether microservices are processes of this machine; a pod has its programs in its image
+ */
+public record ServicesDir(Path folder, Path home, boolean local) {
+
+    /** What a file takes from the folder; nothing where the file has errors. */
+    public ServicesDirUse usedBy(byte[] content) {
+        ServicesFile file = ServicesParser.parse(content, "").file().orElse(ServicesFile.empty());
+        List<String> paths = Stream.concat(
+                        file.microservices().values().stream().flatMap(this::usedBy),
+                        file.pages().values().stream().map(UserPage::folder).filter(folder -> !folder.isEmpty()))
+                .distinct()
+                .toList();
+        List<String> missing = file.microservices().values().stream()
+                .filter(service -> service.targetNode().isEmpty())
+                .flatMap(service -> usedBy(service)
+                        .filter(path -> service.command().stream().anyMatch(word -> word.contains(path))))
+                .filter(path -> !Files.exists(folder.resolve(path)))
+                .distinct()
+                .toList();
+        return paths.isEmpty() || !local
+                ? ServicesDirUse.NONE
+                : new ServicesDirUse(folder.toAbsolutePath().normalize().toString(), paths, missing);
+    }
+
+    private Stream<String> usedBy(Microservice service) {
+        return Stream.concat(program(service), ProgramFolders.references(service));
+    }
+
+    /**
+     * Those of a part's programs that this worker has yet to fetch. Pods need none.
+     *
+     * @param programs the id of each folder's version
+     */
+    public Map<String, String> lacking(Map<String, String> programs) {
+        Map<String, String> lacking = new TreeMap<>(programs);
+        lacking.values()
+                .removeIf(id -> !local
+                        || !ProgramPins.ID.matcher(String.valueOf(id)).matches()
+                        || Files.isDirectory(new ProgramStore(home).version(id)));
+        return lacking;
+    }
+
+    /** A program with a relative path, unless it was installed in or beside its working directory. */
+    private Stream<String> program(Microservice service) {
+        Path directory = home.resolve(service.position().folder()).resolve(service.directoryPath());
+        return service.command().stream()
+                .limit(1)
+                .filter(program -> program.contains("/") && !program.startsWith("/") && !program.contains("$("))
+                .filter(program -> Stream.of(directory.resolve(program), directory.resolveSibling(program))
+                        .map(Path::normalize)
+                        .noneMatch(Files::exists));
+    }
+}

@@ -1,0 +1,101 @@
+package io.aion.fleet.health;
+
+import io.aion.services.ServicesFile;
+import io.aion.spring.AionHome;
+import io.aion.spring.DeviceTrouble;
+import io.aion.spring.Notices;
+import io.aion.spring.ReadOnlyDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+
+/** Finds the trouble that shows in {@code AION_HOME} and not in a service's answer: notices, wear, and a read-only disk. */
+public final class HomeWatch {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HomeWatch.class);
+    private static final long SAMPLE_MS = Duration.ofMinutes(1).toMillis();
+    private static final long EVENT_SHOWN_MS = Duration.ofHours(1).toMillis();
+
+    private final Path folder;
+
+    private final Notices notices;
+    private final Supplier<ServicesFile> file;
+    private final Optional<BlockDevice> disk;
+    private final WriteHistory writes = new WriteHistory();
+    private final Map<Notices.Notice, Long> firstSeen = new HashMap<>();
+    private long sampledAt = -SAMPLE_MS;
+
+    public HomeWatch(AionHome home, Supplier<ServicesFile> file) {
+        this(home, file, BlockDevice.holding(folderOf(home), Path.of("/sys")));
+    }
+
+    HomeWatch(AionHome home, Supplier<ServicesFile> file, Optional<BlockDevice> disk) {
+        folder = folderOf(home);
+        notices = new Notices(home);
+        this.file = file;
+        this.disk = disk;
+    }
+
+    /** Once a minute, reads the disk's counter and deletes old events. The time is in milliseconds since AION's start. */
+    public synchronized void sample(long now) {
+        if (now - sampledAt < SAMPLE_MS) {
+            return;
+        }
+        sampledAt = now;
+        List<Notices.Notice> all = notices.all();
+        firstSeen.keySet().retainAll(all);
+        for (Notices.Notice notice : all) {
+            if (!DeviceFindings.notice(notice).at().isEmpty()
+                    && now - firstSeen.computeIfAbsent(notice, _ -> now) >= EVENT_SHOWN_MS) {
+                notices.remove(notice.name());
+            }
+        }
+        try {
+            if (disk.isPresent()) {
+                writes.add(now, disk.get().bytesWritten());
+            }
+        } catch (IOException e) {
+            LOG.debug("Linux does not say what is written to the disk", e);
+        }
+    }
+
+    /** Empty if Linux names no disk. */
+    public synchronized Optional<DiskWrites> writes() {
+        return disk.map(one -> new DiskWrites(one.name(), one.isCard(), writes.bytesPerDay()));
+    }
+
+    /** What is wrong now. The board tells which edge is the busiest. */
+    public synchronized Stream<DeviceTrouble> troubles(JsonNode board) {
+        List<DeviceTrouble> found = new ArrayList<>();
+        notices.all().forEach(notice -> found.add(DeviceFindings.notice(notice)));
+        String readOnly = ReadOnlyDisk.problem(folder);
+        if (!readOnly.isEmpty()) {
+            found.add(PipelineTrouble.READ_ONLY.about("", readOnly + ". Read 'dmesg', and check or replace the disk"));
+        }
+        if (disk.filter(BlockDevice::isCard).isPresent()
+                && writes.isTooMuch()
+                && writes.bytesPerDay() instanceof Long bytes) {
+            found.add(PipelineTrouble.WEAR.about(
+                    "",
+                    Math.round(bytes / 1e9) + " GB a day are written to "
+                            + disk.get().name() + ". " + WearAdvice.of(file.get(), board)));
+        }
+        return found.stream();
+    }
+
+    /** In a container, {@code devices} is on the device's disk and writable, and its parent is neither. */
+    private static Path folderOf(AionHome home) {
+        return Files.exists(home.devices()) ? home.devices() : home.root();
+    }
+}

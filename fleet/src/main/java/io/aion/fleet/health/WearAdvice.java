@@ -1,0 +1,58 @@
+package io.aion.fleet.health;
+
+import io.aion.services.Microservice;
+import io.aion.services.ServicesFile;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Names the edge that costs the disk most, and the cure. */
+final class WearAdvice {
+
+    /** Kanban a second. Fewer can't explain the writes. */
+    private static final double RARE = 0.1;
+
+    private record Edge(String from, String to, double rate) {}
+
+    private WearAdvice() {}
+
+    static String of(ServicesFile file, JsonNode board) {
+        return file.microservices().values().stream()
+                .flatMap(from -> durableTargets(file, from)
+                        .map(to -> new Edge(
+                                from.name(),
+                                to,
+                                Math.min(rate(board, from.name(), "outRate"), rate(board, to, "inRate")))))
+                .filter(edge -> edge.rate() >= RARE)
+                .max(Comparator.comparingDouble(Edge::rate))
+                .map(edge -> String.format(
+                        Locale.ROOT,
+                        "The busiest edge is %s -> %s, with %.1f kanban a second. Give %2$s 'inMemory: yes' if a power cut may"
+                                + " take its waiting kanban. Otherwise send less often, or use an SSD",
+                        edge.from(),
+                        edge.to(),
+                        edge.rate()))
+                .orElse(
+                        "No edge on the disk is busy now. Look for a program that writes files or log lines, or use an SSD");
+    }
+
+    /** A rule hands on to another one without a queue. */
+    private static Stream<String> durableTargets(ServicesFile file, Microservice from) {
+        return from.nextService().values().stream()
+                .flatMap(List::stream)
+                .filter(next -> next.device().isEmpty())
+                .flatMap(next -> file.microservice(next.name()).stream())
+                .filter(to -> !to.inMemory() && !(from.isRule() && to.isRule()))
+                .map(Microservice::name);
+    }
+
+    private static double rate(JsonNode board, String service, String field) {
+        return board.path("services")
+                .valueStream()
+                .filter(line -> line.path("service").asString("").equals(service))
+                .mapToDouble(line -> line.path(field).asDouble(0))
+                .sum();
+    }
+}

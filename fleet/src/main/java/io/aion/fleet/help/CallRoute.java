@@ -1,0 +1,50 @@
+package io.aion.fleet.help;
+
+import io.aion.fleet.health.PipelineTrouble;
+import io.aion.services.Microservice;
+import io.aion.services.ServicesFile;
+import io.aion.spring.DeviceTrouble;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** The microservices that a call for help passes. Their own trouble is not sent, because each such kanban could cause the next. */
+record CallRoute(Set<String> services) {
+
+    private static final Pattern NUMBER = Pattern.compile("-\\d{3}$");
+
+    /** They can last for weeks on a device that works, and would hide its end. */
+    private static final Set<PipelineTrouble> STILL_WELL =
+            Set.of(PipelineTrouble.DEAD, PipelineTrouble.WEAR, PipelineTrouble.ROLLOUT);
+
+    static CallRoute of(ServicesFile file) {
+        Set<String> services = new HashSet<>();
+        follow(file, file.trouble().to(), services);
+        return new CallRoute(services);
+    }
+
+    boolean has(DeviceTrouble trouble) {
+        return trouble.worker().isEmpty()
+                && (services.contains(trouble.subject())
+                        || (!trouble.at().isEmpty()
+                                && services.contains(
+                                        NUMBER.matcher(trouble.subject()).replaceFirst(""))));
+    }
+
+    /** Whether the heartbeat pauses for this trouble. That is how a person learns that the calls do not arrive. */
+    boolean stopsHeartbeat(DeviceTrouble trouble) {
+        PipelineTrouble kind = PipelineTrouble.ofCode(trouble.code());
+        return trouble.worker().isEmpty() && !kind.isEvent() && (has(trouble) || !STILL_WELL.contains(kind));
+    }
+
+    private static void follow(ServicesFile file, String name, Set<String> into) {
+        Optional<Microservice> service = file.microservice(name);
+        if (service.isPresent() && into.add(name)) {
+            service.get().nextService().values().stream()
+                    .flatMap(List::stream)
+                    .forEach(next -> follow(file, next.name(), into));
+        }
+    }
+}

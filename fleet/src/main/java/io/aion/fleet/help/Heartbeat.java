@@ -1,0 +1,63 @@
+package io.aion.fleet.help;
+
+import io.aion.spring.SecretFiles;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+
+/** Calls the URL of a monitor, which tells a person when the calls stop. Times are milliseconds since AION's start. */
+final class Heartbeat {
+
+    private static final long EVERY_MS = Duration.ofMinutes(2).toMillis();
+    private static final long RETRY_MS = Duration.ofSeconds(30).toMillis();
+    private static final int WITHIN_MS = 10_000;
+
+    private final SecretFiles secrets;
+    private String called = "";
+    private long dueAt;
+    private volatile String failure = "";
+
+    Heartbeat(SecretFiles secrets) {
+        this.secrets = secrets;
+    }
+
+    /** Calls if that is due, and a new URL at once. An empty URL turns it off. */
+    void beat(String url, long now) {
+        if (now >= dueAt || !url.equals(called)) {
+            called = url;
+            try {
+                failure = url.isEmpty() ? "" : call(secrets.fill(url, new ArrayList<>()));
+            } catch (IOException e) {
+                failure = String.valueOf(e.getMessage());
+            }
+            dueAt = now + (failure.isEmpty() ? EVERY_MS : RETRY_MS);
+        }
+    }
+
+    /** Why the last call has failed; empty if it has not. It never has the URL, which is a secret. */
+    String failure() {
+        return failure;
+    }
+
+    private static String call(String url) {
+        try {
+            if (!(URI.create(url).toURL().openConnection() instanceof HttpURLConnection connection)) {
+                return "its URL must begin with http:// or https://";
+            }
+            try {
+                connection.setConnectTimeout(WITHIN_MS);
+                connection.setReadTimeout(WITHIN_MS);
+                int status = connection.getResponseCode();
+                return status / 100 == 2 ? "" : "the monitor answers " + status;
+            } finally {
+                connection.disconnect();
+            }
+        } catch (IllegalArgumentException e) {
+            return "its URL is not valid";
+        } catch (IOException e) {
+            return "the monitor does not answer (" + e.getClass().getSimpleName() + ")";
+        }
+    }
+}

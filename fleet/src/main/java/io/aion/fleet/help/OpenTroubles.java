@@ -1,0 +1,180 @@
+package io.aion.fleet.help;
+
+import io.aion.fleet.health.PipelineTrouble;
+import io.aion.spring.DeviceTrouble;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Decides when a trouble is raised and cleared, so that a person hears of each once. Times are milliseconds since AION's start. */
+final class OpenTroubles {
+
+    /** After a start, the board needs this long to find a stuck or growing queue again. */
+    private static final long BLIND_MS = Duration.ofMinutes(2).toMillis();
+
+    /** Bounds the events that gather while no kanban can be sent. */
+    private static final int MOST = 500;
+
+    private static final String SERVERS = "servers";
+
+    private final Map<List<String>, Open> open = new LinkedHashMap<>();
+
+    private enum Phase {
+        SEEN,
+        DUE,
+        RAISED
+    }
+
+    /**
+     * @param topic kinds with the same one are one trouble: an instance in a crash loop is down and crashing by turns
+     * @param settle seconds that it must last to be raised
+     * @param calm seconds that it must be gone to be cleared
+     */
+    private record Timing(String topic, long settle, long calm) {
+
+        static Timing of(DeviceTrouble trouble) {
+            return switch (PipelineTrouble.ofCode(trouble.code())) {
+                case DOWN, CRASHING -> new Timing("down", 30, 60);
+                // A hung ready-made is restarted before that.
+                case STUCK -> new Timing("slow", 80, 60);
+                case OUTAGE, BEHIND, CANT_JUDGE -> new Timing("slow", 30, 60);
+                // Its cause may show later, as one of the above.
+                case DEAD -> new Timing("dead", 60, 30);
+                // A hung server is restarted after 2 minutes, and that is reported instead.
+                case UNKNOWN, BLOCKED, LOG_BEHIND -> new Timing(SERVERS, 150, 60);
+                // A reboot is no news.
+                case AWAY -> new Timing("away", 90, 30);
+                // Estimates waver, and need a while after a start.
+                case WEAR, DISK_FILLS, CYCLE -> new Timing(trouble.code(), 60, 900);
+                case RESTARTED, REPAIRED, RESTORED, BACKUP_FAILED -> new Timing(trouble.code(), 0, 30);
+                default -> new Timing(trouble.code(), 30, 60);
+            };
+        }
+    }
+
+    private static final class Open {
+        private final Instant since;
+        private final long firstSeen;
+        private DeviceTrouble trouble;
+        private long lastSeen;
+        private Phase phase;
+
+        private Open(DeviceTrouble trouble, Instant since, long now, Phase phase) {
+            this.trouble = trouble;
+            this.since = since;
+            this.phase = phase;
+            firstSeen = now;
+            lastSeen = now;
+        }
+
+        private boolean isOver(long now) {
+            return phase == Phase.RAISED && now - lastSeen >= Timing.of(trouble).calm() * 1_000;
+        }
+
+        private TroubleCall call(boolean cleared) {
+            return new TroubleCall(trouble, since, cleared);
+        }
+    }
+
+    /** @param raised what {@link #raised} said before the restart */
+    OpenTroubles(List<TroubleCall> raised) {
+        raised.forEach(
+                call -> open.put(key(call.trouble()), new Open(call.trouble(), call.since(), BLIND_MS, Phase.RAISED)));
+    }
+
+    /** Takes all that is wrong now, and returns what to send. A call is returned again until it is {@linkplain #sent sent}. */
+    List<TroubleCall> look(List<DeviceTrouble> found, long now, Instant date) {
+        found.forEach(trouble -> see(trouble, now, date));
+        open.values().removeIf(one -> one.phase == Phase.SEEN && one.lastSeen < now);
+        List<TroubleCall> calls = new ArrayList<>();
+        for (Open one : List.copyOf(open.values())) {
+            if (one.phase == Phase.RAISED && found.stream().anyMatch(other -> hides(other, one.trouble))) {
+                one.lastSeen = Math.max(one.lastSeen, now);
+            }
+            if (one.phase == Phase.SEEN
+                    && now - one.firstSeen >= Timing.of(one.trouble).settle() * 1_000
+                    && !followsFromAnother(one.trouble)) {
+                one.phase = Phase.DUE;
+            }
+            if (one.isOver(now) && !one.trouble.at().isEmpty()) {
+                open.remove(key(one.trouble));
+            } else if (one.phase == Phase.DUE || one.isOver(now)) {
+                calls.add(one.call(one.isOver(now)));
+            }
+        }
+        return calls;
+    }
+
+    void sent(TroubleCall call) {
+        if (call.cleared()) {
+            open.remove(key(call.trouble()));
+        } else if (open.get(key(call.trouble())) instanceof Open one) {
+            one.phase = Phase.RAISED;
+        }
+    }
+
+    /** What a person was told, and is not cleared. */
+    List<TroubleCall> raised() {
+        return open.values().stream()
+                .filter(one -> one.phase == Phase.RAISED)
+                .map(one -> one.call(false))
+                .toList();
+    }
+
+    private void see(DeviceTrouble trouble, long now, Instant date) {
+        if (open.get(key(trouble)) instanceof Open one) {
+            // Of two with one topic, the first is the worse.
+            if (one.phase == Phase.SEEN && one.lastSeen < now) {
+                one.trouble = trouble;
+            }
+            one.lastSeen = now;
+        } else if (open.size() < MOST) {
+            if (is(trouble, PipelineTrouble.RESTARTED)) {
+                open.values().removeIf(one -> mayEndWith(trouble, one));
+            }
+            open.put(key(trouble), new Open(trouble, date, now, Phase.SEEN));
+        }
+    }
+
+    /** What a restart may have mended has to settle anew. */
+    private static boolean mayEndWith(DeviceTrouble restart, Open one) {
+        boolean slow = Timing.of(one.trouble).topic().equals("slow")
+                && one.trouble.worker().equals(restart.worker());
+        return one.phase != Phase.RAISED && (slow || ofServers(one.trouble, restart.worker()));
+    }
+
+    /** Microservices fail while AION's servers do, and kanban die while their microservice fails. */
+    private boolean followsFromAnother(DeviceTrouble trouble) {
+        if (trouble.subject().isEmpty() || !trouble.at().isEmpty()) {
+            return false;
+        }
+        return open.values().stream()
+                        .anyMatch(other -> other.phase != Phase.RAISED && ofServers(other.trouble, trouble.worker()))
+                || (is(trouble, PipelineTrouble.DEAD)
+                        && Stream.of("down", "slow")
+                                .anyMatch(topic ->
+                                        open.containsKey(List.of(topic, trouble.worker(), trouble.subject(), ""))));
+    }
+
+    /** Nothing is known to be over on a device that does not answer. */
+    private static boolean hides(DeviceTrouble other, DeviceTrouble trouble) {
+        return (is(other, PipelineTrouble.AWAY) || is(other, PipelineTrouble.UNKNOWN))
+                && (other.worker().isEmpty() || other.worker().equals(trouble.worker()));
+    }
+
+    private static boolean ofServers(DeviceTrouble trouble, String worker) {
+        return trouble.worker().equals(worker) && Timing.of(trouble).topic().equals(SERVERS);
+    }
+
+    private static boolean is(DeviceTrouble trouble, PipelineTrouble kind) {
+        return PipelineTrouble.ofCode(trouble.code()) == kind;
+    }
+
+    private static List<String> key(DeviceTrouble trouble) {
+        return List.of(Timing.of(trouble).topic(), trouble.worker(), trouble.subject(), trouble.at());
+    }
+}

@@ -1,0 +1,5 @@
+/** Calls for help: a kanban for each trouble, and a heartbeat while there is none. */
+@NullMarked
+package io.aion.fleet.help;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,95 @@
+package io.aion.fleet.master;
+
+import io.aion.fleet.desired.FleetFacts;
+import io.aion.fleet.desired.ParsedFile;
+import io.aion.fleet.programs.Programs;
+import io.aion.fleet.rollout.Rollout;
+import io.aion.fleet.rollout.RolloutState;
+import io.aion.services.split.SplitFile;
+import io.aion.services.split.Worker;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** What a master keeps on disk about its fleet: the workers, their parts and programs, and the newest roll-out. */
+public final class FleetStore implements FleetFacts {
+
+    private final WorkerList workers;
+    private final StoredJson<RolloutState> rollouts;
+    private final StoredJson<PartLedger> ledger;
+    private final Programs programs;
+
+    /** @param folder {@code AION_HOME/config} */
+    public FleetStore(Path folder, Programs programs) {
+        workers = new WorkerList(folder);
+        rollouts = new StoredJson<>(folder.resolve("rollout.json"), RolloutState.class);
+        ledger = new StoredJson<>(folder.resolve("parts.json"), PartLedger.class);
+        this.programs = programs;
+    }
+
+    /** For a folder in AION's home that also has the programs. */
+    public FleetStore(Path folder) {
+        this(folder, new Programs(folder.resolve("..").normalize(), folder));
+    }
+
+    WorkerList workerList() {
+        return workers;
+    }
+
+    StoredJson<RolloutState> rollouts() {
+        return rollouts;
+    }
+
+    StoredJson<PartLedger> ledger() {
+        return ledger;
+    }
+
+    Programs programs() {
+        return programs;
+    }
+
+    @Override
+    public void read() {
+        workers.read();
+        rollouts.synchronize();
+        ledger.synchronize();
+    }
+
+    @Override
+    public List<Worker> workers() {
+        return workers.all();
+    }
+
+    @Override
+    public Set<String> joined() {
+        return workers.joined();
+    }
+
+    @Override
+    public boolean hasTakenBack() {
+        return rollouts.get() instanceof RolloutState state && state.takenBack();
+    }
+
+    @Override
+    public Optional<TakeBack> takeBackOf(byte[] content) {
+        return takenBack(content)
+                .map(state -> new TakeBack(
+                        state.earlier().text(), state.rollout() instanceof Rollout rollout ? rollout.why() : ""));
+    }
+
+    @Override
+    public void tryAgain(byte[] content) {
+        takenBack(content).ifPresent(state -> rollouts.replace(state, state.atOnce(state.earlier())));
+    }
+
+    @Override
+    public ParsedFile pinned(ParsedFile next, ParsedFile inEffect, String name, Function<byte[], SplitFile> parse) {
+        return MissingPins.complete(next, inEffect, programs, name, parse);
+    }
+
+    private Optional<RolloutState> takenBack(byte[] content) {
+        return Optional.ofNullable(rollouts.get()).filter(state -> state.tookBack(content));
+    }
+}

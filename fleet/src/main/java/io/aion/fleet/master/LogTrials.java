@@ -1,0 +1,54 @@
+package io.aion.fleet.master;
+
+import io.aion.fleet.rollout.RolloutState.Release;
+import io.aion.fleet.rollout.TrialResult;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Tries the rules of a roll-out on a worker's log. */
+@FunctionalInterface
+public interface LogTrials {
+
+    /**
+     * Starts a trial of the day before a time. Cancelling the future ends it. If it fails, the cause's message says why.
+     *
+     * @param earlier the id of the revision to compare with
+     */
+    Future<TrialResult> start(String worker, Release target, String earlier, Instant until);
+
+    /** By {@code aionctl try}. No program of the user runs, since nobody is there to allow what it does elsewhere. */
+    static LogTrials by(TrialRunner runner) {
+        return (worker, target, earlier, until) -> {
+            List<String> options = List.of(
+                    "--no-programs",
+                    "--device=" + worker,
+                    "--against=" + earlier,
+                    "--since=" + until.minusSeconds(24 * 60 * 60),
+                    "--until=" + until);
+            FutureTask<TrialResult> trial = new FutureTask<>(() -> result(runner, target, options));
+            Thread.ofVirtual().name("rollout-trial").start(trial);
+            return trial;
+        };
+    }
+
+    private static TrialResult result(TrialRunner runner, Release target, List<String> options)
+            throws IOException, InterruptedException {
+        if (runner.obstacle().orElse(null) instanceof String why) {
+            throw new IOException(why);
+        }
+        AtomicReference<String> last = new AtomicReference<>();
+        runner.run(target.bytes(), options, last::set);
+        JsonNode event = JsonMapper.shared().readTree(last.get());
+        if (!event.has("result")) {
+            throw new IOException(
+                    event.path("failure").asString().lines().toList().getLast());
+        }
+        return JsonMapper.shared().treeToValue(event.get("result"), TrialResult.class);
+    }
+}

@@ -1,0 +1,66 @@
+package io.aion.fleet.master;
+
+import io.aion.fleet.desired.ParsedFile;
+import io.aion.fleet.programs.Programs;
+import io.aion.fleet.programs.Programs.PinnedText;
+import io.aion.fleet.programs.Programs.Unpinned;
+import io.aion.services.DevicePart;
+import io.aion.services.Fault;
+import io.aion.services.ProgramFolders;
+import io.aion.services.ProgramPins;
+import io.aion.services.ServicesFile;
+import io.aion.services.split.SplitFile;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Pins the programs of a file that has reached the master without {@link ProgramApply}. */
+final class MissingPins {
+
+    private MissingPins() {}
+
+    /**
+     * Completes a file that no apply has pinned: one that was changed on the disk, or whose worker has joined since. A worker whose
+     * folder can't travel gets no part.
+     *
+     * @param inEffect its programs stay if it is the same file, so that a restart sends no code that somebody is working on
+     */
+    static ParsedFile complete(
+            ParsedFile file, ParsedFile inEffect, Programs programs, String name, Function<byte[], SplitFile> parse) {
+        byte[] text = file.text();
+        SplitFile split = file.split();
+        Map<String, Programs.FolderUser> folders = Programs.folders(split);
+        Map<String, String> earlier = ProgramPins.of(inEffect.text());
+        Map<String, String> pins = ProgramPins.of(text);
+        if (ProgramPins.sameFile(text, inEffect.text())) {
+            earlier.keySet().retainAll(folders.keySet());
+            earlier.forEach(pins::putIfAbsent);
+            folders.keySet().removeAll(Programs.folders(inEffect.split()).keySet());
+        }
+        byte[] kept = pins.equals(ProgramPins.of(text)) ? text : ProgramPins.with(text, pins);
+        PinnedText pinned = programs.pin(kept, folders, name, Unpinned.STORE, earlier.keySet());
+        SplitFile next = Arrays.equals(pinned.text(), text) ? split : parse.apply(pinned.text());
+        if (next.own().isEmpty()) {
+            return file; // the pins would make it too long
+        }
+        Map<String, DevicePart> parts = new LinkedHashMap<>(next.workers());
+        parts.replaceAll((_, part) -> held(part, pinned.faults()));
+        return new ParsedFile(pinned.text(), new SplitFile(next.own(), next.ownText(), parts, next.faults()));
+    }
+
+    private static DevicePart held(DevicePart part, Map<String, Fault> faults) {
+        List<Fault> errors = Stream.concat(
+                        part.file().aionFolder().stream(),
+                        part.file().microservices().values().stream()
+                                .flatMap(service -> ProgramFolders.of(service).stream()))
+                .map(faults::get)
+                .filter(Objects::nonNull)
+                .filter(fault -> fault.severity() == Fault.Severity.ERROR)
+                .toList();
+        return errors.isEmpty() ? part : new DevicePart("", ServicesFile.empty(), errors);
+    }
+}

@@ -1,0 +1,205 @@
+package io.aion.fleet.master;
+
+import io.aion.fleet.desired.DesiredFile;
+import io.aion.fleet.master.WorkerStatus.Decision;
+import io.aion.fleet.master.WorkerStatus.State;
+import io.aion.services.DevicePart;
+import io.aion.services.ServicesFile;
+import io.aion.services.split.Worker;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The master's side for workers that run the original AION. They prove nothing, confirm no part and report no health, so they have no
+ * place in {@link Workers} or in a roll-out: each gets its part as soon as that changes.
+ */
+public final class OriginalWorkers {
+
+    private static final Logger log = LoggerFactory.getLogger(OriginalWorkers.class);
+
+    /** Each one is a part to make at every apply. */
+    private static final int MOST = 200;
+
+    /** The open call of one worker. */
+    public interface Connection {
+
+        /** Must not wait for the worker. */
+        void send(ServicesFile part);
+
+        /** The worker prints the reason. */
+        void end(String why);
+    }
+
+    /** @param sent text of the part that it got last */
+    private record Connected(String address, Connection connection, String sent, Map<String, Boolean> started) {}
+
+    private final DesiredFile file;
+    private final WorkerList workers;
+    private final Map<String, Connected> connected = new HashMap<>();
+    private String logged = "";
+
+    public OriginalWorkers(DesiredFile file, FleetStore store) {
+        this.file = file;
+        workers = store.workerList();
+    }
+
+    /** What these workers call this device. */
+    public String masterName() {
+        String name = file.current().deviceName();
+        return name.isEmpty() ? "master" : name;
+    }
+
+    /** Lists a worker, or ends its connection with the reason. */
+    public synchronized void join(String name, String address, Connection connection) {
+        Optional<String> refusal = list(name, address);
+        if (refusal.isPresent()) {
+            warnOnce("a worker of the original is refused: " + refusal.get());
+            connection.end(refusal.get());
+            return;
+        }
+        Connected before = connected.put(name, new Connected(address, connection, "", Map.of()));
+        if (before != null) {
+            before.connection().end("'" + name + "' has connected again");
+        }
+        log.info("worker {} of the original has connected", name);
+    }
+
+    private Optional<String> list(String name, String address) {
+        Optional<Worker> worker = Worker.ofOriginal(name, masterName());
+        List<Worker> listed = new ArrayList<>(workers.of(true));
+        if (worker.isEmpty()) {
+            return Optional.of("NODE_NAME is not the name of a node");
+        }
+        if (name.equals(masterName())) {
+            return Optional.of("'" + name + "' is the master, which runs its microservices itself; delete this worker");
+        }
+        if (workers.of(false).stream().anyMatch(other -> other.name().equals(name) && !other.removed())) {
+            return Optional.of("a worker '" + name + "' has joined with its key, and keeps that name");
+        }
+        if (connected.get(name) instanceof Connected other && !other.address().equals(address)) {
+            return Optional.of("a worker '" + name + "' is connected from another address");
+        }
+        listed.removeIf(other -> other.name().equals(name));
+        if (listed.size() >= MOST) {
+            return Optional.of("this master has " + MOST + " workers of the original, and takes no more");
+        }
+        listed.add(worker.get());
+        return write(listed);
+    }
+
+    /** @return why that has failed */
+    private Optional<String> write(List<Worker> listed) {
+        try {
+            workers.writeOriginal(listed);
+            file.followFleet();
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of("the master can't write its list of workers: " + e);
+        }
+    }
+
+    /** Takes which microservices a worker has started. */
+    public synchronized void report(Connection connection, Map<String, Boolean> started) {
+        connected.replaceAll((_, one) -> one.connection().equals(connection)
+                ? new Connected(one.address(), connection, one.sent(), started)
+                : one);
+    }
+
+    /** Notes that a connection has ended. */
+    public synchronized void leave(Connection connection) {
+        connected.values().removeIf(one -> one.connection().equals(connection));
+    }
+
+    /** Ends all connections. */
+    public synchronized void disconnectAll(String why) {
+        List<Connected> all = List.copyOf(connected.values());
+        connected.clear();
+        all.forEach(one -> one.connection().end(why));
+    }
+
+    /** Sends each connected worker its part if it lacks that, and forgets those that are away and have nothing to run. */
+    public synchronized void deliver() {
+        List<Worker> listed = workers.of(true);
+        for (String name : List.copyOf(connected.keySet())) {
+            if (listed.stream().noneMatch(worker -> worker.name().equals(name))
+                    && connected.remove(name) instanceof Connected replaced) {
+                replaced.connection().end("a worker '" + name + "' has joined with its key, and takes that name");
+            } else if (connected.get(name) instanceof Connected one
+                    && file.parts().get(name) instanceof DevicePart part
+                    && part.errors().isEmpty()
+                    && !part.text().equals(one.sent())) {
+                one.connection().send(part.file());
+                connected.put(name, new Connected(one.address(), one.connection(), part.text(), one.started()));
+            }
+        }
+        List<Worker> kept = listed.stream()
+                .filter(worker -> connected.containsKey(worker.name())
+                        || !isEmpty(file.parts().get(worker.name())))
+                .toList();
+        if (kept.size() < listed.size()) {
+            write(kept).ifPresent(this::warnOnce);
+        }
+    }
+
+    /** For each connected worker, by {@code NAME/ADDRESS}: whether it has started each microservice. It does not see a crash. */
+    public synchronized Map<String, Map<String, Boolean>> started() {
+        Map<String, Map<String, Boolean>> all = new TreeMap<>();
+        connected.forEach((name, one) -> all.put(name + "/" + one.address(), one.started()));
+        return all;
+    }
+
+    /** All that are listed. */
+    public synchronized List<WorkerStatus> status() {
+        return workers.of(true).stream()
+                .map(worker -> {
+                    DevicePart part = file.parts().get(worker.name());
+                    int count = part == null ? 0 : part.file().microservices().size();
+                    return decide(worker, part)
+                            .status(worker.name(), count, "it runs the original AION")
+                            .asOriginal();
+                })
+                .toList();
+    }
+
+    private Decision decide(Worker worker, @Nullable DevicePart part) {
+        Connected one = connected.get(worker.name());
+        if (part == null || !part.errors().isEmpty()) {
+            String why = part == null
+                    ? "services.yml here has errors, or does not exist"
+                    : part.errors().getFirst().toString();
+            return new Decision(State.HELD, why, false);
+        }
+        if (one == null) {
+            return new Decision(
+                    State.AWAY, "it can connect only while aion.service-broker.original.address is set", false);
+        }
+        if (!part.text().equals(one.sent())) {
+            return new Decision(State.PENDING, "", true);
+        }
+        return isEmpty(part)
+                ? new Decision(State.UNUSED, "no targetNode names it", false)
+                : new Decision(State.CURRENT, "", false);
+    }
+
+    private static boolean isEmpty(@Nullable DevicePart part) {
+        return part != null
+                && part.errors().isEmpty()
+                && part.file().microservices().isEmpty();
+    }
+
+    /** A refused worker starts again and again. */
+    private void warnOnce(String line) {
+        if (!line.equals(logged)) {
+            logged = line;
+            log.warn("{}", line);
+        }
+    }
+}

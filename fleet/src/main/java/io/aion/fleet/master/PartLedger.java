@@ -1,0 +1,68 @@
+package io.aion.fleet.master;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Which parts the master has given each worker, and what people have said about single workers. It is stored as JSON.
+ *
+ * @param given by worker, newest first
+ * @param held workers that a person holds at their revision
+ * @param first the worker that is to get each change first; may be empty
+ */
+record PartLedger(Map<String, List<GivenPart>> given, Set<String> held, String first) {
+
+    static final PartLedger EMPTY = new PartLedger(Map.of(), Set.of(), "");
+
+    /** A worker gets no part while it is away, so it is behind only by those that it has refused, or by a backup of its own. */
+    private static final int MOST_PARTS = 20;
+
+    /**
+     * One part.
+     *
+     * @param version of its text
+     * @param revision the master's newest one with this part; may be empty
+     */
+    record GivenPart(String version, String revision) {}
+
+    Optional<GivenPart> find(String worker, String version) {
+        return given.getOrDefault(worker, List.of()).stream()
+                .filter(part -> part.version().equals(version))
+                .findFirst();
+    }
+
+    PartLedger with(String worker, GivenPart part) {
+        List<GivenPart> before = given.getOrDefault(worker, List.of());
+        if (before.contains(part)) {
+            return this;
+        }
+        Map<String, List<GivenPart>> next = new TreeMap<>(given);
+        next.put(
+                worker,
+                Stream.concat(
+                                Stream.of(part),
+                                before.stream().filter(one -> !one.version().equals(part.version())))
+                        .limit(MOST_PARTS)
+                        .toList());
+        return new PartLedger(next, held, first);
+    }
+
+    PartLedger withHold(String worker, boolean holds) {
+        Set<String> next = new TreeSet<>(held);
+        if (holds) {
+            next.add(worker);
+        } else {
+            next.remove(worker);
+        }
+        return new PartLedger(given, next, first);
+    }
+
+    PartLedger withFirst(String worker) {
+        return new PartLedger(given, held, worker);
+    }
+}

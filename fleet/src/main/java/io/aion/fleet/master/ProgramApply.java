@@ -1,0 +1,95 @@
+package io.aion.fleet.master;
+
+import io.aion.fleet.desired.Applied;
+import io.aion.fleet.desired.Author;
+import io.aion.fleet.desired.CannotApply;
+import io.aion.fleet.desired.DesiredFile;
+import io.aion.fleet.desired.DesiredSettings;
+import io.aion.fleet.desired.ServicesText;
+import io.aion.fleet.programs.Programs;
+import io.aion.fleet.programs.Programs.PinnedText;
+import io.aion.fleet.programs.Programs.Unpinned;
+import io.aion.fleet.rollout.RolloutWords;
+import io.aion.services.DevicePart;
+import io.aion.services.Fault;
+import io.aion.services.Fault.Severity;
+import io.aion.services.ProgramPins;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Applies a file together with its workers' programs. It reads and stores them before it asks {@link DesiredFile}, whose lock the
+ * workers' reports need.
+ */
+public final class ProgramApply {
+
+    private final DesiredFile file;
+    private final DesiredSettings settings;
+    private final FleetStore store;
+    private final Workers workers;
+
+    public ProgramApply(DesiredFile file, DesiredSettings settings, FleetStore store, Workers workers) {
+        this.file = file;
+        this.settings = settings;
+        this.store = store;
+        this.workers = workers;
+    }
+
+    /**
+     * What {@link #apply} would change.
+     *
+     * @param rollback whether the text is a revision, whose programs count and not today's folders
+     */
+    public Applied compare(byte[] text, boolean rollback) {
+        PinnedText pinned = pin(text, rollback ? Unpinned.LEAVE : Unpinned.PLAN);
+        return with(file.compare(pinned.text()), pinned);
+    }
+
+    /** As {@link DesiredFile#apply(byte[], Predicate, Author)}. A folder that can't travel is an error of the file. */
+    public Applied apply(byte[] text, boolean rollback, Predicate<byte[]> expected, Author author) throws CannotApply {
+        PinnedText pinned = pin(text, rollback ? Unpinned.LEAVE : Unpinned.STORE);
+        boolean wrong = Applied.anyError(List.copyOf(pinned.faults().values()));
+        return with(wrong ? file.compare(pinned.text()) : file.apply(pinned.text(), expected, author), pinned);
+    }
+
+    private PinnedText pin(byte[] text, Unpinned unpinned) {
+        if (store.workerList().of(false).isEmpty()
+                || text.length > settings.limit()
+                || DevicePart.masterOf(text).isPresent()) {
+            return new PinnedText(text, Map.of());
+        }
+        byte[] content = ServicesText.utf8(text, settings.limit());
+        return store.programs()
+                .pin(
+                        unpinned == Unpinned.LEAVE ? content : ProgramPins.without(content),
+                        Programs.folders(file.parseAccepted(content)),
+                        "services.yml",
+                        unpinned,
+                        ProgramPins.of(file.text()).keySet());
+    }
+
+    private Applied with(Applied applied, PinnedText pinned) {
+        List<Fault> all = Stream.of(applied.faults(), pinned.faults().values(), unknownParts())
+                .flatMap(Collection::stream)
+                .toList();
+        return Applied.anyError(all) ? new Applied(false, all) : applied.withFaults(all);
+    }
+
+    /** The plan shows the changes from the master's file, and not from what these workers really run. */
+    private List<Fault> unknownParts() {
+        List<String> names = workers.withUnknownParts();
+        return names.isEmpty()
+                ? List.of()
+                : List.of(new Fault(
+                        Severity.WARNING,
+                        "services.yml",
+                        1,
+                        1,
+                        RolloutWords.names(names) + (names.size() == 1 ? " runs " : " run ") + WorkerHolds.UNKNOWN_PART
+                                + ". A worker keeps it until a file changes that worker",
+                        "to give it its part of this file in any case: aionctl device release NAME"));
+    }
+}

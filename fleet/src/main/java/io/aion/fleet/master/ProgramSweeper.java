@@ -1,0 +1,86 @@
+package io.aion.fleet.master;
+
+import io.aion.fleet.desired.DesiredFile;
+import io.aion.fleet.desired.Revision;
+import io.aion.services.ProgramPins;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Deletes the versions of programs that no revision names any more, on a master and on a worker. */
+public final class ProgramSweeper implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(ProgramSweeper.class);
+
+    private static final Duration EVERY = Duration.ofMinutes(10);
+
+    /** A version is stored before a revision names it, and a fetch that was cut goes on from what it has. */
+    private static final Duration SPARED = Duration.ofDays(1);
+
+    private final DesiredFile file;
+    private final FleetStore store;
+    private final BooleanSupplier acts;
+    private final Clock clock;
+    private final Thread thread = Thread.ofVirtual().name("program-sweeper").unstarted(this::run);
+
+    /** @param acts whether it is for this service broker to do */
+    public ProgramSweeper(DesiredFile file, FleetStore store, BooleanSupplier acts, Clock clock) {
+        this.file = file;
+        this.store = store;
+        this.acts = acts;
+        this.clock = clock;
+    }
+
+    /** Returns at once. */
+    public void start() {
+        thread.start();
+    }
+
+    private void run() {
+        try {
+            while (true) {
+                Thread.sleep(EVERY);
+                try {
+                    sweep();
+                } catch (IOException e) {
+                    log.warn("old versions of programs can't be deleted: {}", e.toString());
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    void sweep() throws IOException {
+        if (!acts.getAsBoolean() || !file.known()) {
+            return;
+        }
+        Set<String> ids = new HashSet<>(ProgramPins.of(file.text()).values());
+        for (Revision revision : file.revisions()) {
+            file.revision(revision.id())
+                    .ifPresent(text -> ids.addAll(ProgramPins.of(text).values()));
+        }
+        // A roll-out can go back to a file that is older than all revisions.
+        Path rollout = store.rollouts().path();
+        if (Files.exists(rollout)) {
+            ProgramPins.ID
+                    .matcher(Files.readString(rollout, StandardCharsets.ISO_8859_1))
+                    .results()
+                    .forEach(id -> ids.add(id.group()));
+        }
+        store.programs().sweep(ids, clock.instant().minus(SPARED));
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}

@@ -1,0 +1,248 @@
+package io.aion.fleet.master;
+
+import io.aion.fleet.desired.DesiredFile;
+import io.aion.fleet.desired.FileInEffect;
+import io.aion.fleet.desired.TextVersion;
+import io.aion.fleet.rollout.ActivityHistory;
+import io.aion.fleet.rollout.AffectedWorker;
+import io.aion.fleet.rollout.PartChanges;
+import io.aion.fleet.rollout.ReleasePlan;
+import io.aion.fleet.rollout.Rollout;
+import io.aion.fleet.rollout.Rollout.State;
+import io.aion.fleet.rollout.RolloutPlan;
+import io.aion.fleet.rollout.RolloutState;
+import io.aion.fleet.rollout.RolloutState.Release;
+import io.aion.fleet.rollout.RolloutView;
+import io.aion.fleet.rollout.RolloutWords;
+import io.aion.fleet.rollout.StepVerdict;
+import io.aion.services.DevicePart;
+import io.aion.services.split.SplitFile;
+import io.aion.spring.Problem;
+import io.aion.spring.WorkerReport;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out what {@link RolloutPlan} decides, and says which part each worker is to run now. It stores each move before a worker learns of it.
+ * {@link Workers} guards it.
+ */
+final class RolloutOwner {
+
+    private static final Logger log = LoggerFactory.getLogger(RolloutOwner.class);
+
+    private final DesiredFile file;
+    private final FleetStore store;
+    private final WorkerHolds holds;
+    private final boolean staged;
+    private final Clock clock;
+    private final WorkerActivity activity;
+    private final StepWatch watch;
+
+    /** The file and the state that {@link #changes} was made from. */
+    private SplitFile split = SplitFile.wrong(List.of());
+
+    private @Nullable RolloutState planned;
+    private String revisionInEffect = "";
+
+    private Map<String, PartChanges.Entry> changes = Map.of();
+
+    /** @param step shortest time of a step; zero for no roll-outs */
+    RolloutOwner(
+            DesiredFile file,
+            FleetStore store,
+            WorkerHolds holds,
+            LogTrials trials,
+            Duration step,
+            Clock clock,
+            LongSupplier nanos) {
+        this.file = file;
+        this.store = store;
+        this.holds = holds;
+        staged = step.isPositive();
+        this.clock = clock;
+        long slotNanos = Math.max(1, step.toNanos() / ActivityHistory.STEP);
+        activity = new WorkerActivity(slotNanos, nanos);
+        watch = new StepWatch(activity, trials, slotNanos, nanos);
+    }
+
+    /** Takes the reports of the connected workers, and makes the moves that are due. */
+    void update(Map<String, WorkerReport> reports) {
+        activity.add(reports);
+        followFile();
+        if (watch.isDue()
+                && planned instanceof RolloutState state
+                && state.rollout() instanceof Rollout now
+                && now.judged()) {
+            Rollout next = watch.judge(state, now, affected(), changes, clock.instant());
+            if (!next.equals(now)) {
+                set(state.with(next));
+            }
+        }
+        if (planned == null || !planned.active()) {
+            watch.endTrial();
+        }
+    }
+
+    /** Null while the master has no valid file. */
+    @Nullable
+    DevicePart part(String worker) {
+        return waits(worker) && changes.get(worker) instanceof PartChanges.Entry entry
+                ? entry.earlier()
+                : split.workers().get(worker);
+    }
+
+    /** The id of the revision that {@link #part} is from; may be empty. */
+    String revision(String worker) {
+        return planned != null && waits(worker) ? planned.earlier().revision() : revisionInEffect;
+    }
+
+    WorkerHolds.Target target(String worker) {
+        return new WorkerHolds.Target(
+                planned == null ? "" : planned.inEffect().version(),
+                split.workers().get(worker) instanceof DevicePart part ? part.text() : "");
+    }
+
+    /** Whether this worker's step has yet to come. */
+    boolean waits(String worker) {
+        return changes.containsKey(worker)
+                && planned instanceof RolloutState state
+                && state.rollout() instanceof Rollout now
+                && now.active()
+                && !now.reaches(worker);
+    }
+
+    RolloutView view() {
+        if (!(planned instanceof RolloutState state && state.rollout() instanceof Rollout now)) {
+            return RolloutView.NONE;
+        }
+        boolean running = now.state() == State.RUNNING;
+        return RolloutView.of(
+                now,
+                affected(),
+                now.judged() ? watch.verdict() : now.verdict(),
+                state.target().revision(),
+                state.earlier().revision(),
+                running ? watch.timeLeft().toSeconds() : 0,
+                split.workers().keySet().stream().filter(this::isHeld).toList(),
+                running && watch.staysUntried(),
+                now.active() ? watch.trialVerdict().text() : "");
+    }
+
+    /** See {@link Workers#steer}. */
+    void steer(State wanted) {
+        if (!(planned instanceof RolloutState state && state.rollout() instanceof Rollout now)) {
+            throw Problem.conflict("there is no roll-out; one begins when 'aionctl apply' changes a worker's part");
+        }
+        Instant at = clock.instant();
+        StepVerdict verdict = watch.verdict();
+        if (now.active()) {
+            set(state.with(
+                    switch (wanted) {
+                        case PROMOTED -> RolloutPlan.promote(now, affected(), verdict, at);
+                        case UNDONE -> now.ended(wanted, verdict, "", at);
+                        default -> now.with(wanted);
+                    }));
+        } else if (now.judged() && wanted == State.PROMOTED) {
+            set(state.with(now.ended(now.state(), verdict, "", at)));
+        } else if (!now.takenBack() || wanted == State.PAUSED || wanted == State.UNDONE) {
+            throw Problem.conflict(
+                    now.takenBack()
+                            ? "the roll-out was taken back already"
+                            : "the roll-out is done; 'aionctl rollback' takes all devices back");
+        } else if (!file.inEffect().replacesTakenBack()) {
+            throw Problem.conflict("services.yml no longer holds the change; apply it again");
+        } else if (wanted == State.PROMOTED) {
+            set(state.with(RolloutPlan.promote(now, List.of(), verdict, at).ended(wanted, now.verdict(), "", at)));
+        } else {
+            set(state.atOnce(state.earlier()));
+        }
+    }
+
+    /** An apply can store a state at any time. If one comes between, the plan is made again. */
+    private void followFile() {
+        RolloutState state;
+        do {
+            state = store.rollouts().get();
+        } while (!follow(state, file.inEffect()));
+    }
+
+    private boolean follow(@Nullable RolloutState state, FileInEffect inEffect) {
+        // Spares comparing all parts at each report.
+        @SuppressWarnings("ReferenceEquality")
+        boolean same = inEffect.split() == split && state == planned;
+        if (same || inEffect.split().own().isEmpty()) {
+            return true;
+        }
+        Map<String, DevicePart> parts = inEffect.split().workers();
+        if (state != null || !parts.isEmpty()) {
+            Release release = new Release(TextVersion.of(inEffect.text()), inEffect.revision(), inEffect.text());
+            ReleasePlan plan = plan(release, parts);
+            RolloutState next = state == null
+                    ? RolloutState.of(release)
+                    : plan.next(state, release, watch.verdict(), clock.instant());
+            if (!next.equals(state) && !store(state, next)) {
+                return false;
+            }
+            planned = next;
+            changes = plan.changes(next);
+        }
+        split = inEffect.split();
+        revisionInEffect = inEffect.revision();
+        activity.retain(parts.keySet());
+        return true;
+    }
+
+    /** Splits each release only once: that takes long for a hundred workers. */
+    private ReleasePlan plan(Release inEffect, Map<String, DevicePart> parts) {
+        Map<String, Map<String, DevicePart>> byVersion = new HashMap<>(Map.of(inEffect.version(), parts));
+        return new ReleasePlan(
+                release -> byVersion.computeIfAbsent(
+                        release.version(),
+                        _ -> file.parseAccepted(release.bytes()).workers()),
+                store.workerList().of(false),
+                activity.histories(),
+                staged);
+    }
+
+    private boolean isHeld(String worker) {
+        return holds.reason(worker, target(worker)).isPresent();
+    }
+
+    private List<AffectedWorker> affected() {
+        List<AffectedWorker> all = new ArrayList<>();
+        changes.forEach((name, entry) -> all.add(activity.affected(
+                name, entry, isHeld(name), name.equals(holds.ledger().first()))));
+        return all;
+    }
+
+    private void set(RolloutState next) {
+        store(planned, next);
+        followFile();
+    }
+
+    private boolean store(@Nullable RolloutState from, RolloutState next) {
+        if (!store.rollouts().replace(from, next)) {
+            return false;
+        }
+        if (next.rollout() instanceof Rollout now && !now.step().devices().isEmpty()) {
+            String summary = RolloutWords.summary(now, affected());
+            if (now.state() == State.STOPPED) {
+                log.error(summary);
+            } else {
+                log.info(summary);
+            }
+        } else {
+            watch.reset();
+        }
+        return true;
+    }
+}

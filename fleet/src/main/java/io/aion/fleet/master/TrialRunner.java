@@ -1,0 +1,128 @@
+package io.aion.fleet.master;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Runs {@code aionctl try} as a process of its own, so that the memory and the faults of a trial stay away from AION. */
+public final class TrialRunner {
+
+    private static final Logger log = LoggerFactory.getLogger(TrialRunner.class);
+    private static final long BEAT_MILLIS = 500;
+    private static final int LAST_LINES = 20;
+    private static final String RESULT = "{\"result\":";
+
+    /** Takes what a trial says. */
+    public interface Listener {
+        /**
+         * Is called at least twice a second.
+         *
+         * @param event a line of JSON, or empty if there is no news. The last one has {@code result} or {@code failure}
+         * @throws IOException to end the trial
+         */
+        void hear(String event) throws IOException;
+    }
+
+    private final Path aionctl;
+    private final Path home;
+    private final Path servicesDir;
+    private final Supplier<String> address;
+
+    /** @param address the URL of this AION on loopback */
+    public TrialRunner(Path aionctl, Path home, Path servicesDir, Supplier<String> address) {
+        this.aionctl = aionctl.toAbsolutePath();
+        this.home = home.toAbsolutePath();
+        this.servicesDir = servicesDir;
+        this.address = address;
+    }
+
+    /** Why this AION can't run a trial, if so. */
+    public Optional<String> obstacle() {
+        return Files.isExecutable(aionctl)
+                ? Optional.empty()
+                : Optional.of("this AION can't start a trial, because it has no aionctl at " + aionctl
+                        + ". An image has none: a trial could exceed the container's memory and end AION with it");
+    }
+
+    /**
+     * Runs a trial to its end. The process ends with this call, however the call ends.
+     *
+     * @param file the changed {@code services.yml}. It may hold secrets, so it goes through a pipe
+     * @param options of {@code aionctl try}
+     */
+    public void run(byte[] file, List<String> options, Listener listener) throws IOException, InterruptedException {
+        Process process = start(options);
+        BlockingQueue<String> lines = new ArrayBlockingQueue<>(16);
+        Thread exchange = Thread.ofVirtual().name("trial").start(() -> exchange(process, file, lines));
+        try {
+            Deque<String> said = new ArrayDeque<>();
+            while (exchange.isAlive() || !lines.isEmpty()) {
+                String line = lines.poll(BEAT_MILLIS, TimeUnit.MILLISECONDS);
+                if (line == null || line.startsWith("{")) {
+                    listener.hear(line == null ? "" : line);
+                    if (line != null && line.startsWith(RESULT)) {
+                        return;
+                    }
+                } else if (said.add(line.replaceFirst("^aionctl: ", "")) && said.size() > LAST_LINES) {
+                    said.remove();
+                }
+            }
+            int code = process.waitFor();
+            String why = code > 128 || said.isEmpty()
+                    ? "the trial ended with exit code " + code + (code == 137 ? "; is the device short of memory?" : "")
+                    : String.join("\n", said);
+            listener.hear(JsonMapper.shared().writeValueAsString(Map.of("failure", why)));
+        } finally {
+            // Its sandbox clears itself up when the process is gone.
+            process.destroyForcibly();
+            exchange.interrupt();
+        }
+    }
+
+    private Process start(List<String> options) throws IOException {
+        List<String> command = new ArrayList<>(List.of(aionctl.toString(), "try", "--file=-", "--events"));
+        // A worker has this long to answer its master.
+        command.add("--timeout=30s");
+        command.addAll(options);
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.directory((Files.isDirectory(servicesDir) ? servicesDir : home).toFile());
+        Map<String, String> variables = builder.environment();
+        variables.keySet().removeAll(List.of("AION_TOKEN_FILE", "AION_STATUS_URL", "AION_LOG_URL"));
+        variables.put("AION_HOME", home.toString());
+        variables.put("AION_URL", address.get());
+        // No archive of classes: the process is killed before it could write one.
+        variables.put("XDG_CACHE_HOME", "/dev/null");
+        return builder.start();
+    }
+
+    private static void exchange(Process process, byte[] file, BlockingQueue<String> lines) {
+        try (OutputStream in = process.getOutputStream()) {
+            in.write(file);
+        } catch (IOException e) {
+            log.debug("aionctl has not read the file, and will say why: {}", e.toString());
+        }
+        try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
+            for (String line = out.readLine(); line != null; line = out.readLine()) {
+                lines.put(line);
+            }
+        } catch (IOException | InterruptedException e) {
+            log.debug("the trial was ended: {}", e.toString());
+        }
+    }
+}

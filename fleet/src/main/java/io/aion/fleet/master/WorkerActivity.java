@@ -1,0 +1,116 @@
+package io.aion.fleet.master;
+
+import io.aion.fleet.rollout.Activity;
+import io.aion.fleet.rollout.ActivityHistory;
+import io.aion.fleet.rollout.AffectedWorker;
+import io.aion.fleet.rollout.Baseline;
+import io.aion.fleet.rollout.ComparedWorker;
+import io.aion.fleet.rollout.PartChanges;
+import io.aion.fleet.rollout.Rollout;
+import io.aion.fleet.rollout.RolloutState;
+import io.aion.fleet.rollout.StepVerdict;
+import io.aion.spring.WorkerReport;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+
+/** What the workers have reported lately, in the forms that the plans of a roll-out take. */
+final class WorkerActivity {
+
+    private final long slotNanos;
+    private final LongSupplier nanos;
+    private final Map<String, ActivityHistory> histories = new TreeMap<>();
+    private Map<String, WorkerReport> connected = Map.of();
+
+    /** @param slotNanos length of a slot of {@link ActivityHistory} */
+    WorkerActivity(long slotNanos, LongSupplier nanos) {
+        this.slotNanos = slotNanos;
+        this.nanos = nanos;
+    }
+
+    /** Takes the reports of all connected workers. */
+    void add(Map<String, WorkerReport> reports) {
+        connected = reports;
+        long slot = slot();
+        reports.forEach((name, report) -> history(name).add(slot, report.file().version(), report.health()));
+    }
+
+    /** Forgets all other workers. */
+    void retain(Set<String> workers) {
+        histories.keySet().retainAll(workers);
+    }
+
+    Map<String, ActivityHistory> histories() {
+        return Collections.unmodifiableMap(histories);
+    }
+
+    /** @param first whether the operator wants this worker in the first step */
+    AffectedWorker affected(String name, PartChanges.Entry entry, boolean held, boolean first) {
+        WorkerReport report = connected.get(name);
+        ActivityHistory history = history(name);
+        boolean changed = history.version().equals(entry.version());
+        // It has taken the part, and restarts. Were it only away,
+        // further workers would get an AION that nobody has seen run.
+        boolean upgrading = entry.change().upgrades() && history.version().isEmpty();
+        return new AffectedWorker(
+                name,
+                report != null && !upgrading && !(changed ? history.lacksFigures(slot()) : held),
+                held,
+                first,
+                report != null
+                        && !held
+                        && report.obeys()
+                        && !report.refusedVersion().equals(entry.version()),
+                changed || upgrading,
+                history.troubled(),
+                history.idle(),
+                entry.change().after().microservices().keySet(),
+                entry.toTry().stream()
+                        .collect(Collectors.toMap(
+                                service -> service,
+                                service -> changed ? history.sinceChange(service) : Activity.NONE)));
+    }
+
+    /** Why a worker has given up the AION that the change brings, if one has. */
+    Optional<String> upgradeFault(Map<String, PartChanges.Entry> changes) {
+        return changes.entrySet().stream()
+                .filter(worker -> worker.getValue().change().upgrades())
+                .flatMap(worker -> Optional.ofNullable(connected.get(worker.getKey()))
+                        .flatMap(report -> report.file()
+                                .upgradeFault(worker.getValue().change().after()))
+                        .map(fault -> worker.getKey() + " " + fault)
+                        .stream())
+                .findFirst();
+    }
+
+    /** Compares the workers that run the change with themselves before it, and with the others. */
+    StepVerdict compare(RolloutState state, Rollout now, Map<String, PartChanges.Entry> changes) {
+        List<ComparedWorker> changed = new ArrayList<>();
+        List<ComparedWorker> others = new ArrayList<>();
+        histories.forEach((name, history) -> {
+            PartChanges.Entry entry = changes.get(name);
+            Map<String, Baseline> before = state.baselines().getOrDefault(name, Map.of());
+            if (entry == null || !now.judges(name)) {
+                others.add(new ComparedWorker(name, history, before, false));
+            } else if (history.version().equals(entry.version())) {
+                changed.add(
+                        new ComparedWorker(name, history, before, entry.change().rewires()));
+            }
+        });
+        return StepVerdict.of(changed, others);
+    }
+
+    private long slot() {
+        return Math.floorDiv(nanos.getAsLong(), slotNanos);
+    }
+
+    private ActivityHistory history(String worker) {
+        return histories.computeIfAbsent(worker, _ -> new ActivityHistory());
+    }
+}

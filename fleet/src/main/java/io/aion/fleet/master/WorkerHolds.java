@@ -1,0 +1,119 @@
+package io.aion.fleet.master;
+
+import io.aion.fleet.desired.DesiredFile;
+import io.aion.fleet.desired.Revision;
+import io.aion.fleet.desired.TextVersion;
+import io.aion.fleet.master.PartLedger.GivenPart;
+import io.aion.services.DevicePart;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Says which workers get no part for now. A person may hold a worker. AION holds one that runs an <em>unknown</em> part, which is from a
+ * master but not in the ledger: a master that was restored from a backup would otherwise downgrade it. {@link Workers} guards this class.
+ */
+final class WorkerHolds {
+
+    private static final Logger log = LoggerFactory.getLogger(WorkerHolds.class);
+
+    static final String UNKNOWN_PART = "a part that this master never made, as after a restore from a backup";
+
+    /**
+     * What the master's file wants a worker to run in the end.
+     *
+     * @param release version of that file
+     * @param part text of the worker's part
+     */
+    record Target(String release, String part) {}
+
+    /** @param found the target when the master first saw the worker run this version */
+    private record UnknownPart(String version, Target found) {}
+
+    private final DesiredFile file;
+    private final StoredJson<PartLedger> stored;
+    private final Map<String, UnknownPart> unknown = new HashMap<>();
+
+    WorkerHolds(DesiredFile file, StoredJson<PartLedger> stored) {
+        this.file = file;
+        this.stored = stored;
+    }
+
+    /** An AION from before the ledger has given its workers the parts of its revisions. */
+    PartLedger ledger() {
+        if (stored.get() == null && !file.parts().isEmpty()) {
+            stored.replace(null, fromRevisions());
+        }
+        return Objects.requireNonNullElse(stored.get(), PartLedger.EMPTY);
+    }
+
+    void store(PartLedger next) {
+        PartLedger before = stored.get();
+        if (!next.equals(Objects.requireNonNullElse(before, PartLedger.EMPTY))) {
+            stored.replace(before, next);
+        }
+    }
+
+    /** @param version of the part that the worker runs, if that is unknown; else null */
+    void observe(String worker, @Nullable String version, Target target) {
+        if (version == null) {
+            unknown.remove(worker);
+        } else if (!(unknown.get(worker) instanceof UnknownPart seen
+                && seen.version().equals(version))) {
+            unknown.put(worker, new UnknownPart(version, target));
+        }
+    }
+
+    boolean runsUnknownPart(String worker) {
+        return unknown.containsKey(worker);
+    }
+
+    /** Why this worker gets no part, for a person. An unknown part stays until somebody applies a file that changes this worker. */
+    Optional<String> reason(String worker, Target target) {
+        String release = "aionctl device release " + worker;
+        if (ledger().held().contains(worker)) {
+            return Optional.of("a person holds it at its revision; to end that: " + release);
+        }
+        return Optional.ofNullable(unknown.get(worker))
+                .map(UnknownPart::found)
+                .filter(found ->
+                        found.release().equals(target.release()) || found.part().equals(target.part()))
+                .map(_ -> "it runs " + UNKNOWN_PART
+                        + ". Apply the newer file here. Or, to give it its part of this file: " + release);
+    }
+
+    /** Ends both kinds of hold. */
+    void release(String worker) {
+        PartLedger next = ledger().withHold(worker, false);
+        store(
+                unknown.remove(worker) instanceof UnknownPart part
+                        ? next.with(worker, new GivenPart(part.version(), ""))
+                        : next);
+    }
+
+    private PartLedger fromRevisions() {
+        PartLedger ledger = PartLedger.EMPTY;
+        try {
+            for (Revision revision : file.revisions().reversed()) {
+                Map<String, DevicePart> parts = file.revision(revision.id())
+                        .map(text -> file.parseAccepted(text).workers())
+                        .orElse(Map.of());
+                for (Map.Entry<String, DevicePart> part : parts.entrySet()) {
+                    ledger = ledger.with(
+                            part.getKey(),
+                            new GivenPart(TextVersion.of(part.getValue().text()), revision.id()));
+                }
+            }
+        } catch (IOException e) {
+            log.warn(
+                    "the revisions can't be read, so AION holds each worker that runs an earlier part: {}",
+                    e.toString());
+        }
+        return ledger;
+    }
+}

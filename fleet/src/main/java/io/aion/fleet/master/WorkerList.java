@@ -1,0 +1,92 @@
+package io.aion.fleet.master;
+
+import io.aion.services.split.Worker;
+import io.aion.spring.OwnFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The workers of this device, in a file: {@code targetNode} must mean the same after a restart, and while workers are away. */
+final class WorkerList {
+
+    private static final Logger log = LoggerFactory.getLogger(WorkerList.class);
+
+    private final Path file;
+    private byte[] seen = {};
+    private String unreadable = "";
+    private volatile List<Worker> workers = List.of();
+    private volatile Set<String> joined = Set.of();
+
+    WorkerList(Path folder) {
+        file = folder.resolve("workers.json");
+    }
+
+    List<Worker> all() {
+        return workers;
+    }
+
+    /** Those that run the original AION, or the others. */
+    List<Worker> of(boolean original) {
+        return workers.stream()
+                .filter(worker -> worker.runsOriginal() == original)
+                .toList();
+    }
+
+    /** Names of all devices that have joined, once send-anything has told them. */
+    Set<String> joined() {
+        return joined;
+    }
+
+    /** Reads the file, which another service broker may have written. */
+    synchronized void read() {
+        try {
+            byte[] content = Files.readAllBytes(file);
+            if (Arrays.equals(content, seen)) {
+                return;
+            }
+            workers = List.of(JsonMapper.shared().readValue(content, Worker[].class));
+            seen = content;
+        } catch (NoSuchFileException e) {
+            log.trace("no workers so far");
+        } catch (IOException | JacksonException e) {
+            if (!unreadable.equals(e.toString())) {
+                unreadable = e.toString();
+                log.error("{} can't be read; each worker is listed again when it connects: {}", file, unreadable);
+            }
+        }
+    }
+
+    /** Stores these, and puts them in effect. Workers of the original stay, unless one of these has the name. */
+    synchronized void write(Collection<Worker> next, Set<String> joinedNow) throws IOException {
+        joined = Set.copyOf(joinedNow);
+        write(next, of(true));
+    }
+
+    /** The same for the workers of the original. */
+    synchronized void writeOriginal(Collection<Worker> next) throws IOException {
+        write(next, of(false));
+    }
+
+    private void write(Collection<Worker> changed, List<Worker> others) throws IOException {
+        Map<String, Worker> byName = new TreeMap<>();
+        Stream.concat(others.stream(), changed.stream()).forEach(worker -> byName.put(worker.name(), worker));
+        Collection<Worker> next = byName.values();
+        if (!Set.copyOf(next).equals(Set.copyOf(workers))) {
+            OwnFile.shared(file)
+                    .write(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsBytes(next));
+            read();
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package io.aion.fleet.master;
+
+import io.aion.services.DevicePart;
+import io.aion.services.Fault;
+import io.aion.services.split.Worker;
+import io.aion.spring.WorkerHealth;
+import io.aion.spring.WorkerReport;
+import java.time.Duration;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whether a worker runs its part of the master's file.
+ *
+ * @param name of the worker
+ * @param state {@code current}, {@code pending}, {@code waiting}, {@code away}, {@code refused}, {@code held}, {@code unused} or {@code removed}
+ * @param why the reason or what to do, for a person; may be empty
+ * @param microservices how many its part has
+ * @param ageMs of the health; null without one
+ * @param health the last one, also while it is away; null if none has come since this service broker started
+ * @param revision id of the master's revision whose part it ran when it last reported; empty if unknown
+ * @param aionVersion of the AION on it; empty if unknown
+ * @param original whether it runs the original AION, which has no health and answers no calls
+ */
+public record WorkerStatus(
+        String name,
+        String state,
+        String why,
+        int microservices,
+        @Nullable Long ageMs,
+        @Nullable WorkerHealth health,
+        String revision,
+        String aionVersion,
+        boolean original) {
+
+    WorkerStatus asOriginal() {
+        return new WorkerStatus(name, state, why, microservices, null, null, "", "", true);
+    }
+
+    WorkerStatus withHealth(WorkerHealth last, Duration age) {
+        return new WorkerStatus(name, state, why, microservices, age.toMillis(), last, revision, aionVersion, original);
+    }
+
+    WorkerStatus running(String itsRevision, String itsAion) {
+        return new WorkerStatus(name, state, why, microservices, ageMs, health, itsRevision, itsAion, original);
+    }
+
+    enum State {
+        CURRENT,
+        PENDING,
+        WAITING,
+        AWAY,
+        REFUSED,
+        HELD,
+        UNUSED,
+        REMOVED
+    }
+
+    /** @param send whether the worker is to get its part now */
+    record Decision(State state, String why, boolean send) {
+
+        WorkerStatus status(String name, int microservices, String note) {
+            return new WorkerStatus(
+                    name,
+                    state.name().toLowerCase(Locale.ROOT),
+                    why.isEmpty() || note.isEmpty() ? why + note : why + "; " + note,
+                    microservices,
+                    null,
+                    null,
+                    "",
+                    "",
+                    false);
+        }
+    }
+
+    /**
+     * Compares what a worker should run with what it runs.
+     *
+     * @param part null while the master has no valid file
+     * @param version of the part's text
+     * @param report the worker's last one since this service broker started
+     * @param waits whether a roll-out has a newer part for a later step
+     * @param hold why it gets no part for now; empty if it is not held
+     */
+    static Decision decide(
+            Worker worker,
+            @Nullable DevicePart part,
+            String version,
+            @Nullable WorkerReport report,
+            boolean waits,
+            String hold,
+            boolean connected) {
+        if (worker.removed()) {
+            return stay(State.REMOVED, "services.yml still needs it: join it again, or change targetNode");
+        }
+        if (part == null) {
+            return stay(State.HELD, "services.yml here has errors, or does not exist");
+        }
+        if (!part.errors().isEmpty()) {
+            Fault first = part.errors().getFirst();
+            return stay(
+                    State.HELD,
+                    "line " + first.line() + ": " + first.message()
+                            + (first.hint().isEmpty() ? "" : " (" + first.hint() + ")"));
+        }
+        boolean has = report != null && report.file().version().equals(version);
+        boolean empty = part.file().microservices().isEmpty();
+        if (!hold.isEmpty()) {
+            return stay(connected ? State.HELD : State.AWAY, hold);
+        }
+        if (report == null || !connected) {
+            return stay(
+                    State.AWAY, has && !waits ? "it has its part" : empty ? "" : "it gets its part when it is back");
+        }
+        if (has) {
+            return stay(waits ? State.WAITING : State.CURRENT, "");
+        }
+        if (empty && !report.file().fromMaster()) {
+            return stay(State.UNUSED, "no targetNode names it, so it keeps its own services.yml");
+        }
+        if (!report.obeys()) {
+            return stay(
+                    State.REFUSED,
+                    "it takes no file from here now. To allow it, run there: aionctl device allow "
+                            + worker.master().name() + " --manage");
+        }
+        if (report.file().upgradeFault(part.file()).orElse(null) instanceof String fault) {
+            return new Decision(State.REFUSED, "it " + fault, true);
+        }
+        // It gets the part again and again: a full disk may have room later.
+        return report.refusedVersion().equals(version)
+                ? new Decision(State.REFUSED, report.refusal(), true)
+                : new Decision(State.PENDING, "", true);
+    }
+
+    private static Decision stay(State state, String why) {
+        return new Decision(state, why, false);
+    }
+}

@@ -1,0 +1,329 @@
+package io.aion.fleet.master;
+
+import io.aion.fleet.desired.DesiredFile;
+import io.aion.fleet.desired.TextVersion;
+import io.aion.fleet.master.PartLedger.GivenPart;
+import io.aion.fleet.master.WorkerStatus.Decision;
+import io.aion.fleet.rollout.Rollout;
+import io.aion.fleet.rollout.RolloutView;
+import io.aion.services.DevicePart;
+import io.aion.services.split.Worker;
+import io.aion.spring.Problem;
+import io.aion.spring.WorkerHealth;
+import io.aion.spring.WorkerReport;
+import io.aion.spring.WorkerReport.Assignment;
+import io.aion.spring.WorkerReport.FileStatus;
+import io.aion.spring.WorkerReport.Roster;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The master's side: keeps the list of workers, and says which of them lack their part. send-anything asks, and delivers. */
+public final class Workers {
+
+    private static final Logger log = LoggerFactory.getLogger(Workers.class);
+
+    /** While a worker is connected, send-anything calls twice a second. After so long without a call it has ended. */
+    private static final Duration ROSTER_VALID = Duration.ofSeconds(15);
+
+    private final DesiredFile file;
+    private final WorkerList workers;
+    private final Clock clock;
+    private final LongSupplier nanos;
+    private final WorkerHolds holds;
+    private final RolloutOwner rollouts;
+    private final Map<String, History> histories = new HashMap<>();
+    private Roster roster = new Roster(Map.of(), Map.of(), Map.of());
+    private long rosterAt;
+    private boolean unwritten;
+
+    /** What this service broker has seen of one worker. */
+    private static final class History {
+        private @Nullable WorkerReport report;
+        private @Nullable WorkerHealth health;
+        private long healthAt;
+        private @Nullable DevicePart part;
+        private String version = "";
+        private String assigned = "";
+        private @Nullable Instant changedByHand;
+        private String logged = "";
+    }
+
+    /**
+     * Knows of no report yet.
+     *
+     * @param trials judge a step of a roll-out that gets no kanban
+     * @param step shortest time of a step of a roll-out; zero gives all workers each change at once
+     * @param clock dates a roll-out, and a change by hand
+     * @param nanos measures times, as {@link System#nanoTime()} does
+     */
+    public Workers(
+            DesiredFile file, FleetStore store, LogTrials trials, Duration step, Clock clock, LongSupplier nanos) {
+        this.nanos = nanos;
+        holds = new WorkerHolds(file, store.ledger());
+        rollouts = new RolloutOwner(file, store, holds, trials, step, clock, nanos);
+        this.file = file;
+        workers = store.workerList();
+        this.clock = clock;
+    }
+
+    /**
+     * Takes what send-anything knows now. A device becomes a worker with its first report.
+     *
+     * @return the part for each connected worker that runs another file
+     */
+    public synchronized Map<String, Assignment> update(Roster now) {
+        roster = now;
+        rosterAt = nanos.getAsLong();
+        list(now);
+        followRollout();
+        Map<String, Assignment> assignments = new TreeMap<>();
+        PartLedger ledger = holds.ledger();
+        for (Worker worker : workers.of(false)) {
+            History history = history(worker.name());
+            WorkerReport report = now.connected().get(worker.name());
+            if (report != null) {
+                noteChangeByHand(worker.name(), history, report);
+                history.report = report;
+                holds.observe(
+                        worker.name(),
+                        unknownPart(worker.name(), history, report.file()),
+                        rollouts.target(worker.name()));
+                if (report.health() != null && !report.health().equals(history.health)) {
+                    history.health = report.health();
+                    history.healthAt = rosterAt;
+                }
+            }
+            Decision decision = decide(worker, history);
+            if (decision.send() && history.part != null) {
+                history.assigned = history.version;
+                assignments.put(worker.name(), new Assignment(history.version, history.part.text()));
+            }
+            if (decision.send() || (report != null && report.file().version().equals(history.version))) {
+                ledger = ledger.with(worker.name(), new GivenPart(history.version, rollouts.revision(worker.name())));
+            }
+            logChange(worker.name(), history, decision);
+        }
+        // Before a worker has the part, or a kill would leave it with an unknown one.
+        holds.store(ledger);
+        return assignments;
+    }
+
+    /** All workers, by name. */
+    public synchronized List<WorkerStatus> status() {
+        followRollout();
+        return workers.of(false).stream()
+                .filter(worker -> !worker.removed() || file.parts().containsKey(worker.name()))
+                .map(this::status)
+                .toList();
+    }
+
+    /**
+     * Holds a worker at its revision, or releases it.
+     *
+     * @throws Problem if there is no such worker
+     */
+    public synchronized WorkerStatus hold(String name, boolean held) {
+        Worker worker = named(name);
+        if (held) {
+            holds.store(holds.ledger().withHold(name, true));
+        } else {
+            holds.release(name);
+        }
+        followRollout();
+        return status(worker);
+    }
+
+    /**
+     * Chooses the worker that gets each change first.
+     *
+     * @param name empty to let AION choose
+     * @throws Problem if there is no such worker
+     */
+    public synchronized void chooseFirst(String name) {
+        holds.store(holds.ledger().withFirst(name.isEmpty() ? name : named(name).name()));
+    }
+
+    /** The workers that run a part which this master never made. */
+    synchronized List<String> withUnknownParts() {
+        return workers.of(false).stream()
+                .map(Worker::name)
+                .filter(holds::runsUnknownPart)
+                .toList();
+    }
+
+    /** The ids of the programs that this worker may fetch: those of its part. A hold thus also ends a fetch that is under way. */
+    public synchronized List<String> programs(String worker) {
+        return histories.get(worker) instanceof History history
+                        && history.part instanceof DevicePart part
+                        && holds.reason(worker, rollouts.target(worker)).isEmpty()
+                ? List.copyOf(part.file().programs().values())
+                : List.of();
+    }
+
+    /** How the newest roll-out stands. */
+    public synchronized RolloutView rollout() {
+        followRollout();
+        return rollouts.view();
+    }
+
+    /**
+     * Steers the roll-out for a person.
+     *
+     * @param wanted {@code RUNNING} begins anew after a take-back; {@code PROMOTED} gives all workers the change now
+     * @throws Problem if the roll-out is in no state for that
+     */
+    public synchronized RolloutView steer(Rollout.State wanted) {
+        followRollout();
+        rollouts.steer(wanted);
+        return rollout();
+    }
+
+    private Worker named(String name) {
+        return workers.of(false).stream()
+                .filter(worker -> worker.name().equals(name) && !worker.removed())
+                .findFirst()
+                .orElseThrow(() -> Problem.notFound(
+                        "'" + name + "' is no worker that has joined this device; 'aionctl get devices' lists them"));
+    }
+
+    private WorkerStatus status(Worker worker) {
+        History history = history(worker.name());
+        int count =
+                history.part == null ? 0 : history.part.file().microservices().size();
+        WorkerStatus status = decide(worker, history).status(worker.name(), count, note(worker.name(), history));
+        if (history.report instanceof WorkerReport report) {
+            status = status.running(
+                    holds.ledger()
+                            .find(worker.name(), report.file().version())
+                            .map(GivenPart::revision)
+                            .orElse(""),
+                    Objects.requireNonNullElse(report.file().aionVersion(), ""));
+        }
+        return history.health == null
+                ? status
+                : status.withHealth(history.health, Duration.ofNanos(nanos.getAsLong() - history.healthAt));
+    }
+
+    /** The version of a part that a master has written, and that this one does not know; else null. */
+    private @Nullable String unknownPart(String worker, History history, FileStatus runs) {
+        boolean edited = Objects.requireNonNullElse(runs.edited(), history.changedByHand != null);
+        boolean known = runs.version().isEmpty()
+                || runs.version().equals(history.version)
+                || holds.ledger().find(worker, runs.version()).isPresent();
+        return runs.fromMaster() && !edited && !known ? runs.version() : null;
+    }
+
+    private void followRollout() {
+        rollouts.update(isFresh() ? roster.connected() : Map.of());
+    }
+
+    private void list(Roster now) {
+        Map<String, Worker> next = new TreeMap<>();
+        for (Worker known : workers.of(false)) {
+            if (!known.removed() && known.publicKey().equals(now.joined().get(known.name()))) {
+                next.put(known.name(), known);
+            } else if (!known.removed() || file.parts().containsKey(known.name())) {
+                next.put(known.name(), known.asRemoved());
+            }
+        }
+        now.connected().forEach((name, report) -> {
+            if (now.joined().get(name) instanceof String key) {
+                next.put(
+                        name,
+                        new Worker(name, key, report.master(), report.file().secrets(), false));
+            }
+        });
+        try {
+            workers.write(next.values(), now.joined().keySet());
+            file.followFleet();
+            unwritten = false;
+        } catch (IOException e) {
+            if (!unwritten) {
+                log.warn("the list of workers can't be written, so the earlier one stays in effect: {}", e.toString());
+            }
+            unwritten = true;
+        }
+        histories.keySet().retainAll(next.keySet());
+    }
+
+    /** With the worker's part as it is now. */
+    private History history(String worker) {
+        History history = histories.computeIfAbsent(worker, _ -> new History());
+        DevicePart part = rollouts.part(worker);
+        String text = part == null ? "" : part.text();
+        if (history.part == null || !history.part.text().equals(text)) {
+            history.version = TextVersion.of(text);
+            history.changedByHand = null;
+        }
+        history.part = part;
+        return history;
+    }
+
+    private Decision decide(Worker worker, History history) {
+        String name = worker.name();
+        boolean waits = rollouts.waits(name);
+        // The earlier part, which the others run while they wait, would be a downgrade for it.
+        String untilItsStep = waits && holds.runsUnknownPart(name)
+                ? "until its step of the roll-out, it runs " + WorkerHolds.UNKNOWN_PART
+                : "";
+        return WorkerStatus.decide(
+                worker,
+                history.part,
+                history.version,
+                history.report,
+                waits,
+                holds.reason(name, rollouts.target(name)).orElse(untilItsStep),
+                isFresh() && roster.connected().containsKey(name));
+    }
+
+    private boolean isFresh() {
+        return nanos.getAsLong() - rosterAt < ROSTER_VALID.toNanos();
+    }
+
+    private void noteChangeByHand(String worker, History history, WorkerReport report) {
+        String runs = report.file().version();
+        if (history.report != null
+                && history.report.file().version().equals(history.version)
+                && !runs.equals(history.version)
+                && !runs.equals(history.assigned)) {
+            history.changedByHand = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+            log.warn("services.yml of worker {} was changed by hand", worker);
+        }
+    }
+
+    private String note(String worker, History history) {
+        String duplicate = isFresh() ? roster.duplicates().get(worker) : null;
+        if (duplicate != null) {
+            return "a second device with this name and key connects from " + duplicate
+                    + ", and gets nothing. On it, delete AION_HOME/devices, set another deviceName, and join."
+                    + " If there is only one, it has lost its old connection, and this passes";
+        }
+        if (history.changedByHand != null) {
+            return "was changed by hand at " + history.changedByHand + "; 'aionctl get revisions' there has that file";
+        }
+        return worker.equals(holds.ledger().first()) ? "it gets each change first" : "";
+    }
+
+    private static void logChange(String worker, History history, Decision decision) {
+        String line = decision.status(worker, 0, "").state() + (decision.why().isEmpty() ? "" : ": " + decision.why());
+        if (!line.equals(history.logged)) {
+            history.logged = line;
+            switch (decision.state()) {
+                case REFUSED, HELD, REMOVED -> log.warn("worker {} is {}", worker, line);
+                case CURRENT, PENDING, WAITING, AWAY, UNUSED -> log.info("worker {} is {}", worker, line);
+            }
+        }
+    }
+}

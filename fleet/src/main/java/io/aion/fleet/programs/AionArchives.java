@@ -1,0 +1,42 @@
+package io.aion.fleet.programs;
+
+import java.io.EOFException;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipException;
+
+/** Finds a damaged archive of AION before it goes to any worker. Only a worker can tell whether it runs there. */
+final class AionArchives {
+
+    /** The page asks for the plan after each pause in typing, and an archive takes seconds. */
+    private volatile List<Map<String, Object>> lastGood = List.of();
+
+    /** @throws IOException for a person, if the folder has no archive, or one that is not whole */
+    void check(Path folder) throws IOException {
+        File[] archives = folder.toFile().listFiles((_, name) -> name.endsWith(".tar.gz"));
+        if (archives == null || archives.length == 0) {
+            throw new IOException("there is no archive in " + folder);
+        }
+        List<Map<String, Object>> good = new ArrayList<>();
+        for (File archive : archives) {
+            good.add(Files.readAttributes(archive.toPath(), "unix:dev,ino,size,ctime"));
+            if (!lastGood.contains(good.getLast())) {
+                try (InputStream file = Files.newInputStream(archive.toPath());
+                        InputStream in = new GZIPInputStream(file, 1 << 16)) {
+                    in.transferTo(OutputStream.nullOutputStream());
+                } catch (EOFException | ZipException e) {
+                    throw new IOException(archive.getName() + " is cut off or damaged", e);
+                }
+            }
+        }
+        lastGood = good;
+    }
+}

@@ -1,0 +1,161 @@
+package io.aion.fleet.programs;
+
+import io.aion.services.yaml.TextEncoding;
+import io.aion.spring.programs.ContentHash;
+import io.aion.spring.programs.ProgramManifest;
+import io.aion.spring.programs.ProgramManifest.ProgramFile;
+import io.aion.spring.programs.ProgramStore;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/** Lists the files of a folder on the master, and copies them into the store. */
+final class FolderSnapshots {
+
+    /** Each device makes its own. {@code .preparing} is the lock of the scripts that {@code aionctl new} writes. */
+    private static final Set<String> LOCAL = Set.of(".venv", "node_modules", "__pycache__", ".git", ".preparing");
+
+    private static final String IGNORE_FILE = ".dockerignore";
+
+    /** The page asks for the plan after each pause in typing, so the hashes of larger files are remembered. */
+    private static final long LARGE = 8 << 20;
+
+    private static final int MOST_REMEMBERED = 1_000;
+    private static final int MOST_NAMED = 5;
+
+    private final Path home;
+    private final ProgramStore store;
+    private final Map<Map<String, Object>, String> hashes = new ConcurrentHashMap<>();
+
+    FolderSnapshots(Path home, ProgramStore store) {
+        this.home = home;
+        this.store = store;
+    }
+
+    /** @throws IOException for a person, with each file that can't travel */
+    ProgramManifest list(Path folder) throws IOException {
+        Listing listing = new Listing(folder.toRealPath());
+        listing.add(listing.root, "", List.of());
+        if (!listing.faults.isEmpty()) {
+            int more = listing.faults.size() - MOST_NAMED;
+            throw new IOException(
+                    String.join("; ", listing.faults.stream().limit(MOST_NAMED).toList())
+                            + (more > 0 ? "; and " + more + " more" : ""));
+        }
+        return new ProgramManifest(listing.files);
+    }
+
+    /** Stores the files that the store lacks, or has damaged. */
+    void store(Path folder, ProgramManifest manifest) throws IOException {
+        store.add(manifest);
+        for (ProgramFile file : manifest.files()) {
+            if (!store.has(file)) {
+                store.requireRoom(file.size());
+                Files.copy(
+                        folder.resolve(file.path()),
+                        ProgramStore.partial(store.file(file.hash())),
+                        StandardCopyOption.REPLACE_EXISTING);
+                if (!store.accept(file)) {
+                    throw new IOException(file.path() + " changed while AION read it");
+                }
+            }
+        }
+    }
+
+    private String hash(Path file, long size) throws IOException {
+        if (size < LARGE) {
+            return ContentHash.of(file);
+        }
+        Map<String, Object> state = Files.readAttributes(file, "unix:dev,ino,size,ctime");
+        String hash = hashes.get(state);
+        if (hash == null) {
+            hash = ContentHash.of(file);
+            if (hashes.size() >= MOST_REMEMBERED) {
+                hashes.clear();
+            }
+            hashes.put(state, hash);
+        }
+        return hash;
+    }
+
+    /** One walk through a folder. A link that stays inside counts as a copy of what it leads to. */
+    private final class Listing {
+        private final Path root;
+        private final IgnoreRules rules;
+        private final List<ProgramFile> files = new ArrayList<>();
+        private final List<String> faults = new ArrayList<>();
+
+        private Listing(Path root) throws IOException {
+            this.root = root;
+            Path ignore = root.resolve(IGNORE_FILE);
+            byte[] text = Files.isRegularFile(ignore) ? TextEncoding.toUtf8(Files.readAllBytes(ignore)) : new byte[0];
+            try {
+                rules = new IgnoreRules(new String(text, StandardCharsets.UTF_8));
+            } catch (IllegalArgumentException e) {
+                throw new IOException(IGNORE_FILE + " has a wrong range of characters", e);
+            }
+        }
+
+        /** @param above the real paths of the folders that lead here */
+        private void add(Path folder, String prefix, List<Path> above) throws IOException {
+            // AION's own folder has the token and the keys.
+            if (Files.exists(folder.resolve("pyvenv.cfg")) || Files.isSameFile(folder, home)) {
+                return;
+            }
+            List<Path> way = Stream.concat(above.stream(), Stream.of(folder)).toList();
+            List<Path> entries;
+            try (Stream<Path> all = Files.list(folder)) {
+                entries = all.sorted().toList();
+            }
+            for (Path entry : entries) {
+                String name = entry.getFileName().toString();
+                if (!LOCAL.contains(name)) {
+                    addEntry(entry, prefix + name, way);
+                }
+            }
+        }
+
+        private void addEntry(Path entry, String path, List<Path> way) throws IOException {
+            boolean link = Files.isSymbolicLink(entry);
+            if (rules.ignores(path) && (link || !Files.isDirectory(entry) || !rules.hasExceptions())) {
+                return;
+            }
+            if (!ProgramManifest.isValidPath(path)) {
+                faults.add("the name of " + path.replaceAll("\\p{Cntrl}", "?")
+                        + " has a character that AION can't pass on");
+                return;
+            }
+            if (link && !Files.exists(entry)) {
+                faults.add("the link " + path + " leads nowhere");
+                return;
+            }
+            Path real = entry.toRealPath();
+            PosixFileAttributes facts = Files.readAttributes(real, PosixFileAttributes.class);
+            if (!real.startsWith(root)) {
+                faults.add("the link " + path + " leads out of the folder");
+            } else if (way.contains(real)) {
+                faults.add("the link " + path + " leads in a circle");
+            } else if (!Files.isReadable(real)) {
+                faults.add("AION's user may not read " + path);
+            } else if (facts.isDirectory()) {
+                add(real, path + "/", way);
+            } else if (facts.isRegularFile()) {
+                if (files.size() == ProgramManifest.MOST_FILES) {
+                    throw new IOException("it has more than " + ProgramManifest.MOST_FILES + " files");
+                }
+                boolean executable = facts.permissions().contains(PosixFilePermission.OWNER_EXECUTE);
+                files.add(new ProgramFile(path, hash(real, facts.size()), facts.size(), executable));
+            }
+        }
+    }
+}

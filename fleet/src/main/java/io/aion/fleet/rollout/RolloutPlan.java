@@ -1,0 +1,233 @@
+package io.aion.fleet.rollout;
+
+import io.aion.fleet.rollout.Rollout.State;
+import io.aion.fleet.rollout.Rollout.Step;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The next move of a roll-out that is being judged. */
+public final class RolloutPlan {
+
+    private static final String TOO_FEW = "few kanban, and no harm so far";
+
+    /** Workers count and report at different moments. A fault that hits them all shows on the others within so many slots. */
+    private static final int CONFIRMED_AFTER = 2;
+
+    /** Some microservices never have kanban. A fault of theirs after months must not take an old change back. */
+    private static final Duration JUDGED_AT_MOST = Duration.ofDays(7);
+
+    /** What the current step waits for. Its time begins anew whenever this, or its devices, change. */
+    public enum Phase {
+        /** Every affected worker is away or held. The fault may be the master's, so nothing is concluded. */
+        ALL_AWAY,
+        /** The part is on its way to a worker of the step. */
+        DELIVERING,
+        /** The step has no workers yet, or they refuse the part or left before they had it. */
+        UNDELIVERED,
+        /** A worker of the step runs the change, but no kanban has tried it yet. Time alone does not end this. */
+        UNTRIED,
+        /** A worker of the step runs the change, has had kanban, and reports. */
+        WATCHING,
+        /** All that have taken the change are away since, or give no figures. */
+        SILENT
+    }
+
+    private RolloutPlan() {}
+
+    /** Of the current step. */
+    public static Phase phase(Rollout rollout, List<AffectedWorker> workers) {
+        List<AffectedWorker> members = members(rollout, workers);
+        if (workers.stream().noneMatch(AffectedWorker::connected)) {
+            return Phase.ALL_AWAY;
+        }
+        if (members.stream().anyMatch(worker -> worker.changed() && worker.connected())) {
+            return untried(rollout, workers).isEmpty() ? Phase.WATCHING : Phase.UNTRIED;
+        }
+        if (members.stream().anyMatch(AffectedWorker::changed)) {
+            return Phase.SILENT;
+        }
+        return members.stream().anyMatch(AffectedWorker::willing) ? Phase.DELIVERING : Phase.UNDELIVERED;
+    }
+
+    /** The changed microservices that have had no kanban on the step's workers, or have given up most of the few that came. */
+    static List<String> untried(Rollout rollout, List<AffectedWorker> workers) {
+        return lacking(
+                members(rollout, workers).stream()
+                        .filter(AffectedWorker::changed)
+                        .toList(),
+                sum -> sum.kanban() > sum.givenUp() || sum.kanban() >= Activity.ENOUGH_KANBAN);
+    }
+
+    /**
+     * Gives all workers the change. If no kanban has tried it, AION judges it when they come.
+     *
+     * @param rollout an active one
+     */
+    public static Rollout promote(Rollout rollout, List<AffectedWorker> workers, StepVerdict verdict, Instant now) {
+        boolean tried = rollout.current() > 0 || phase(rollout, workers) == Phase.WATCHING;
+        Rollout next = rollout.withStep(rollout.step().devices(), Step.PROMOTED);
+        while (!next.atLastStep()) {
+            next = next.atNextStep().withStep(List.of(), Step.PROMOTED);
+        }
+        next = add(next, workers, 0).with(State.PROMOTED);
+        return tried ? next.ended(State.PROMOTED, verdict, "", now) : next;
+    }
+
+    /**
+     * The roll-out as it is to be now; an equal one if nothing is due.
+     *
+     * @param workers all whose part it changes
+     * @param slots of {@link ActivityHistory} that the step has spent in its phase
+     * @param worseSlots for how many the verdict has been worse
+     */
+    public static Rollout next(
+            Rollout rollout,
+            List<AffectedWorker> workers,
+            StepVerdict verdict,
+            long slots,
+            long worseSlots,
+            Instant now) {
+        if (verdict.worse()) {
+            return worseSlots < CONFIRMED_AFTER
+                    ? rollout
+                    : rollout.ended(
+                            State.STOPPED,
+                            verdict,
+                            verdict.evidence().getFirst().text(),
+                            now);
+        }
+        if (rollout.state() == State.PAUSED) {
+            return rollout;
+        }
+        if (rollout.accepted()) {
+            return endIfProven(rollout, workers, verdict, now);
+        }
+        if (workers.isEmpty()) {
+            return rollout.ended(State.DONE, verdict, "", now);
+        }
+        if (rollout.step().devices().isEmpty()) {
+            return add(rollout, workers, rollout.step().size());
+        }
+        boolean shortest = slots >= ActivityHistory.STEP;
+        // A worker that is left without microservices has nothing to show.
+        boolean enough = verdict.enough()
+                || members(rollout, workers).stream()
+                        .allMatch(one -> one.tried().isEmpty());
+        boolean longest = slots >= ActivityHistory.LONGEST_STEP;
+        return switch (phase(rollout, workers)) {
+            case ALL_AWAY, DELIVERING, UNTRIED -> rollout;
+            case WATCHING ->
+                (shortest && enough) || longest ? pass(rollout, workers, verdict, enough ? "" : TOO_FEW, now) : rollout;
+            case UNDELIVERED -> shortest ? replace(rollout, workers, verdict, now) : rollout;
+            case SILENT -> {
+                String why = RolloutWords.names(rollout.step().devices())
+                        + " took the change, and went away or gives no figures";
+                yield longest ? rollout.ended(State.STOPPED, verdict, why, now) : rollout;
+            }
+        };
+    }
+
+    /**
+     * The roll-out after a trial of its current step, which no kanban has tried; an equal one if the trial decides nothing.
+     *
+     * @param verdict on the live kanban. Any that was given up outweighs a trial without differences
+     */
+    public static Rollout afterTrial(
+            Rollout rollout, List<AffectedWorker> workers, StepVerdict verdict, TrialVerdict trial, Instant now) {
+        boolean well = !verdict.worse() && verdict.givenUp().isEmpty();
+        return switch (trial.outcome()) {
+            case HARM -> rollout.active() ? rollout.ended(State.STOPPED, verdict, trial.text(), now) : rollout;
+            case SAME ->
+                rollout.state() == State.RUNNING && well ? pass(rollout, workers, verdict, trial.text(), now) : rollout;
+            case RUNNING, OPEN -> rollout;
+        };
+    }
+
+    private static Rollout endIfProven(
+            Rollout rollout, List<AffectedWorker> workers, StepVerdict verdict, Instant now) {
+        List<AffectedWorker> judged =
+                workers.stream().filter(one -> rollout.judges(one.name())).toList();
+        return lacking(judged, sum -> sum.kanban() >= Activity.ENOUGH_KANBAN).isEmpty()
+                        || now.isAfter(rollout.startedAt().plus(JUDGED_AT_MOST))
+                ? rollout.ended(rollout.state(), verdict, "", now)
+                : rollout;
+    }
+
+    /** The changed microservices whose sum over these workers does not suffice. */
+    private static List<String> lacking(List<AffectedWorker> workers, Predicate<Activity> suffices) {
+        Map<String, Activity> sums = new TreeMap<>();
+        workers.forEach(one -> one.tried().forEach((name, its) -> sums.merge(name, its, Activity::plus)));
+        sums.values().removeIf(suffices);
+        return List.copyOf(sums.keySet());
+    }
+
+    private static List<AffectedWorker> members(Rollout rollout, List<AffectedWorker> workers) {
+        return workers.stream()
+                .filter(worker -> rollout.step().devices().contains(worker.name()))
+                .toList();
+    }
+
+    /** The first step must be judged on some device. A later one may find none. */
+    private static Rollout replace(Rollout rollout, List<AffectedWorker> workers, StepVerdict verdict, Instant now) {
+        Rollout more = rollout.atLastStep()
+                ? rollout
+                : add(rollout, workers, rollout.step().size());
+        return more.equals(rollout) && rollout.current() > 0
+                ? pass(rollout, workers, verdict, "no device took it", now)
+                : more;
+    }
+
+    private static Rollout pass(
+            Rollout rollout, List<AffectedWorker> workers, StepVerdict verdict, String note, Instant now) {
+        Rollout noted =
+                note.isEmpty() ? rollout : rollout.withStep(rollout.step().devices(), note);
+        if (rollout.atLastStep()) {
+            return endIfProven(noted.with(State.DONE), workers, verdict, now);
+        }
+        Rollout next = noted.atNextStep();
+        Rollout begun = add(next, workers, next.step().size());
+        return begun.step().devices().isEmpty() ? pass(begun, workers, verdict, "no device was there", now) : begun;
+    }
+
+    /**
+     * Prefers the device that a person has chosen, then those that give a clear verdict, and those with microservices that no changed device has. One that has refused
+     * this part before comes last: its disk may have room by now.
+     */
+    private static Rollout add(Rollout rollout, List<AffectedWorker> workers, int count) {
+        Set<String> reached = new HashSet<>();
+        rollout.steps().forEach(step -> reached.addAll(step.devices()));
+        List<String> devices = new ArrayList<>(rollout.step().devices());
+        Set<Set<String>> tried = new HashSet<>();
+        workers.stream().filter(one -> reached.contains(one.name())).forEach(one -> tried.add(one.microservices()));
+        Comparator<AffectedWorker> best = Comparator.comparing((AffectedWorker one) -> !one.willing())
+                .thenComparing(one -> !one.first())
+                .thenComparing(AffectedWorker::troubled)
+                .thenComparing(one -> tried.contains(one.microservices()))
+                .thenComparing(AffectedWorker::idle)
+                .thenComparing(AffectedWorker::name);
+        if (rollout.atLastStep()) {
+            left(workers, reached).forEach(one -> devices.add(one.name()));
+        }
+        for (int i = 0; i < count && !rollout.atLastStep(); i++) {
+            left(workers, reached).filter(AffectedWorker::connected).min(best).ifPresent(one -> {
+                devices.add(one.name());
+                reached.add(one.name());
+                tried.add(one.microservices());
+            });
+        }
+        return rollout.withStep(devices, rollout.step().note());
+    }
+
+    private static Stream<AffectedWorker> left(List<AffectedWorker> workers, Set<String> reached) {
+        return workers.stream().filter(one -> !reached.contains(one.name()));
+    }
+}

@@ -1,0 +1,53 @@
+package io.aion.fleet.rollout;
+
+import java.util.List;
+
+/** A roll-out in sentences. */
+public final class RolloutWords {
+
+    private static final int MOST_NAMES = 3;
+
+    private RolloutWords() {}
+
+    /** How it stands. The words change only when the roll-out does, so a client can print each new summary. */
+    public static String summary(Rollout rollout, List<AffectedWorker> workers) {
+        String step =
+                "step " + (rollout.current() + 1) + " of " + rollout.steps().size();
+        String more = rollout.judged() ? " AION goes on judging it until enough kanban have come." : "";
+        return switch (rollout.state()) {
+            case RUNNING -> "The roll-out is at " + step + ": " + waitsFor(rollout, workers) + ".";
+            case PAUSED -> "The roll-out is paused at " + step + ".";
+            case DONE -> "The roll-out is done." + more;
+            case PROMOTED -> "A person has promoted the change to all workers, without a verdict." + more;
+            case STOPPED -> "The roll-out was stopped and taken back: " + rollout.why() + ".";
+            case UNDONE -> "The roll-out was undone.";
+        };
+    }
+
+    private static String waitsFor(Rollout rollout, List<AffectedWorker> workers) {
+        String devices = names(rollout.step().devices());
+        return switch (RolloutPlan.phase(rollout, workers)) {
+            case ALL_AWAY ->
+                workers.stream().anyMatch(AffectedWorker::held)
+                        ? "it waits for a worker that is connected and not held"
+                        : "it waits for a worker to connect";
+            case DELIVERING -> "the change is on its way to " + devices;
+            case UNDELIVERED -> "it waits for a worker that takes the change";
+            case UNTRIED -> {
+                List<String> untried = RolloutPlan.untried(rollout, workers).stream()
+                        .map(name -> name.equals(ActivityHistory.DEVICE) ? "the change" : name)
+                        .toList();
+                yield "it waits for kanban to try " + names(untried) + " on " + devices;
+            }
+            case WATCHING -> "AION watches " + devices;
+            case SILENT -> "it waits to hear from " + devices + " again";
+        };
+    }
+
+    /** A few names in full; of more, the first and their number. */
+    public static String names(List<String> devices) {
+        return devices.size() <= MOST_NAMES
+                ? String.join(", ", devices)
+                : devices.getFirst() + " and " + (devices.size() - 1) + " more";
+    }
+}

@@ -1,0 +1,81 @@
+package io.aion.fleet.rollout;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * How the changed workers of a step are doing.
+ *
+ * @param evidence the worse figures first
+ * @param enough whether they have handled enough kanban for harm to show
+ * @param givenUp kanban since the change, for each worker that has any
+ */
+public record StepVerdict(List<Evidence> evidence, boolean enough, Map<String, Long> givenUp) {
+
+    /** Before the first report. */
+    public static final StepVerdict NONE = new StepVerdict(List.of(), false, Map.of());
+
+    /**
+     * Compares.
+     *
+     * @param changed workers that run the change
+     * @param others workers that show what would have happened without it
+     */
+    public static StepVerdict of(List<ComparedWorker> changed, List<ComparedWorker> others) {
+        Set<String> services = new TreeSet<>();
+        Map<String, Long> givenUp = new TreeMap<>();
+        for (ComparedWorker worker : changed) {
+            services.addAll(worker.history().services());
+            // The device's count lags behind those of its microservices.
+            worker.history().services().stream()
+                    .map(service -> worker.history().all(service).givenUp())
+                    .filter(count -> count > 0)
+                    .forEach(count -> givenUp.merge(worker.name(), count, Math::max));
+        }
+        services.remove(ActivityHistory.DEVICE);
+        List<Evidence> evidence = new ArrayList<>();
+        List<ServiceComparison> busy = new ArrayList<>();
+        for (String service : services) {
+            ServiceComparison comparison = new ServiceComparison(service, changed, others);
+            evidence.addAll(comparison.evidence());
+            if (comparison.hasKanban()) {
+                busy.add(comparison);
+            }
+        }
+        if (evidence.stream().noneMatch(Evidence::worse)) {
+            new ServiceComparison(ActivityHistory.DEVICE, changed, others)
+                    .givenUp()
+                    .filter(Evidence::worse)
+                    .ifPresent(evidence::add);
+        }
+        evidence.sort(Comparator.comparing(one -> !one.worse()));
+        return new StepVerdict(
+                List.copyOf(evidence), !busy.isEmpty() && busy.stream().allMatch(ServiceComparison::enough), givenUp);
+    }
+
+    /**
+     * Only the figures that still mean something hours after the change. A rate or a time differs between shifts, and a microservice that
+     * did not change fails for reasons of its own.
+     *
+     * @param changed names of the microservices that the change concerns
+     */
+    public StepVerdict onlyFailures(Set<String> changed) {
+        return new StepVerdict(
+                evidence.stream()
+                        .filter(one -> one.figure().equals("givenUp")
+                                || (one.figure().equals("restarts") && changed.contains(one.microservice())))
+                        .toList(),
+                enough,
+                givenUp);
+    }
+
+    /** Whether the change does harm. The first evidence then says how. */
+    public boolean worse() {
+        return !evidence.isEmpty() && evidence.getFirst().worse();
+    }
+}

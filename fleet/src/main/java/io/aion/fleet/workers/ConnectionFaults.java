@@ -1,0 +1,25 @@
+package io.aion.fleet.workers;
+
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+
+/** The words for a failed connection between devices. */
+public final class ConnectionFaults {
+
+    /** What to do about devices that do not know one another, for a person at either. */
+    public static final String HOW_TO_JOIN =
+            "run 'aionctl device invite' on one of the two devices, and 'aionctl device join CODE' on the other";
+
+    private ConnectionFaults() {}
+
+    /** Why there is no connection, for a person. */
+    public static String describe(Exception failure) {
+        return switch (failure) {
+            case UnknownHostException _ -> "no such host";
+            case ConnectException _ -> "nobody answers there (" + failure.getMessage() + ")";
+            case SocketTimeoutException _ -> "no answer in time";
+            default -> failure.getMessage() == null ? failure.toString() : failure.getMessage();
+        };
+    }
+}

@@ -1,0 +1,116 @@
+package io.aion.fleet.workers;
+
+import io.aion.fleet.health.HealthSource;
+import io.aion.spring.ApiToken;
+import io.aion.spring.CallerHeaders;
+import io.aion.spring.OpenPath;
+import io.aion.spring.ServiceAnswer;
+import io.aion.spring.ServiceRequest;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+
+/** The HTTP interface of all services of this device. */
+public final class DeviceApi implements HealthSource {
+
+    /** The headers of a call that cross to another device. */
+    public static final List<String> ASKED =
+            List.of("Accept", "Content-Type", "If-Match", CallerHeaders.USER, CallerHeaders.CLIENT);
+
+    /** The headers of an answer that cross. */
+    public static final List<String> ANSWERED =
+            List.of("Content-Type", "Content-Disposition", "Cache-Control", "ETag", "Retry-After", "Allow");
+
+    /** Longest time for a call from another device. */
+    public static final Duration WITHIN = Duration.ofSeconds(30);
+
+    private final String url;
+    private final ApiToken token;
+
+    /** @param url of all-in-one, or of avis-backend, which hands calls on */
+    public DeviceApi(String url, ApiToken token) {
+        this.url = url.replaceFirst("/+$", "");
+        this.token = token;
+    }
+
+    @Override
+    public JsonNode get(String path, Duration within) throws IOException {
+        LinkAnswer answer = call(LinkCall.get(path), within);
+        if (answer.status() != 200) {
+            throw new IOException(answer.problem());
+        }
+        return answer.json();
+    }
+
+    /** Sends a kanban to the first instance of a microservice, and returns when RabbitMQ has it. */
+    public void send(String service, Map<String, Object> kanban) throws IOException {
+        try (ServiceAnswer answer = new ServiceRequest("POST", url + "/api/services/" + service + "/1/kanban", WITHIN)
+                .token(token)
+                .json(kanban)
+                .send()) {
+            answer.accepted();
+        }
+    }
+
+    /** Makes the call here. Each failure is an answer. */
+    LinkAnswer call(LinkCall call, Duration within) {
+        String path = call.path().split("\\?", 2)[0];
+        if (!path.startsWith("/api/") || OpenPath.isAmbiguous(path)) {
+            return LinkAnswer.failed(400, "a call to another device needs a plain path below /api/");
+        }
+        long end = System.nanoTime() + within.toNanos();
+        try (ServiceAnswer answer = request(call, within).send()) {
+            if (answer.header("Content-Type").orElse("").startsWith("text/event-stream")) {
+                return LinkAnswer.failed(400, "events do not cross to another device; ask again and again instead");
+            }
+            byte[] body = body(answer.body(), call.limit(), end);
+            if (body.length > call.limit()) {
+                return LinkAnswer.failed(
+                        502, "the answer has more than " + call.limit() + " bytes; ask for less, or on that device");
+            }
+            Map<String, String> headers = new HashMap<>();
+            ANSWERED.forEach(name -> answer.header(name).ifPresent(value -> headers.put(name, value)));
+            return new LinkAnswer(answer.status(), headers, body);
+        } catch (IllegalArgumentException e) {
+            return LinkAnswer.failed(400, "this call can't be handed on: " + e.getMessage());
+        } catch (SocketTimeoutException e) {
+            return LinkAnswer.failed(
+                    503,
+                    "AION has not answered " + path + " within " + within.toSeconds() + " s"
+                            + (call.method().equals("GET") ? "" : ", and may still carry it out"));
+        } catch (IOException e) {
+            return LinkAnswer.failed(503, "no answer from " + url + " (aion.send-anything.api-url): " + e.getMessage());
+        }
+    }
+
+    private ServiceRequest request(LinkCall call, Duration within) {
+        ServiceRequest request = new ServiceRequest(call.method(), url + call.path(), within)
+                .header("Authorization", call.operator() ? token.authorization() : token.viewerAuthorization())
+                .body(call.body());
+        for (String name : ASKED) {
+            if (call.headers().get(name) instanceof String value) {
+                request.header(name, value);
+            }
+        }
+        return request;
+    }
+
+    /** Stops soon after the limit. */
+    private static byte[] body(InputStream in, int limit, long end) throws IOException {
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        byte[] piece = new byte[8 << 10];
+        for (int read; body.size() <= limit && (read = in.read(piece)) >= 0; ) {
+            body.write(piece, 0, read);
+            if (System.nanoTime() - end > 0) {
+                throw new SocketTimeoutException();
+            }
+        }
+        return body.toByteArray();
+    }
+}

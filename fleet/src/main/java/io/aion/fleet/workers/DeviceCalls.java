@@ -1,0 +1,141 @@
+package io.aion.fleet.workers;
+
+import io.aion.spring.Problem;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
+
+/** A master's calls to one of its devices, or to all at once. The master is one of them. */
+public final class DeviceCalls {
+
+    /** Half of what aionctl waits. */
+    private static final Duration ALL_WITHIN = Duration.ofSeconds(5);
+
+    /** The devices share these bytes for their answers, so that a hundred of them fit into the master's heap. */
+    private static final int ALL_BYTES = 8 << 20;
+
+    private static final int LEAST_BYTES = 64 << 10;
+
+    private final WorkerLinks links;
+    private final ServiceBrokerClient broker;
+    private final DeviceApi api;
+    private final Supplier<String> ownName;
+
+    /**
+     * What one of all devices has answered.
+     *
+     * @param body its JSON, if the call has succeeded
+     * @param problem why the call has failed, for a person; empty if it has not
+     * @param ageMs 0 with an answer, else the age of {@code health}; null if nothing is known
+     * @param health the last one of a worker that has given no answer
+     */
+    public record DeviceAnswer(
+            String device,
+            int status,
+            JsonNode body,
+            String problem,
+            @Nullable Long ageMs,
+            JsonNode health) {
+
+        /** Whether the device has what was asked for, or has said that it does not. */
+        boolean answered() {
+            return status == 200 || status == 404;
+        }
+    }
+
+    /** @param ownName of this device, as it is now */
+    public DeviceCalls(WorkerLinks links, ServiceBrokerClient broker, DeviceApi api, Supplier<String> ownName) {
+        this.links = links;
+        this.broker = broker;
+        this.api = api;
+        this.ownName = ownName;
+    }
+
+    /**
+     * Calls one device, for up to 30 s.
+     *
+     * @throws Problem if there is no such device
+     */
+    public LinkAnswer one(String device, LinkCall call) throws InterruptedException {
+        if (!device.equals(ownName.get()) && !links.has(device)) {
+            JsonNode worker = workers().get(device);
+            if (worker == null) {
+                throw Problem.notFound("there is no worker '" + device + "'; 'aionctl get devices' lists all");
+            }
+            if (runsOriginal(worker)) {
+                throw Problem.conflict("'" + device + "' runs the original AION, which answers no calls; use kubectl");
+            }
+        }
+        return call(device, call, DeviceApi.WITHIN);
+    }
+
+    /**
+     * Reads from all devices side by side, for up to 5 s.
+     *
+     * @return the master's answer, then each worker's by name; none on a device without workers
+     */
+    public List<DeviceAnswer> all(String path) throws InterruptedException {
+        Map<String, JsonNode> workers = workers();
+        workers.values().removeIf(DeviceCalls::runsOriginal);
+        if (workers.isEmpty()) {
+            return List.of();
+        }
+        int share = Math.max(LEAST_BYTES, ALL_BYTES / workers.size());
+        LinkCall call = new LinkCall("GET", path, Map.of(), new byte[0], false, share);
+        List<Callable<DeviceAnswer>> calls = new ArrayList<>();
+        calls.add(() -> answer(ownName.get(), LinkCall.get(path), NullNode.getInstance()));
+        workers.forEach((name, status) -> calls.add(() -> answer(name, call, status)));
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            return threads.invokeAll(calls).stream().map(Future::resultNow).toList();
+        }
+    }
+
+    private DeviceAnswer answer(String device, LinkCall call, JsonNode status) throws InterruptedException {
+        LinkAnswer answer = call(device, call, ALL_WITHIN);
+        JsonNode none = NullNode.getInstance();
+        DeviceAnswer fresh = new DeviceAnswer(
+                device, answer.status(), answer.status() == 200 ? answer.json() : none, answer.problem(), 0L, none);
+        if (fresh.answered()) {
+            return fresh;
+        }
+        return status.hasNonNull("health")
+                ? new DeviceAnswer(
+                        device,
+                        fresh.status(),
+                        none,
+                        fresh.problem(),
+                        status.path("ageMs").asLong(0),
+                        status.path("health"))
+                : new DeviceAnswer(device, fresh.status(), none, fresh.problem(), null, none);
+    }
+
+    private LinkAnswer call(String device, LinkCall call, Duration within) throws InterruptedException {
+        return device.equals(ownName.get()) ? api.call(call, within) : links.call(device, call, within);
+    }
+
+    private static boolean runsOriginal(JsonNode worker) {
+        return worker.path("original").asBoolean(false);
+    }
+
+    /** The entries of {@code GET /api/workers} by name. */
+    private Map<String, JsonNode> workers() throws InterruptedException {
+        Map<String, JsonNode> workers = new LinkedHashMap<>();
+        try {
+            broker.workers().forEach(worker -> workers.put(worker.path("name").asString(""), worker));
+        } catch (IOException e) {
+            throw Problem.unavailable("the list of workers is not known: " + e.getMessage());
+        }
+        return workers;
+    }
+}

@@ -1,0 +1,111 @@
+package io.aion.fleet.workers;
+
+import io.aion.fleet.workers.DeviceCalls.DeviceAnswer;
+import io.aion.kanban.KanbanId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The way of a flow across a master and its workers.
+ *
+ * @param hops as in {@code GET /api/trace/{flow}}, each once and with its {@code device}; parents come before their children
+ * @param complete false if a device has more kanban of the flow than a trace shows
+ * @param parked the flow's entries of {@code GET /api/dead}, each with its {@code device}
+ * @param missing the devices that could not be asked
+ */
+public record FlowAcrossDevices(
+        String flow, List<ObjectNode> hops, boolean complete, List<ObjectNode> parked, List<DeviceAnswer> missing) {
+
+    /** Joins the devices' answers about a flow's trace, and about its parked kanban. */
+    public static FlowAcrossDevices of(String flow, List<DeviceAnswer> traces, List<DeviceAnswer> parked) {
+        Map<String, DeviceAnswer> missing = new LinkedHashMap<>();
+        Stream.concat(traces.stream(), parked.stream())
+                .filter(answer -> !answer.answered())
+                .forEach(answer -> missing.putIfAbsent(answer.device(), answer));
+        return new FlowAcrossDevices(
+                flow,
+                parentsFirst(withoutArrivals(traces.stream()
+                        .flatMap(trace -> onDevice(trace, trace.body().path("hops")))
+                        .toList())),
+                traces.stream().allMatch(trace -> trace.body().path("complete").asBoolean(true)),
+                parked.stream().flatMap(list -> onDevice(list, list.body())).toList(),
+                List.copyOf(missing.values()));
+    }
+
+    private static Stream<ObjectNode> onDevice(DeviceAnswer answer, JsonNode entries) {
+        return entries.valueStream()
+                .filter(JsonNode::isObject)
+                .map(entry -> ((ObjectNode) entry).put("device", answer.device()));
+    }
+
+    /** A device logs a kanban that arrives, too: with the same id, or as a child if it went to a group. The sender's entry stays. */
+    private static Map<String, ObjectNode> withoutArrivals(List<ObjectNode> all) {
+        Map<String, ObjectNode> hops = new LinkedHashMap<>();
+        all.stream()
+                .sorted(Comparator.comparing(
+                                (ObjectNode hop) -> text(hop, "toDevice").isEmpty())
+                        .thenComparing(hop -> !text(hop, "toService").isEmpty()))
+                .forEach(hop -> hops.putIfAbsent(text(hop, "id"), hop));
+        Map<String, String> originals = new HashMap<>();
+        hops.forEach((id, hop) -> {
+            String parent = hop.path("parents").path(0).asString("");
+            if (hops.containsKey(parent) && id.equals(KanbanId.derived(parent, text(hop, "device"), 0, 0))) {
+                originals.put(id, parent);
+            }
+        });
+        hops.keySet().removeAll(originals.keySet());
+        for (ObjectNode hop : hops.values()) {
+            List<String> parents = parents(hop).stream()
+                    .map(parent -> originals.getOrDefault(parent, parent))
+                    .toList();
+            parents.forEach(hop.putArray("parents")::add);
+        }
+        return hops;
+    }
+
+    /** Otherwise by time. Time alone would not do, because the devices' clocks differ. */
+    private static List<ObjectNode> parentsFirst(Map<String, ObjectNode> hops) {
+        Map<String, List<ObjectNode>> children = new HashMap<>();
+        Queue<ObjectNode> ready = new PriorityQueue<>(
+                Comparator.comparing((ObjectNode hop) -> text(hop, "sent")).thenComparing(hop -> text(hop, "id")));
+        for (ObjectNode hop : hops.values()) {
+            parents(hop)
+                    .forEach(parent -> children.computeIfAbsent(parent, _ -> new ArrayList<>())
+                            .add(hop));
+            if (parents(hop).stream().noneMatch(hops::containsKey)) {
+                ready.add(hop);
+            }
+        }
+        Map<String, ObjectNode> left = new LinkedHashMap<>(hops);
+        List<ObjectNode> ordered = new ArrayList<>();
+        while (!ready.isEmpty()) {
+            ObjectNode hop = ready.remove();
+            if (left.remove(text(hop, "id")) != null) {
+                ordered.add(hop);
+                children.getOrDefault(text(hop, "id"), List.of()).stream()
+                        .filter(child -> parents(child).stream().noneMatch(left::containsKey))
+                        .forEach(ready::add);
+            }
+        }
+        // Clients choose ids and parents, so there may be a circle.
+        ordered.addAll(left.values());
+        return ordered;
+    }
+
+    private static List<String> parents(JsonNode hop) {
+        return hop.path("parents").valueStream().map(id -> id.asString("")).toList();
+    }
+
+    private static String text(JsonNode hop, String key) {
+        return hop.path(key).asString("");
+    }
+}

@@ -1,0 +1,73 @@
+package io.aion.fleet.workers;
+
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Messages between a worker and its master: four bytes of length, then JSON. Any thread sends, one receives. */
+final class JsonSocket implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(JsonSocket.class);
+
+    private final Socket socket;
+    private final DataInputStream in;
+
+    /** @param silence after which the connection counts as lost */
+    JsonSocket(Socket socket, Duration silence) throws IOException {
+        this.socket = socket;
+        socket.setTcpNoDelay(true);
+        socket.setSoTimeout(Math.toIntExact(silence.toMillis()));
+        in = new DataInputStream(socket.getInputStream());
+    }
+
+    synchronized void send(Object message) throws IOException {
+        byte[] json = JsonMapper.shared().writeValueAsBytes(message);
+        socket.getOutputStream()
+                .write(ByteBuffer.allocate(Integer.BYTES + json.length)
+                        .putInt(json.length)
+                        .put(json)
+                        .array());
+    }
+
+    /** @param limit most bytes of the message */
+    <T> T receive(Class<T> type, int limit) throws IOException {
+        try {
+            int length = in.readInt();
+            if (length < 1 || length > limit) {
+                throw new IOException("a message of " + length + " bytes came, where " + limit + " are allowed");
+            }
+            byte[] json = new byte[length];
+            in.readFully(json);
+            T message = JsonMapper.shared().readValue(json, type);
+            if (message == null) {
+                throw new IOException("an empty message came");
+            }
+            return message;
+        } catch (EOFException e) {
+            throw new IOException("the other side closed the connection", e);
+        } catch (RuntimeException e) {
+            // Jackson's, without it as the cause: it may quote a part.
+            throw new IOException("a message can't be read");
+        }
+    }
+
+    /** The host of the other side. */
+    String remote() {
+        return String.valueOf(socket.getRemoteSocketAddress()).replaceAll("^.*/|:\\d+$", "");
+    }
+
+    @Override
+    public void close() {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            LOG.debug("closing a connection: {}", e.toString());
+        }
+    }
+}

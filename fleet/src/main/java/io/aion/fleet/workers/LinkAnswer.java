@@ -1,0 +1,41 @@
+package io.aion.fleet.workers;
+
+import java.util.Map;
+import java.util.Objects;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.NullNode;
+
+/** The answer to a {@link LinkCall}. A call that gets none has one too: a problem (RFC 9457) with the status 502 or 503. */
+@SuppressWarnings("ArrayRecordComponent") // never compared, and too large to copy
+public record LinkAnswer(int status, Map<String, String> headers, byte[] body) {
+
+    public LinkAnswer {
+        Objects.requireNonNull(body);
+        headers = Map.copyOf(headers);
+    }
+
+    static LinkAnswer failed(int status, String detail) {
+        return new LinkAnswer(
+                status,
+                Map.of("Content-Type", "application/problem+json"),
+                JsonMapper.shared().writeValueAsBytes(Map.of("status", status, "detail", detail)));
+    }
+
+    /** Why the call has failed, for a person; empty if it has not. */
+    public String problem() {
+        return status < 300 ? "" : json().path("detail").asString("status " + status);
+    }
+
+    /** The body; JSON's null if it is no JSON. */
+    JsonNode json() {
+        try {
+            return body.length == 0
+                    ? NullNode.getInstance()
+                    : JsonMapper.shared().readTree(body);
+        } catch (JacksonException e) {
+            return NullNode.getInstance();
+        }
+    }
+}

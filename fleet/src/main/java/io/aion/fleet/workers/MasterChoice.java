@@ -1,0 +1,125 @@
+package io.aion.fleet.workers;
+
+import io.aion.services.split.Worker.MasterAddress;
+import io.aion.spring.OwnFile;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Which joined device may replace this one's services.yml, and at which address each device was joined. It has a file of its own,
+ * so that an older AION still reads the list of trusted devices.
+ */
+public final class MasterChoice {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MasterChoice.class);
+    private static final String MASTER = "master";
+    private static final String KEY = "key";
+    private static final String MANAGES = "manages";
+    private static final String HOST = "host.";
+    private static final String PORT = "port.";
+
+    private final OwnFile file;
+    private final JoinedDevices devices;
+    private volatile Properties entries = new Properties();
+
+    /** Reads the file, if there is one. */
+    public MasterChoice(Path path, JoinedDevices devices) {
+        file = OwnFile.secret(path);
+        this.devices = devices;
+        try {
+            Properties read = new Properties();
+            read.load(new StringReader(file.read()));
+            entries = read;
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.error("{} can't be read, so this device has no master: {}", path, e.toString());
+        }
+    }
+
+    /** The device to which this one reports, also after {@code --no-manage}. */
+    public Optional<String> master() {
+        Properties now = entries;
+        String name = now.getProperty(MASTER, "");
+        return devices.keyOf(name)
+                .filter(key -> key.equals(now.getProperty(KEY)))
+                .map(_ -> name);
+    }
+
+    /** The device that may replace services.yml now. */
+    public Optional<String> manager() {
+        return master().filter(_ -> Boolean.parseBoolean(entries.getProperty(MANAGES)));
+    }
+
+    /** Where a device was when this one joined it, or chose it as its master. */
+    public Optional<MasterAddress> address(String device) {
+        Properties now = entries;
+        String port = now.getProperty(PORT + device, "");
+        return Optional.ofNullable(now.getProperty(HOST + device))
+                .filter(_ -> port.matches("[0-9]{1,5}"))
+                .map(host -> new MasterAddress(device, host, Integer.parseInt(port)));
+    }
+
+    /** Keeps an address for {@link #address}. */
+    public void remember(MasterAddress address) throws IOException {
+        change(next -> {
+            next.setProperty(HOST + address.name(), address.host());
+            next.setProperty(PORT + address.name(), Integer.toString(address.port()));
+        });
+    }
+
+    /**
+     * Lets a device manage this one.
+     *
+     * @throws IOException for a person, if another one does
+     */
+    public synchronized void obey(String device) throws IOException {
+        String key = devices.keyOf(device).orElseThrow(() -> new IOException(device + " was removed"));
+        Optional<String> other = manager().filter(name -> !name.equals(device));
+        if (other.isPresent()) {
+            throw new IOException("'" + other.get()
+                    + "' manages this device already. To change that, run 'aionctl device allow " + other.get()
+                    + " --no-manage', then 'aionctl device allow " + device + " --manage'");
+        }
+        change(next -> {
+            next.setProperty(MASTER, device);
+            next.setProperty(KEY, key);
+            next.setProperty(MANAGES, "true");
+        });
+    }
+
+    /** Takes no more files from a device. It is still told what runs here, and so knows why. */
+    public synchronized void disobey(String device) throws IOException {
+        if (device.equals(entries.getProperty(MASTER))) {
+            change(next -> next.remove(MANAGES));
+        }
+    }
+
+    /** For a device that is removed: if it joins again, it has no rights from before. */
+    public synchronized void forget(String device) throws IOException {
+        change(next -> {
+            next.remove(HOST + device);
+            next.remove(PORT + device);
+            if (next.remove(MASTER, device)) {
+                next.remove(KEY);
+                next.remove(MANAGES);
+            }
+        });
+    }
+
+    private synchronized void change(Consumer<Properties> change) throws IOException {
+        Properties next = (Properties) entries.clone();
+        change.accept(next);
+        if (!next.equals(entries)) {
+            StringWriter text = new StringWriter();
+            next.store(text, null);
+            file.write(text.toString());
+            entries = next;
+        }
+    }
+}

@@ -1,0 +1,275 @@
+package io.aion.fleet.workers;
+
+import io.aion.fleet.health.HealthWatch;
+import io.aion.messaging.connection.Backoff;
+import io.aion.services.ServicesFile;
+import io.aion.services.split.Worker.MasterAddress;
+import io.aion.spring.WorkerReport;
+import io.aion.spring.programs.ProgramStore;
+import java.io.IOException;
+import java.net.Socket;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A worker's side: keeps a connection to the master, reports what runs here, hands each part to the service broker, and answers its calls. */
+public final class MasterLink implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MasterLink.class);
+
+    /** A new secret, or a change by hand, is reported after so long. */
+    private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+
+    /** {@code aionctl} waits for 10 s, and a join takes some of them. */
+    private static final Duration LISTED_WITHIN = Duration.ofSeconds(4);
+
+    /** An AION that crashes soon after each start must not pass for one that the master can take back. */
+    private static final Duration STEADY_AFTER = Duration.ofSeconds(30);
+
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
+    private static final String NO_ANSWER = "it has not answered yet";
+
+    /** Opens a worker's encrypted connection to its master. */
+    @FunctionalInterface
+    public interface Dialer {
+
+        /** @throws IOException for a person */
+        Socket connect(MasterAddress master, Duration within) throws IOException;
+    }
+
+    private final Dialer dialer;
+    private final MasterChoice choice;
+    private final ServiceBrokerClient broker;
+    private final DeviceApi api;
+    private final HealthWatch health;
+    private final PartInstaller parts;
+    private final Supplier<ServicesFile> file;
+    private final LinkSettings settings;
+    private final Backoff pauses;
+    private final long processId = new SecureRandom().nextLong();
+    private final Semaphore wake = new Semaphore(0);
+    private final Thread thread = Thread.ofVirtual().name("master-link").unstarted(this::run);
+    private volatile @Nullable LinkCalls calls;
+    private volatile Runnable steady = () -> {};
+    private volatile boolean closed;
+    private volatile String fault = NO_ANSWER;
+
+    /** @param file of this device, as it is now */
+    public MasterLink(
+            Dialer dialer,
+            MasterChoice choice,
+            ServiceBrokerClient broker,
+            DeviceApi api,
+            HealthWatch health,
+            ProgramStore programs,
+            Supplier<ServicesFile> file,
+            LinkSettings settings) {
+        this.dialer = dialer;
+        this.choice = choice;
+        this.broker = broker;
+        this.api = api;
+        this.health = health;
+        parts = new PartInstaller(
+                broker, programs, path -> call(LinkCall.get(path), DeviceApi.WITHIN), file, wake::release);
+        this.file = file;
+        this.settings = settings;
+        pauses = new Backoff(FIRST_PAUSE, settings.longestPause(), 2);
+    }
+
+    /** Returns at once. Nothing happens while this device has no master. */
+    public void start() {
+        thread.start();
+    }
+
+    /** Calls this about once a second while a connection to the master has lasted for 30 s. */
+    public void whileSteady(Runnable listener) {
+        steady = listener;
+    }
+
+    /** Why the master does not know how this device stands, for a person; empty if it does. */
+    public String fault() {
+        return fault;
+    }
+
+    /** Calls the master, which answers only {@link WorkerLinks#OPEN_TO_WORKERS}. Without a connection, the answer has the status 503. */
+    public LinkAnswer call(LinkCall call, Duration within) throws InterruptedException {
+        LinkCalls now = calls;
+        return now == null ? LinkCalls.notConnected("the master") : now.call(call, within);
+    }
+
+    /**
+     * Lets a joined device manage this one, or ends that. Waits a few seconds for the master to list a new worker.
+     *
+     * @throws IOException for a person
+     */
+    public void manage(String device, boolean manages) throws IOException, InterruptedException {
+        if (!manages) {
+            choice.disobey(device);
+            wake.release();
+            return;
+        }
+        List<MasterAddress> addresses = addresses(device);
+        if (addresses.isEmpty()) {
+            throw new IOException("a worker connects to its master, but this device has no address of '" + device
+                    + "'. Give it an addr in devices of services.yml here. Or run 'aionctl device invite' there, and"
+                    + " 'aionctl device join CODE --manage' here");
+        }
+        if (choice.address(device).isEmpty()) {
+            choice.remember(addresses.getFirst());
+        }
+        boolean another = !choice.master().equals(Optional.of(device));
+        choice.obey(device);
+        if (another) {
+            fault = NO_ANSWER;
+        }
+        wake.release();
+        long end = System.nanoTime() + LISTED_WITHIN.toNanos();
+        while (!fault.isEmpty() && end - System.nanoTime() > 0) {
+            Thread.sleep(20);
+        }
+    }
+
+    /** The file's first: that is how a master moves. The other one keeps a wrong address in a part from locking the master out. */
+    private List<MasterAddress> addresses(String master) {
+        Stream<MasterAddress> written = Stream.ofNullable(file.get().devices().get(master))
+                .filter(device -> !device.addr().isEmpty())
+                .map(device -> new MasterAddress(master, device.addr(), device.aionPort()));
+        return Stream.concat(written, choice.address(master).stream())
+                .distinct()
+                .toList();
+    }
+
+    private void run() {
+        try {
+            while (!closed) {
+                Optional<String> master = choice.master();
+                if (master.isEmpty()) {
+                    wake.acquire();
+                } else {
+                    connect(master.get());
+                    wake.tryAcquire(pauses.next().toMillis(), TimeUnit.MILLISECONDS);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void connect(String master) throws InterruptedException {
+        String reason = "it has no address here; join it again";
+        for (MasterAddress address : addresses(master)) {
+            try (JsonSocket socket =
+                    new JsonSocket(dialer.connect(address, settings.connectWithin()), settings.silence())) {
+                reason = follow(address, socket);
+                break;
+            } catch (IOException | RuntimeException e) {
+                reason = address.host() + ":" + address.port() + ": " + ConnectionFaults.describe(e);
+            }
+        }
+        if (!closed && !reason.equals(fault)) {
+            LOG.info("no connection to the master {}, so this device goes on with its file: {}", master, reason);
+        }
+        fault = reason;
+    }
+
+    /** @return why the connection has ended */
+    private String follow(MasterAddress master, JsonSocket socket) throws InterruptedException {
+        parts.forget();
+        AtomicReference<@Nullable String> end = new AtomicReference<>();
+        LinkCalls connected = new LinkCalls(socket, master.name(), call -> answer(master.name(), call));
+        Thread reader = Thread.ofVirtual().name("master-reader").start(() -> {
+            try (connected) {
+                end.set(read(master.name(), connected));
+            }
+            wake.release();
+        });
+        try {
+            WorkerReport sent = null;
+            long sentAt = 0;
+            long begun = System.nanoTime();
+            while (end.get() == null && choice.master().equals(Optional.of(master.name()))) {
+                if (choice.manager().equals(Optional.of(master.name()))) {
+                    parts.install(master.name());
+                } else {
+                    parts.forget();
+                }
+                if (fault.isEmpty() && System.nanoTime() - begun > STEADY_AFTER.toNanos()) {
+                    steady.run();
+                }
+                PartInstaller.Refusal refusal = parts.refusal();
+                WorkerReport report = new WorkerReport(
+                        processId,
+                        master,
+                        broker.status(),
+                        choice.manager().isPresent(),
+                        refusal.version(),
+                        refusal.reason(),
+                        health.latest(wake::release));
+                if (!report.equals(sent)
+                        || System.nanoTime() - sentAt > settings.heartbeat().toNanos()) {
+                    socket.send(LinkMessage.reporting(report));
+                    sent = report;
+                    sentAt = System.nanoTime();
+                }
+                wake.tryAcquire(
+                        Math.min(LOOK_EVERY.toMillis(), settings.heartbeat().toMillis()), TimeUnit.MILLISECONDS);
+            }
+        } catch (IOException e) {
+            end.compareAndSet(null, ConnectionFaults.describe(e));
+        }
+        String reason = end.get();
+        socket.close();
+        reader.join();
+        // The reader's end is no reason to skip the next pause.
+        wake.drainPermits();
+        return reason == null ? NO_ANSWER : reason;
+    }
+
+    private LinkAnswer answer(String master, LinkCall call) {
+        return choice.manager().equals(Optional.of(master))
+                ? api.call(call, DeviceApi.WITHIN)
+                : LinkAnswer.failed(
+                        403,
+                        "it takes no calls from here. To allow them, run there: aionctl device allow " + master
+                                + " --manage");
+    }
+
+    /** @return why the connection has ended */
+    private String read(String master, LinkCalls connected) {
+        try {
+            while (true) {
+                LinkMessage message = connected.receive();
+                if (message.refusal() != null) {
+                    return message.refusal();
+                }
+                calls = connected;
+                if (!fault.isEmpty()) {
+                    fault = "";
+                    pauses.reset();
+                    LOG.info("connected to the master {}", master);
+                }
+                if (message.part() != null) {
+                    parts.offer(message.part());
+                }
+            }
+        } catch (IOException e) {
+            return ConnectionFaults.describe(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        parts.close();
+        thread.interrupt();
+    }
+}

@@ -1,0 +1,175 @@
+package io.aion.fleet.workers;
+
+import io.aion.spring.programs.ContentHash;
+import io.aion.spring.programs.ProgramManifest;
+import io.aion.spring.programs.ProgramManifest.ProgramFile;
+import io.aion.spring.programs.ProgramStore;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Fetches the files of one version that the store lacks, piece by piece. After a cut, the next fetch goes on where this one ended. */
+final class ProgramFetch {
+
+    private static final int SMALLEST_PIECE = 8 << 10;
+    private static final int LARGEST_PIECE = 256 << 10;
+
+    /** A report waits while a piece crosses the link, so pieces shrink on a slow one. */
+    private static final Duration PIECE_TIME = Duration.ofSeconds(1);
+
+    /** Their numbers have to fit into a URL. */
+    private static final int MOST_FILES_IN_A_CALL = 200;
+
+    /** Calls the master. */
+    interface Master {
+        LinkAnswer get(String path) throws InterruptedException;
+    }
+
+    /** The master did not answer, or has another part for this worker by now. A later fetch may well succeed. */
+    static final class NoAnswer extends IOException {
+        private NoAnswer(String problem) {
+            super(problem);
+        }
+    }
+
+    private final ProgramStore store;
+    private final Master master;
+    private final String id;
+    private int pieceBytes = 4 * SMALLEST_PIECE;
+    private long received;
+
+    ProgramFetch(ProgramStore store, Master master, String id) {
+        this.store = store;
+        this.master = master;
+        this.id = id;
+    }
+
+    /** Bytes that have come so far. */
+    long received() {
+        return received;
+    }
+
+    /** Returns when the store has each file, checked. @throws IOException for a person */
+    ProgramManifest run() throws IOException, InterruptedException {
+        Optional<ProgramManifest> known = store.manifest(id);
+        ProgramManifest manifest = known.isPresent() ? known.get() : manifest();
+        store.add(manifest);
+        List<ProgramFile> files = manifest.files();
+        List<Integer> lacking = new ArrayList<>();
+        Set<String> seen = new HashSet<>();
+        long bytes = 0;
+        for (int number = 0; number < files.size(); number++) {
+            ProgramFile file = files.get(number);
+            if (seen.add(file.hash()) && !store.has(file)) {
+                lacking.add(number);
+                bytes += file.size() - written(file);
+            }
+        }
+        store.requireRoom(bytes);
+        int done = 0;
+        while (done < lacking.size()) {
+            store.touch(id);
+            int end = done + 1;
+            // Only the first file of a call can resume.
+            while (end < Math.min(lacking.size(), done + MOST_FILES_IN_A_CALL)
+                    && !Files.exists(partial(files.get(lacking.get(end))))) {
+                end++;
+            }
+            done += nextPiece(files, lacking.subList(done, end));
+        }
+        return manifest;
+    }
+
+    /** Fails unless the part that the master has for this worker still names this version. */
+    void confirm() throws IOException, InterruptedException {
+        get("", 0, 0);
+    }
+
+    private ProgramManifest manifest() throws IOException, InterruptedException {
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        boolean more = true;
+        while (more && text.size() <= ProgramManifest.MOST_BYTES) {
+            int asked = pieceBytes;
+            byte[] piece = get("", text.size(), asked);
+            text.writeBytes(piece);
+            more = piece.length == asked;
+        }
+        if (!ContentHash.of(text.toByteArray()).equals(id)) {
+            throw damaged("its list of files");
+        }
+        return ProgramManifest.read(text.toByteArray());
+    }
+
+    /** @return how many of these files are whole now */
+    private int nextPiece(List<ProgramFile> files, List<Integer> numbers) throws IOException, InterruptedException {
+        long from = written(files.get(numbers.getFirst()));
+        int asked = pieceBytes;
+        byte[] piece = get(numbers.stream().map(String::valueOf).collect(Collectors.joining(",")), from, asked);
+        int used = 0;
+        int whole = 0;
+        for (int number : numbers) {
+            ProgramFile file = files.get(number);
+            if (used == asked) {
+                break;
+            }
+            int length = (int) Math.min(file.size() - from, piece.length - used);
+            try (OutputStream out = Files.newOutputStream(
+                    partial(file),
+                    StandardOpenOption.CREATE,
+                    from == 0 ? StandardOpenOption.TRUNCATE_EXISTING : StandardOpenOption.APPEND)) {
+                out.write(piece, used, length);
+            }
+            used += length;
+            if (from + length < file.size() && piece.length == asked) {
+                break;
+            }
+            if (!store.accept(file)) {
+                throw damaged(file.path());
+            }
+            from = 0;
+            whole++;
+        }
+        return whole;
+    }
+
+    private long written(ProgramFile file) throws IOException {
+        if (Files.exists(partial(file))
+                && (!Files.isWritable(partial(file)) || Files.size(partial(file)) > file.size())) {
+            Files.delete(partial(file));
+        }
+        return Files.exists(partial(file)) ? Files.size(partial(file)) : 0;
+    }
+
+    private Path partial(ProgramFile file) {
+        return ProgramStore.partial(store.file(file.hash()));
+    }
+
+    private byte[] get(String files, long from, int bytes) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        LinkAnswer answer = master.get("/api/programs/" + id + "?files=" + files + "&from=" + from + "&bytes=" + bytes);
+        if (answer.status() != 200) {
+            throw answer.status() == 503 || answer.status() == 404
+                    ? new NoAnswer(answer.problem())
+                    : new IOException(answer.problem());
+        }
+        boolean quick = System.nanoTime() - start < PIECE_TIME.toNanos();
+        pieceBytes = Math.clamp(quick ? pieceBytes * 2L : pieceBytes / 2, SMALLEST_PIECE, LARGEST_PIECE);
+        received += answer.body().length;
+        return answer.body();
+    }
+
+    private static IOException damaged(String what) {
+        return new IOException(
+                what + " arrived with a wrong hash. If that goes on, apply the file on the master again");
+    }
+}

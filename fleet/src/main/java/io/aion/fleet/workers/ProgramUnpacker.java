@@ -1,0 +1,122 @@
+package io.aion.fleet.workers;
+
+import io.aion.spring.programs.ProgramManifest;
+import io.aion.spring.programs.ProgramManifest.ProgramFile;
+import io.aion.spring.programs.ProgramStore;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.springframework.util.FileSystemUtils;
+
+/**
+ * Makes the folder of a version from the files in the store. The folder appears in one step.
+ *
+ * <p>To a program's {@code run} script it looks as if the earlier version had been edited: it has that version's environments, and
+ * only the changed files are new. So the script installs packages again only if their list has changed.
+ */
+final class ProgramUnpacker {
+
+    /** From this size on, all versions share one read-only file. A smaller one is a copy, which the program may change. */
+    private static final long SHARED = 1 << 20;
+
+    private static final List<String> ENVIRONMENTS = List.of(".venv", "node_modules");
+
+    /** The files into which pip writes the path of the environment or of the program. */
+    private static final Pattern NAMES_ITS_FOLDER =
+            Pattern.compile("bin/[^/]+|.*/(?:[^/]+\\.pth|__editable__[^/]*\\.py)");
+
+    private final ProgramStore store;
+
+    ProgramUnpacker(ProgramStore store) {
+        this.store = store;
+    }
+
+    /** @param earlierId of the version of this folder that runs now; empty for none */
+    void unpack(ProgramManifest manifest, String earlierId) throws IOException {
+        Path version = store.version(manifest.id());
+        Path partial = ProgramStore.partial(version);
+        FileSystemUtils.deleteRecursively(partial);
+        store.requireRoom(manifest.files().stream()
+                .filter(file -> !isShared(file))
+                .mapToLong(ProgramFile::size)
+                .sum());
+        Path earlier = store.version(earlierId);
+        Set<ProgramFile> unchanged = Set.copyOf(
+                earlierId.isEmpty()
+                        ? List.of()
+                        : store.manifest(earlierId).map(ProgramManifest::files).orElse(List.of()));
+        FileTime now = FileTime.from(Instant.now());
+        Set<Path> folders = new TreeSet<>(Set.of(Files.createDirectories(partial)));
+        for (ProgramFile file : manifest.files()) {
+            Path target = partial.resolve(file.path());
+            for (Path folder = target.getParent(); folder != null && folders.add(folder); folder = folder.getParent()) {
+                Files.createDirectories(folder);
+            }
+            Path before = earlier.resolve(file.path());
+            write(
+                    file,
+                    target,
+                    unchanged.contains(file) && Files.exists(before) ? Files.getLastModifiedTime(before) : now);
+        }
+        for (Path folder : folders) {
+            for (String name : ENVIRONMENTS) {
+                Path environment = earlier.resolve(partial.relativize(folder)).resolve(name);
+                if (!unchanged.isEmpty() && Files.isDirectory(environment, LinkOption.NOFOLLOW_LINKS)) {
+                    carryOver(environment, folder.resolve(name), earlier, version);
+                }
+            }
+            ProgramStore.force(folder);
+        }
+        ProgramStore.complete(version);
+    }
+
+    private void write(ProgramFile file, Path target, FileTime changed) throws IOException {
+        if (isShared(file)) {
+            Files.createLink(target, store.file(file.hash()));
+            return;
+        }
+        Files.copy(store.file(file.hash()), target);
+        Files.setPosixFilePermissions(
+                target, PosixFilePermissions.fromString(file.executable() ? "rwxr-xr-x" : "rw-r--r--"));
+        Files.setLastModifiedTime(target, changed);
+        ProgramStore.force(target);
+    }
+
+    private static boolean isShared(ProgramFile file) {
+        return file.size() >= SHARED && !file.executable();
+    }
+
+    /** By hard links, which take no room. pip and npm replace files and do not write into them, so the earlier version stays whole. */
+    private static void carryOver(Path from, Path to, Path earlier, Path version) throws IOException {
+        try (Stream<Path> all = Files.walk(from)) {
+            for (Path source : (Iterable<Path>) all::iterator) {
+                String path = from.relativize(source).toString();
+                Path target = to.resolve(from.relativize(source));
+                if (Files.isSymbolicLink(source)) {
+                    Files.createSymbolicLink(target, Files.readSymbolicLink(source));
+                } else if (Files.isDirectory(source)) {
+                    Files.createDirectory(target);
+                } else if (NAMES_ITS_FOLDER.matcher(path).matches() && Files.size(source) < SHARED) {
+                    // Both paths have the same length, so a binary file stays valid too.
+                    String text = Files.readString(source, StandardCharsets.ISO_8859_1)
+                            .replace(String.valueOf(earlier.getFileName()), String.valueOf(version.getFileName()));
+                    Files.writeString(target, text, StandardCharsets.ISO_8859_1);
+                    Files.setPosixFilePermissions(target, Files.getPosixFilePermissions(source));
+                    ProgramStore.force(target);
+                } else {
+                    Files.createLink(target, source);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.aion.fleet.workers;
+
+import io.aion.spring.ApiToken;
+import io.aion.spring.CallerHeaders;
+import io.aion.spring.ServiceAnswer;
+import io.aion.spring.ServiceRequest;
+import io.aion.spring.WorkerReport.Assignment;
+import io.aion.spring.WorkerReport.FileStatus;
+import io.aion.spring.WorkerReport.Roster;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The calls to this device's service broker. Each throws an {@link IOException} with the reason for a person. */
+public final class ServiceBrokerClient {
+
+    /** Less than the silence that ends a connection between devices. */
+    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(20);
+
+    private final String url;
+    private final ApiToken token;
+
+    /** @param url of the service broker; empty for none */
+    public ServiceBrokerClient(String url, ApiToken token) {
+        this.url = url.replaceFirst("/+$", "");
+        this.token = token;
+    }
+
+    FileStatus status() throws IOException, InterruptedException {
+        return JsonMapper.shared().convertValue(call(request("GET", "/api/file/status")), FileStatus.class);
+    }
+
+    /** Makes a part this device's services.yml, as a revision by that master. */
+    public void apply(String master, String part) throws IOException, InterruptedException {
+        call(request("PUT", "/api/file")
+                .header("Content-Type", "application/yaml")
+                .header(CallerHeaders.CLIENT, "master")
+                .header(CallerHeaders.USER, CallerHeaders.encode(master))
+                .body(part.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** @return those of these folders, each with the id of its version, that this device has to fetch */
+    Map<String, String> lacking(Map<String, String> programs) throws IOException, InterruptedException {
+        JsonNode answer = call(request("POST", "/api/programs/lacking").json(programs));
+        Map<String, String> lacking = new LinkedHashMap<>();
+        answer.forEachEntry((folder, id) -> lacking.put(folder, id.asString()));
+        return lacking;
+    }
+
+    /** The answer to {@code GET /api/workers}; none without a service broker. */
+    JsonNode workers() throws IOException, InterruptedException {
+        return url.isEmpty() ? JsonMapper.shared().createArrayNode() : call(request("GET", "/api/workers"));
+    }
+
+    /** @return the part for each worker that lacks it */
+    Map<String, Assignment> update(Roster roster) throws IOException, InterruptedException {
+        JsonNode answer = call(request("PUT", "/api/workers").json(roster));
+        Map<String, Assignment> parts = new LinkedHashMap<>();
+        answer.forEachEntry((name, part) -> parts.put(name, JsonMapper.shared().convertValue(part, Assignment.class)));
+        return parts;
+    }
+
+    private ServiceRequest request(String method, String path) throws IOException {
+        if (url.isEmpty()) {
+            throw new IOException("aion.send-anything.broker-url is empty");
+        }
+        return new ServiceRequest(method, url + path, ANSWER_WITHIN).token(token);
+    }
+
+    private JsonNode call(ServiceRequest request) throws IOException, InterruptedException {
+        int status;
+        JsonNode body;
+        try (ServiceAnswer answer = request.send()) {
+            status = answer.status();
+            body = JsonMapper.shared().readTree(answer.body());
+        } catch (IOException | RuntimeException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            throw new IOException("no service broker answers at " + url + " (aion.send-anything.broker-url)", e);
+        }
+        if (status != 200) {
+            String errors = body.path("faults")
+                    .valueStream()
+                    .filter(fault -> fault.path("severity").asString("").equals("ERROR"))
+                    .map(fault -> fault.path("message").asString(""))
+                    .collect(Collectors.joining("; "));
+            throw new IOException(
+                    errors.isEmpty()
+                            ? body.path("detail").asString("the service broker answers " + status)
+                            : "its AION finds errors in the part, and may need an update: " + errors);
+        }
+        return body;
+    }
+}

@@ -1,0 +1,256 @@
+package io.aion.fleet.workers;
+
+import io.aion.spring.CallerHeaders;
+import io.aion.spring.WorkerReport;
+import io.aion.spring.WorkerReport.Assignment;
+import io.aion.spring.WorkerReport.Roster;
+import java.io.IOException;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A master's side: takes the workers' connections, tells the service broker their reports, and sends the parts that it answers.
+ * It keeps nothing on disk: after any break, the next report says what a worker lacks.
+ */
+public final class WorkerLinks implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(WorkerLinks.class);
+
+    /** How often the service broker is asked while a worker is connected: so long a new part may wait. */
+    private static final Duration ASK_EVERY = Duration.ofMillis(500);
+
+    /** A worker may read the master's paths that begin like this, and no others. */
+    static final List<String> OPEN_TO_WORKERS = List.of("/api/programs/");
+
+    private final JoinedDevices devices;
+    private final ServiceBrokerClient broker;
+    private final DeviceApi api;
+    private final LinkSettings settings;
+    private final Map<String, Link> links = new HashMap<>();
+    private final Map<String, Duplicate> duplicates = new HashMap<>();
+    private final Semaphore wake = new Semaphore(0);
+    private final Thread thread = Thread.ofVirtual().name("worker-links").unstarted(this::run);
+
+    /** @param at on {@link System#nanoTime()}'s scale */
+    private record Duplicate(String host, long at) {}
+
+    /** One worker's connection. It has a writer of its own, so that a slow worker holds up no other. */
+    private final class Link {
+        private final JsonSocket socket;
+        private final LinkCalls calls;
+        private final BlockingQueue<LinkMessage> outbox = new LinkedBlockingQueue<>();
+        private volatile WorkerReport report;
+        private @Nullable String offered;
+        private long offeredAt;
+
+        private Link(JsonSocket socket, LinkCalls calls, WorkerReport report) {
+            this.socket = socket;
+            this.calls = calls;
+            this.report = report;
+        }
+
+        /** @param part null if the worker needs none */
+        private void offer(@Nullable Assignment part) {
+            String version = part == null ? "" : part.version();
+            boolean again = part != null
+                    && System.nanoTime() - offeredAt > settings.longestPause().toNanos();
+            if (again || !version.equals(offered)) {
+                offered = version;
+                offeredAt = System.nanoTime();
+                // Only the newest counts.
+                outbox.clear();
+                outbox.add(LinkMessage.offering(part));
+            }
+        }
+
+        private void write() {
+            try {
+                while (true) {
+                    LinkMessage next = outbox.poll(settings.heartbeat().toMillis(), TimeUnit.MILLISECONDS);
+                    socket.send(next == null ? LinkMessage.ALIVE : next);
+                }
+            } catch (IOException e) {
+                socket.close();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** Does nothing before {@link #start}. */
+    public WorkerLinks(JoinedDevices devices, ServiceBrokerClient broker, DeviceApi api, LinkSettings settings) {
+        this.devices = devices;
+        this.broker = broker;
+        this.api = api;
+        this.settings = settings;
+    }
+
+    /** Returns at once. */
+    public void start() {
+        thread.start();
+    }
+
+    /** Whether this device is connected as a worker. */
+    public synchronized boolean has(String device) {
+        return links.containsKey(device);
+    }
+
+    /** Calls a worker. Without a connection, the answer has the status 503. */
+    LinkAnswer call(String worker, LinkCall call, Duration within) throws InterruptedException {
+        Link link;
+        synchronized (this) {
+            link = links.get(worker);
+        }
+        return link == null ? LinkCalls.notConnected(worker) : link.calls.call(call, within);
+    }
+
+    /**
+     * Serves a connection that a worker has opened, until it ends.
+     *
+     * @param distrust why the device is not trusted, for a person there; empty if it is
+     */
+    public void serve(Socket accepted, String name, String distrust) {
+        try (JsonSocket socket = new JsonSocket(accepted, settings.silence());
+                LinkCalls calls = new LinkCalls(socket, name, call -> answer(name, call))) {
+            // Read first: closing a socket with unread bytes may lose the reason.
+            Link link = new Link(socket, calls, report(socket.receive(LinkMessage.class, LinkMessage.LARGEST)));
+            String refusal = distrust.isEmpty() ? add(name, link) : distrust;
+            if (!refusal.isEmpty()) {
+                socket.send(LinkMessage.refusing(refusal));
+                return;
+            }
+            Thread writer = Thread.ofVirtual().name("worker-writer").start(link::write);
+            try {
+                while (true) {
+                    wake.release();
+                    follow(link);
+                }
+            } finally {
+                writer.interrupt();
+                remove(name, link);
+            }
+        } catch (IOException e) {
+            LOG.debug("the connection of worker {} has ended: {}", name, ConnectionFaults.describe(e));
+        }
+    }
+
+    /** Takes reports until one can't wait for the service broker's next turn. A new health can. */
+    private static void follow(Link link) throws IOException {
+        WorkerReport last = link.report.withoutHealth();
+        do {
+            link.report = report(link.calls.receive());
+        } while (link.report.withoutHealth().equals(last));
+    }
+
+    private LinkAnswer answer(String worker, LinkCall call) {
+        if (!call.method().equals("GET") || OPEN_TO_WORKERS.stream().noneMatch(call.path()::startsWith)) {
+            return LinkAnswer.failed(403, "the master does not answer this call of a worker");
+        }
+        Map<String, String> caller = Map.of(CallerHeaders.USER, CallerHeaders.encode(worker));
+        return api.call(new LinkCall("GET", call.path(), caller, new byte[0], false, call.limit()), DeviceApi.WITHIN);
+    }
+
+    /** The master's name and address go into the worker's part, where a wrong one would keep the whole file from being applied. */
+    private static WorkerReport report(LinkMessage message) throws IOException {
+        WorkerReport report = message.report();
+        if (report == null || !report.master().isValid()) {
+            throw new IOException("its report has no valid name and address of this device");
+        }
+        return report;
+    }
+
+    /** @return why the connection is refused; empty if it is not */
+    private synchronized String add(String name, Link link) {
+        if (!devices.keys().containsKey(name)) {
+            return "the devices have not joined; " + ConnectionFaults.HOW_TO_JOIN;
+        }
+        Link there = links.get(name);
+        if (there != null && there.report.processId() != link.report.processId()) {
+            duplicates.put(name, new Duplicate(link.socket.remote(), System.nanoTime()));
+            return "another device called '" + name + "' is connected, from " + there.socket.remote()
+                    + ". If this one is a copy of its disk, delete AION_HOME/devices, set another deviceName, and join."
+                    + " If there is only one, it is let in when the master notices that its old connection is lost";
+        }
+        if (there != null) {
+            there.socket.close();
+        } else {
+            duplicates.remove(name);
+        }
+        links.put(name, link);
+        return "";
+    }
+
+    private synchronized void remove(String name, Link link) {
+        links.remove(name, link);
+        wake.release();
+    }
+
+    private void run() {
+        Roster told = null;
+        long toldAt = 0;
+        String fault = "";
+        try {
+            while (true) {
+                wake.tryAcquire(ASK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+                wake.drainPermits();
+                Roster roster = roster();
+                // A service broker that has started again must learn who has joined, also while no worker is connected.
+                boolean due = !roster.joined().isEmpty()
+                        && System.nanoTime() - toldAt > settings.silence().toNanos();
+                // With a damaged list of trusted devices, all workers would seem removed.
+                if (!devices.fault().isEmpty() || (roster.connected().isEmpty() && roster.equals(told) && !due)) {
+                    continue;
+                }
+                try {
+                    deliver(roster, broker.update(roster));
+                    told = roster;
+                    toldAt = System.nanoTime();
+                    fault = "";
+                } catch (IOException | RuntimeException e) {
+                    if (!roster.connected().isEmpty() && !fault.equals(e.toString())) {
+                        fault = e.toString();
+                        LOG.warn("workers get no parts for now: {}", e.getMessage());
+                    }
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private synchronized Roster roster() {
+        long now = System.nanoTime();
+        duplicates.values().removeIf(one -> now - one.at() > settings.silence().toNanos());
+        Map<String, WorkerReport> reports = new HashMap<>();
+        links.forEach((name, link) -> reports.put(name, link.report));
+        Map<String, String> hosts = new HashMap<>();
+        duplicates.forEach((name, one) -> hosts.put(name, one.host()));
+        return new Roster(devices.keys(), reports, hosts);
+    }
+
+    private synchronized void deliver(Roster asked, Map<String, Assignment> parts) {
+        links.forEach((name, link) -> {
+            // The answer to an older report says nothing about this one.
+            if (asked.connected().get(name) instanceof WorkerReport told
+                    && told.withoutHealth().equals(link.report.withoutHealth())) {
+                link.offer(parts.get(name));
+            }
+        });
+    }
+
+    @Override
+    public synchronized void close() {
+        thread.interrupt();
+        links.values().forEach(link -> link.socket.close());
+    }
+}

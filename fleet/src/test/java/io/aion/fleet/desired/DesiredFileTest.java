@@ -1,0 +1,311 @@
+package io.aion.fleet.desired;
+
+import static io.aion.testing.Patience.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aion.fleet.master.FleetStore;
+import io.aion.services.Fault;
+import io.aion.services.ServicesFile;
+import io.aion.spring.ServicesView;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DesiredFileTest {
+
+    private static final String A = "microservices:\n  a:\n    command: [sleep, '9']\n    always: yes\n";
+    private static final String B = A + "  b:\n    command: [sleep, '9']\n    always: yes\n";
+    private static final String WRONG = "microservices:\n  a:\n    scale: none\n";
+
+    @TempDir
+    private Path folder;
+
+    private final List<ServicesFile> heard = new CopyOnWriteArrayList<>();
+    private final List<DesiredFile> open = new CopyOnWriteArrayList<>();
+
+    @AfterEach
+    void close() {
+        open.forEach(DesiredFile::close);
+    }
+
+    private DesiredFile open(List<Fault> warnings) throws IOException {
+        DesiredSettings settings = new DesiredSettings(folder, 10_000, 20, Duration.ofMillis(500));
+        DesiredFile file = DesiredFile.open(
+                settings.file(),
+                settings,
+                new FleetStore(settings.folder()),
+                services -> warnings,
+                () -> true,
+                Clock.systemUTC());
+        file.onChange(heard::add);
+        open.add(file);
+        return file;
+    }
+
+    private void write(String content) throws IOException {
+        Files.writeString(folder.resolve("services.yml"), content);
+    }
+
+    /** Before, a look that failed ended the watch without a word, and one that could not read said nothing. */
+    @Test
+    void aFaultInOneLookDoesNotEndTheWatch() throws Exception {
+        DesiredFile file = open(List.of());
+        file.onChange(services -> {
+            if (services.microservices().size() == 1) {
+                throw new IllegalStateException("a fault of a listener");
+            }
+        });
+        write(A);
+        await().until(() -> file.current().microservices().containsKey("a"));
+        write(B);
+        await().until(() -> file.current().microservices().containsKey("b"));
+        // Written a moment after, into the folder that goes with this test.
+        await().until(() -> file.revisions().size() == 2);
+    }
+
+    /** The other services follow the newest revision, so without it the file is only half in effect. */
+    @Test
+    void anApplyFailsUntilItsRevisionCanBeWritten() throws Exception {
+        Path inTheWay = Files.createFile(folder.resolve("revisions"));
+        DesiredFile file = open(List.of());
+        byte[] text = A.getBytes(StandardCharsets.UTF_8);
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThatThrownBy(() -> file.apply(text)).hasMessageContaining("Make room on that disk");
+        }
+        Files.delete(inTheWay);
+        assertThat(file.apply(text).wrong()).isFalse();
+        assertThat(file.revisions()).hasSize(1);
+    }
+
+    @Test
+    void aFileThatCanNotBeReadIsNamed() throws Exception {
+        write(A);
+        DesiredFile file = open(List.of());
+        Files.delete(folder.resolve("services.yml"));
+        Files.createDirectory(folder.resolve("services.yml"));
+        await().untilAsserted(() -> assertThat(file.faults()).singleElement().satisfies(fault -> {
+            assertThat(fault.severity()).isEqualTo(Fault.Severity.ERROR);
+            assertThat(fault.message()).contains("can't be read");
+        }));
+        assertThat(file.current().microservices()).containsKey("a");
+        Files.delete(folder.resolve("services.yml"));
+        write(A);
+        await().until(() -> file.faults().isEmpty());
+    }
+
+    @Test
+    void aChangeByHandIsTakenAndAWrongOneChangesNothingAndSaysWhy() throws Exception {
+        DesiredFile file = open(List.of());
+        assertThat(file.current()).isEqualTo(ServicesFile.empty());
+        write(A);
+        await().until(() -> file.current().microservices().containsKey("a"));
+        write(WRONG);
+        // A look in the middle of the writing finds an empty file, which is a fault too.
+        await().untilAsserted(() -> assertThat(file.faults()).anySatisfy(fault -> {
+            assertThat(fault.line()).isEqualTo(3);
+            assertThat(fault.severity()).isEqualTo(Fault.Severity.ERROR);
+        }));
+        assertThat(file.current().microservices()).containsOnlyKeys("a");
+        assertThat(new String(file.text(), StandardCharsets.UTF_8)).isEqualTo(A);
+        write(B);
+        await().until(() -> file.current().microservices().containsKey("b"));
+        assertThat(file.faults()).isEmpty();
+        // Both come a moment after the file itself.
+        await().until(() -> heard.size() == 2);
+        await().until(() -> file.revisions().size() == 2);
+    }
+
+    /** A copy that has only begun, or one on a full disk, leaves such a file. */
+    @Test
+    void aFileWithoutAByteEndsNothing() throws Exception {
+        DesiredFile file = open(List.of());
+        write(A);
+        await().until(() -> file.current().microservices().containsKey("a"));
+        write("");
+        await().until(() -> !file.faults().isEmpty());
+        assertThat(file.faults().getFirst().toString()).contains("is empty", "microservices: {}");
+        assertThat(file.current().microservices()).containsOnlyKeys("a");
+        write(A);
+        await().until(() -> file.faults().isEmpty());
+        assertThat(file.apply(new byte[0]).wrong()).isTrue();
+        assertThat(file.current().microservices()).containsOnlyKeys("a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {WRONG, "microservices: [", ""})
+    void theLastGoodOneCountsOverARestart(String now) throws Exception {
+        DesiredFile before = open(List.of());
+        assertThat(before.apply(bytes(A)).changed()).isTrue();
+        before.close();
+        Path path = folder.resolve("services.yml");
+        if (now.isEmpty()) {
+            Files.delete(path);
+        } else {
+            Files.writeString(path, now);
+        }
+        DesiredFile after = open(List.of());
+        assertThat(after.current().microservices()).containsOnlyKeys("a");
+        assertThat(after.faults()).isNotEmpty();
+    }
+
+    @Test
+    void applyReplacesAndKeepsTwentyRevisions() throws Exception {
+        DesiredFile file = open(List.of());
+        for (int i = 0; i < 25; i++) {
+            assertThat(file.apply(bytes(A + "# " + i + "\n")).changed()).isTrue();
+        }
+        assertThat(file.revisions()).hasSize(20);
+        assertThat(file.revision(file.revisions().get(1).id()).orElseThrow()).isEqualTo(bytes(A + "# 23\n"));
+        assertThat(file.revision("../services.yml")).isEmpty();
+        assertThat(Files.readString(folder.resolve("services.yml"))).isEqualTo(A + "# 24\n");
+        assertThat(heard).hasSize(1); // comments change nothing
+        try (var files = Files.list(folder)) {
+            assertThat(files.map(path -> path.getFileName().toString()))
+                    .containsExactlyInAnyOrder("services.yml", "revisions");
+        }
+    }
+
+    @Test
+    void aDryRunSaysWhatWouldChangeAndChangesNothing() throws Exception {
+        DesiredFile file = open(List.of(new Fault(Fault.Severity.WARNING, "services.yml", 1, 1, "too much", "")));
+        file.apply(bytes(A));
+        Applied applied = file.compare(bytes(B));
+        assertThat(applied.changed()).isTrue();
+        assertThat(applied.changes())
+                .anySatisfy(change -> assertThat(change.name()).isEqualTo("b"));
+        assertThat(applied.faults()).extracting(Fault::message).containsExactly("too much");
+        assertThat(file.current().microservices()).containsOnlyKeys("a");
+        assertThat(file.compare(bytes(A))).isEqualTo(new Applied(false, applied.faults()));
+    }
+
+    @Test
+    void aWrongOneIsNotApplied() throws Exception {
+        DesiredFile file = open(List.of());
+        file.apply(bytes(A));
+        Applied applied = file.apply(bytes(WRONG));
+        assertThat(applied.wrong()).isTrue();
+        assertThat(applied.changed()).isFalse();
+        assertThat(Files.readString(folder.resolve("services.yml"))).isEqualTo(A);
+        assertThat(file.apply(new byte[20_000]).faults())
+                .singleElement()
+                .satisfies(fault -> assertThat(fault.message()).contains("10000"));
+    }
+
+    @Test
+    void aSecondPersonsChangeIsNotOverwrittenUnseen() throws Exception {
+        DesiredFile file = open(List.of());
+        file.apply(bytes(A));
+        byte[] read = file.written();
+        write(WRONG);
+        // At once, before anybody has looked at it.
+        assertThat(file.written()).isEqualTo(bytes(WRONG));
+        assertThatThrownBy(() -> file.apply(bytes(B), there -> Arrays.equals(there, read), Author.UNKNOWN))
+                .isInstanceOf(ChangedMeanwhile.class)
+                .hasMessageContaining("services.yml has changed since you read it");
+        assertThat(folder.resolve("services.yml")).hasContent(WRONG);
+        assertThat(file.apply(bytes(B), there -> Arrays.equals(there, bytes(WRONG)), Author.UNKNOWN)
+                        .changed())
+                .isTrue();
+
+        // Nothing to go on from: the last good one.
+        write("");
+        assertThat(file.written()).isEqualTo(bytes(B));
+        write("# " + "x".repeat(10_000));
+        assertThat(file.written()).isEqualTo(bytes(B));
+    }
+
+    @Test
+    void aDifferenceHasBothPipelines() throws Exception {
+        DesiredFile file = open(List.of());
+        file.apply(bytes(A));
+        Applied applied = file.compare(bytes(
+                B + "    nextService: {default: [{name: a}, {name: c, device: far}]}\n" + "devices: {far: {}}\n"));
+        assertThat(applied.pipelineBefore()).containsExactly(new PipelineEntry("a", Map.of()));
+        assertThat(applied.pipelineAfter())
+                .containsExactly(
+                        new PipelineEntry("a", Map.of()),
+                        new PipelineEntry("b", Map.of("default", List.of("a", "c@far"))));
+        assertThat(file.compare(bytes(A + "# more\n")).pipelineAfter()).isEmpty();
+    }
+
+    /** Whoever saves a text without its secrets would lose them. */
+    @Test
+    void aMaskedTextIsWrong() throws Exception {
+        DesiredFile file = open(List.of());
+        String secret = A + "    env: {DB_PASSWORD: hunter2, URL: 'amqp://me:hunter3@far/'}\n";
+        assertThat(file.apply(bytes(secret)).wrong()).isFalse();
+        Applied applied = file.apply(bytes(MaskedYaml.of(bytes(secret))));
+        assertThat(applied.wrong()).as("%s", applied.faults()).isTrue();
+        assertThat(folder.resolve("services.yml")).hasContent(secret);
+    }
+
+    @Test
+    void theFileOnDiskIsMendedEvenIfTheGoodOneWasAppliedBefore() throws Exception {
+        DesiredFile file = open(List.of());
+        file.apply(bytes(A));
+        write(WRONG);
+        await().until(() -> !file.faults().isEmpty());
+        file.apply(bytes(A));
+        assertThat(file.faults()).isEmpty();
+        assertThat(Files.readString(folder.resolve("services.yml"))).isEqualTo(A);
+    }
+
+    /** Otherwise its secrets would be shown: nothing looks for them in UTF-16, or behind a document's end. */
+    @Test
+    void aFileInUtf16IsKeptInUtf8AndItsSecretsStayHidden() throws Exception {
+        String text = A + "    env: {DB_PASSWORD: hunter2}\n---\n";
+        Files.write(folder.resolve("services.yml"), ("\uFEFF" + text).getBytes(StandardCharsets.UTF_16LE));
+        DesiredFile file = open(List.of());
+        assertThat(file.current().microservices()).containsOnlyKeys("a");
+        assertThat(file.text()).isEqualTo(bytes(text));
+        assertThat(MaskedYaml.of(file.text())).isEqualTo(text.replace("hunter2", "***"));
+        assertThat(file.apply((text + "# more\n").getBytes(StandardCharsets.UTF_16BE))
+                        .changed())
+                .isTrue();
+        assertThat(folder.resolve("services.yml")).hasContent(text + "# more\n");
+    }
+
+    @Test
+    void theOriginalsOtherNameIsTaken() throws Exception {
+        Files.writeString(folder.resolve("project.yml"), A);
+        assertThat(open(List.of()).current().microservices()).containsOnlyKeys("a");
+    }
+
+    /** They read what the broker keeps: their own look into the folder would miss a ConfigMap and project.yml. */
+    @Test
+    void theOtherServicesFollowWhatCountsHere() throws Exception {
+        ServicesView view = new ServicesView(folder.resolve("services.yml"));
+        Files.writeString(folder.resolve("project.yml"), A);
+        view.look();
+        assertThat(view.any()).isFalse();
+        DesiredFile file = open(List.of());
+        view.look();
+        assertThat(view.current().microservices()).containsOnlyKeys("a");
+        file.apply(bytes("microservices: {b: {}}"));
+        view.look();
+        assertThat(view.current().microservices()).containsOnlyKeys("b");
+        file.apply(bytes(A)); // as a rollback does
+        view.look();
+        assertThat(view.current().microservices()).containsOnlyKeys("a");
+        write(WRONG);
+        view.look();
+        assertThat(view.current().microservices()).containsOnlyKeys("a");
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,129 @@
+package io.aion.fleet.desired;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.aion.fleet.master.FleetStore;
+import io.aion.spring.OwnFile;
+import io.aion.spring.ServicesView;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Files that are valid YAML, and would end or change more than their author meant. */
+class HarmfulFileTest {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final String TWO = "microservices:\n  a:\n  b:\n";
+    private static final String NOTHING = "microservices: {}\n";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void theAnswerSaysWhetherEverythingEnds() throws Exception {
+        try (DesiredFile file = open()) {
+            assertThat(file.apply(bytes(TWO)).endsEverything()).isFalse();
+            assertThat(file.compare(bytes(NOTHING)).endsEverything()).isTrue();
+            assertThat(file.compare(bytes("microservices: {c: {}}")).endsEverything())
+                    .isTrue();
+            assertThat(file.compare(bytes("microservices: {b: {}}")).endsEverything())
+                    .isFalse();
+            assertThat(file.compare(bytes("microservices: {c: {renamedFrom: a}}"))
+                            .endsEverything())
+                    .isFalse();
+            assertThat(file.apply(bytes("microservices: {c: {}}")).endsEverything())
+                    .isTrue();
+            assertThat(file.faults()).isEmpty();
+        }
+    }
+
+    @Test
+    void aWatchedFileThatEndsEverythingHasAWarningUntilTheNextChange() throws Exception {
+        try (DesiredFile file = open()) {
+            file.apply(bytes(TWO));
+            write("microservices: {c: {}}");
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(file.faults())
+                            .singleElement()
+                            .asString()
+                            .contains("ENDS EVERY MICROSERVICE THAT RAN BEFORE: a, b", "aionctl rollback"));
+            write("microservices: {c: {}, d: {}}");
+            await().atMost(PATIENCE).until(() -> file.faults().isEmpty());
+        }
+    }
+
+    @Test
+    void aForeignFileEndsNothing() throws Exception {
+        try (DesiredFile file = open()) {
+            file.apply(bytes(TWO));
+            assertThat(file.apply(bytes("{\"celsius\": 212}")).wrong()).isTrue();
+            write("# microservices:\n#   a:\n");
+            await().atMost(PATIENCE).until(() -> file.faults().toString().contains("only comments"));
+            assertThat(file.current().microservices()).containsOnlyKeys("a", "b");
+        }
+    }
+
+    /** Otherwise an upgrade would go back to an older revision, or run nothing. */
+    @Test
+    void aRevisionThatAnEarlierVersionAcceptedStaysInEffect() throws Exception {
+        String misplaced = "microservices:\n  c:\n    always: yes\n    d:\n      always: yes\n";
+        Path revisions = Files.createDirectory(folder.resolve("revisions"));
+        Files.writeString(revisions.resolve("20260101T100000000Z-aaaaaaaaaaaa.yml"), TWO);
+        Files.writeString(revisions.resolve("20260102T100000000Z-bbbbbbbbbbbb.yml"), misplaced);
+        write(misplaced);
+        try (DesiredFile file = open()) {
+            assertThat(file.current().microservices()).containsOnlyKeys("c");
+            assertThat(file.faults()).singleElement().asString().contains("wrong indentation");
+            ServicesView view = new ServicesView(folder.resolve("services.yml"));
+            view.look();
+            assertThat(view.current()).isEqualTo(file.current());
+        }
+    }
+
+    @Test
+    void whatAFileTakesFromTheServicesFolderIsListed() throws IOException {
+        Files.createFile(
+                Files.createDirectories(folder.resolve("Runtime/installed")).resolve("run"));
+        Files.createFile(Files.createDirectories(folder.resolve("config")).resolve("app.jar"));
+        ServicesDir dir = new ServicesDir(folder.resolve("config"), folder, true);
+        assertThat(dir.usedBy(bytes("""
+                        microservices:
+                          reader: {command: [./reader/run], env: {IN: $(AION_SERVICES_DIR)/in}}
+                          store: {command: [java, -cp, '$(AION_SERVICES_DIR)/app.jar:/lib/more.jar', a/b]}
+                          installed: {command: [./installed/run]}
+                          absolute: {command: [/bin/true]}
+                        pages:
+                          desk: {port: 8100}
+                        """)))
+                .isEqualTo(new ServicesDirUse(
+                        folder.resolve("config").toString(),
+                        List.of("./reader/run", "in", "app.jar", "desk"),
+                        List.of("./reader/run")));
+    }
+
+    private DesiredFile open() throws IOException {
+        DesiredSettings settings = new DesiredSettings(folder, 10_000, 20, Duration.ofMillis(500));
+        return DesiredFile.open(
+                settings.file(),
+                settings,
+                new FleetStore(settings.folder()),
+                services -> List.of(),
+                () -> true,
+                Clock.systemUTC());
+    }
+
+    private void write(String content) throws IOException {
+        OwnFile.shared(folder.resolve("services.yml")).write(bytes(content));
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,103 @@
+package io.aion.fleet.desired;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aion.fleet.master.FleetStore;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A services.yml is often a link into a repository, and somebody else's file. */
+class LinkedFileTest {
+
+    private static final String A = "microservices:\n  a: {}\n";
+    private static final String B = A + "  b: {}\n";
+
+    @TempDir
+    private Path folder;
+
+    @TempDir
+    private Path repository;
+
+    private final List<DesiredFile> open = new ArrayList<>();
+
+    @AfterEach
+    void close() {
+        open.forEach(DesiredFile::close);
+    }
+
+    private DesiredFile open() throws IOException {
+        DesiredSettings settings = new DesiredSettings(folder, 10_000, 20, Duration.ofMillis(500));
+        DesiredFile file = DesiredFile.open(
+                settings.file(),
+                settings,
+                new FleetStore(settings.folder()),
+                services -> List.of(),
+                () -> true,
+                Clock.systemUTC());
+        open.add(file);
+        return file;
+    }
+
+    /** That file is to change, and in one piece. */
+    @Test
+    void applyReplacesTheFileThatALinkLeadsTo() throws Exception {
+        Path target = repository.resolve("cell-7.yml");
+        Files.writeString(target, A);
+        Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("rw-r-----"));
+        Files.createSymbolicLink(repository.resolve("current.yml"), Path.of("cell-7.yml"));
+        Path link = Files.createSymbolicLink(folder.resolve("services.yml"), repository.resolve("current.yml"));
+        DesiredFile file = open();
+        assertThat(file.apply(bytes(B)).changed()).isTrue();
+        assertThat(link).isSymbolicLink();
+        assertThat(target).isRegularFile().hasContent(B);
+        assertThat(Files.getPosixFilePermissions(target)).isEqualTo(PosixFilePermissions.fromString("rw-r-----"));
+        assertThat(file.current().microservices()).containsKey("b");
+        try (var files = Files.list(repository)) {
+            assertThat(files).hasSize(2);
+        }
+
+        Files.delete(target);
+        assertThat(file.apply(bytes(A)).changed()).isTrue();
+        assertThat(target).isRegularFile().hasContent(A);
+        assertThat(link).isSymbolicLink();
+    }
+
+    @Test
+    void aLinkToItselfIsNamed() throws Exception {
+        Files.createSymbolicLink(folder.resolve("services.yml"), Path.of("services.yml"));
+        DesiredFile file = open();
+        assertThatThrownBy(() -> file.apply(bytes(A)))
+                .isInstanceOf(CannotApply.class)
+                .hasMessageContaining("FileSystemLoopException");
+    }
+
+    @Test
+    void applyLeavesAFileToItsOwner() throws Exception {
+        Path target = Files.writeString(repository.resolve("cell-7.yml"), A);
+        Assumptions.assumeTrue(Files.getAttribute(target, "unix:uid").equals(0), "only root can give a file away");
+        Files.setAttribute(target, "unix:uid", 10_010);
+        Files.setAttribute(target, "unix:gid", 10_011);
+        Files.createSymbolicLink(folder.resolve("services.yml"), target);
+        assertThat(open().apply(bytes(B)).changed()).isTrue();
+        assertThat(target).hasContent(B);
+        assertThat(Files.readAttributes(target, "unix:uid,gid"))
+                .containsEntry("uid", 10_010)
+                .containsEntry("gid", 10_011);
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

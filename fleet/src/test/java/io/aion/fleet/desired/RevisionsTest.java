@@ -1,0 +1,56 @@
+package io.aion.fleet.desired;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RevisionsTest {
+
+    @TempDir
+    private Path folder;
+
+    /** Else the next apply drops the new revision at once, and a rollback takes a wrong one. */
+    @Test
+    void aRevisionIsTheNewestAlsoAfterTheClockWasAYearAhead() throws Exception {
+        at(Duration.ofDays(365)).keep(content(1), Optional.empty());
+        at(Duration.ofDays(365)).keep(content(2), Optional.empty());
+        Revisions now = at(Duration.ZERO);
+        now.keep(content(3), Optional.empty());
+        now.keep(content(4), Optional.empty());
+        List<Revision> all = now.list();
+        assertThat(all).hasSize(2);
+        assertThat(now.content(all.getFirst().id()).orElseThrow()).isEqualTo(content(4));
+        assertThat(now.content(all.getLast().id()).orElseThrow()).isEqualTo(content(3));
+    }
+
+    @Test
+    void aRevisionKeepsItsAuthorAsLongAsItIsKept() throws Exception {
+        Files.write(folder.resolve("20200101T000000000Z-0123456789ab.yml"), content(0));
+        Revisions revisions = at(Duration.ZERO);
+        revisions.by(
+                Author.of("Jürgen\nM", "page"), () -> revisions.keep(content(1), Optional.empty(), "services.yml"));
+        assertThat(at(Duration.ZERO).list())
+                .extracting(Revision::author)
+                .containsExactly(new Author("Jürgen M", "page"), Author.UNKNOWN);
+        revisions.keep(content(2), Optional.empty());
+        revisions.keep(content(3), Optional.empty());
+        assertThat(revisions.list()).extracting(Revision::author).containsExactly(Author.FILE, Author.FILE);
+        assertThat(folder.toFile().list()).hasSize(4);
+    }
+
+    private Revisions at(Duration ahead) {
+        return new Revisions(folder, 2, Clock.offset(Clock.systemUTC(), ahead));
+    }
+
+    private static byte[] content(int number) {
+        return ("# " + number + "\n").getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,104 @@
+package io.aion.fleet.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.services.ServicesFile;
+import io.aion.services.parser.ServicesParser;
+import io.aion.spring.AionHome;
+import io.aion.spring.DeviceTrouble;
+import io.aion.spring.Notices;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+class HomeWatchTest {
+
+    private static final ServicesFile FILE = ServicesParser.parse("""
+            microservices:
+              camera: {nextService: {default: [{name: detector}]}}
+              detector: {always: yes, inMemory: yes}
+              press: {nextService: {default: [{name: table}]}}
+              table: {always: yes}
+            """.getBytes(StandardCharsets.UTF_8), "services.yml")
+            .file()
+            .orElseThrow();
+    private static final JsonNode BOARD = JsonMapper.shared().readTree("""
+            {"services": [{"service": "camera", "outRate": 30}, {"service": "detector", "inRate": 30},
+                          {"service": "press", "outRate": 10}, {"service": "table", "inRate": 10}]}""");
+
+    @TempDir
+    Path folder;
+
+    private long now;
+    private long sectors;
+
+    @Test
+    void warnsOfACardThatIsWrittenSteadilyUntilThatEnds() throws IOException {
+        HomeWatch watch = encryptedOn("mmcblk0");
+
+        assertThat(after(watch, 11, 64))
+                .singleElement()
+                .asString()
+                .contains("92 GB a day", "mmcblk0", "press -> table", "Give table 'inMemory: yes'");
+        assertThat(after(watch, 2, 1)).isEmpty();
+    }
+
+    @Test
+    void oneBurstIsNoWearButManyAre() throws IOException {
+        HomeWatch watch = encryptedOn("mmcblk0");
+        after(watch, 20, 1);
+        assertThat(after(watch, 3, 500)).isEmpty();
+        for (int burst = 0; burst < 20; burst++) {
+            after(watch, 1, 500);
+            after(watch, 4, 0);
+        }
+        assertThat(after(watch, 1, 0)).hasSize(1);
+    }
+
+    @Test
+    void onlyMeasuresAnSsd() throws IOException {
+        HomeWatch watch = encryptedOn("nvme0n1");
+
+        assertThat(after(watch, 30, 64)).isEmpty();
+        assertThat(watch.writes()).contains(new DiskWrites("nvme0n1", false, 92_160_000_000L));
+    }
+
+    @Test
+    void anEventGoesAfterAnHourAndAFailedBackupStays() throws IOException {
+        HomeWatch watch = encryptedOn("sda");
+        Notices notices = new Notices(new AionHome(folder));
+        notices.leave("restarted.redis", "no answer");
+        notices.leave("backup-failed", "no room");
+
+        assertThat(after(watch, 59, 0)).containsExactly("no room", "no answer");
+        assertThat(after(watch, 2, 0)).containsExactly("no room");
+    }
+
+    /** As sysfs shows LUKS on a partition. */
+    private HomeWatch encryptedOn(String disk) throws IOException {
+        Path partition = Files.createDirectories(folder.resolve(disk + "/p2"));
+        Files.writeString(partition.resolve("partition"), "2\n");
+        Files.createSymbolicLink(
+                Files.createDirectories(folder.resolve("dm-0/slaves")).resolve("p2"), partition);
+        return new HomeWatch(new AionHome(folder), () -> FILE, Optional.of(BlockDevice.below(folder.resolve("dm-0"))));
+    }
+
+    private List<String> after(HomeWatch watch, int minutes, long megabytesEach) throws IOException {
+        for (int minute = 0; minute < minutes; minute++) {
+            sectors += megabytesEach * 1_000_000 / 512;
+            Files.writeString(
+                    folder.resolve(watch.writes().orElseThrow().disk() + "/stat"),
+                    "   91   2  733  4   55   6 " + sectors + "  8  0  9 10\n");
+            now += 60_000;
+            watch.sample(now);
+        }
+        return watch.troubles(BOARD).map(DeviceTrouble::reason).toList();
+    }
+}

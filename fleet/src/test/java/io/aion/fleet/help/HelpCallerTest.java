@@ -1,0 +1,108 @@
+package io.aion.fleet.help;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.aion.fleet.health.HealthWatch;
+import io.aion.fleet.health.HomeWatch;
+import io.aion.services.ServicesFile;
+import io.aion.services.parser.ServicesParser;
+import io.aion.spring.AionHome;
+import io.aion.spring.Notices;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+class HelpCallerTest {
+
+    @TempDir
+    Path folder;
+
+    private final List<JsonNode> sent = new ArrayList<>();
+
+    @Test
+    void aRestartRepeatsNoCallAndTheHeartbeatWaitsUntilAllIsWell() throws IOException {
+        AtomicInteger beats = new AtomicInteger();
+        HttpServer monitor = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        monitor.createContext("/key-4711", call -> {
+            beats.incrementAndGet();
+            call.sendResponseHeaders(200, -1);
+            call.close();
+        });
+        monitor.start();
+        Files.writeString(
+                Files.createDirectories(folder.resolve("secrets")).resolve("ping"),
+                "http://127.0.0.1:" + monitor.getAddress().getPort() + "/key-4711\n");
+        Notices notices = new Notices(new AionHome(folder));
+        HelpCaller caller;
+        try {
+            notices.leave("backup-failed", "no room");
+            startAndRun(5);
+            startAndRun(5);
+            assertThat(sent).hasSize(1);
+            assertThat(beats).hasValue(0);
+
+            notices.remove("backup-failed");
+            caller = startAndRun(60);
+        } finally {
+            monitor.stop(0);
+        }
+
+        assertThat(sent)
+                .extracting(one -> one.at("/metadata/alarm/state").asString() + " "
+                        + one.at("/metadata/alarm/text").asString())
+                .containsExactly("raised hall: the backup has failed", "cleared hall: the backup has failed");
+        assertThat(sent.getLast().findValue("since")).isEqualTo(sent.getFirst().findValue("since"));
+        assertThat(beats).hasValue(30);
+        caller.round(Duration.ofHours(2).toMillis());
+        assertThat(caller.failure()).contains("the monitor does not answer").doesNotContain("key-4711");
+    }
+
+    private HelpCaller startAndRun(int minutes) {
+        ServicesFile file = ServicesParser.parse("""
+                trouble: {to: mail, heartbeat: "${secret:ping}"}
+                microservices: {mail: {always: yes}}
+                """.getBytes(StandardCharsets.UTF_8), "services.yml")
+                .file()
+                .orElseThrow();
+        AionHome home = new AionHome(folder);
+        HomeWatch homeWatch = new HomeWatch(home, () -> file);
+        HealthWatch health = new HealthWatch((path, _) -> idle(path), homeWatch::troubles);
+        HelpCaller caller = new HelpCaller(
+                health,
+                homeWatch,
+                home,
+                () -> file,
+                () -> "hall",
+                (_, kanban) -> sent.add(JsonMapper.shared().valueToTree(kanban)),
+                Clock.systemUTC());
+        for (long now = 0; now < Duration.ofMinutes(minutes).toMillis(); now += 10_000) {
+            caller.round(now);
+        }
+        return caller;
+    }
+
+    private static JsonNode idle(String path) throws IOException {
+        String board = """
+                {"services": [], "cycles": [], "totals": {"waiting": 0, "dead": 0, "unrouted": 0, "lost": 0}}""";
+        return JsonMapper.shared()
+                .readTree(
+                        switch (path) {
+                            case "/api/board/glance" -> board;
+                            case "/api/services", "/api/logs/errors" -> "[]";
+                            default -> throw new IOException("404");
+                        });
+    }
+}

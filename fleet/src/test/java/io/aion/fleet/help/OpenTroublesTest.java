@@ -1,0 +1,140 @@
+package io.aion.fleet.help;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.fleet.health.PipelineTrouble;
+import io.aion.services.Parsed;
+import io.aion.services.parser.ServicesParser;
+import io.aion.spring.DeviceTrouble;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class OpenTroublesTest {
+
+    private static final DeviceTrouble DOWN = PipelineTrouble.DOWN.about("press", "exit 1");
+    private static final DeviceTrouble BLOCKED = PipelineTrouble.BLOCKED.about("", "");
+
+    private OpenTroubles open = new OpenTroubles(List.of());
+    private long now;
+    private boolean sendable = true;
+
+    @Test
+    void eachTroubleIsRaisedOnceWithinThreeMinutesAndClearedOnce() {
+        for (PipelineTrouble kind : PipelineTrouble.values()) {
+            if (kind != PipelineTrouble.NONE && !kind.isEvent()) {
+                DeviceTrouble trouble = kind.about("", "");
+                assertThat(during(160, trouble)).containsExactly("raised " + trouble.code());
+                assertThat(during(3_600, trouble)).isEmpty();
+                assertThat(during(3_600)).containsExactly("cleared " + trouble.code());
+            }
+        }
+    }
+
+    @Test
+    void anHourOfShortMishapsIsNoNews() {
+        for (int minute = 0; minute < 60; minute++) {
+            assertThat(during(20, DOWN, BLOCKED)).isEmpty();
+            assertThat(during(40)).isEmpty();
+        }
+    }
+
+    @Test
+    void aCrashLoopWithItsDeadKanbanIsOneTroubleAlsoOverARestart() {
+        assertThat(during(120, DOWN, PipelineTrouble.DEAD.about("press", ""))).containsExactly("raised down");
+        assertThat(during(120, PipelineTrouble.CRASHING.about("press", ""))).isEmpty();
+        open = new OpenTroubles(open.raised());
+        now = 0;
+
+        assertThat(during(100)).isEmpty();
+        assertThat(during(100, DOWN)).isEmpty();
+        assertThat(during(100)).containsExactly("cleared down");
+    }
+
+    @Test
+    void aWorkersTroubleDoesNotEndWhenItGoesAway() {
+        during(60, DOWN.on("w"));
+
+        assertThat(during(600, PipelineTrouble.AWAY.about("", "").on("w"))).containsExactly("raised away");
+        assertThat(during(600, DOWN.on("w"))).containsExactly("cleared away");
+    }
+
+    @Test
+    void aCallThatCouldNotBeSentFollowsLater() {
+        sendable = false;
+        during(600, BLOCKED);
+        sendable = true;
+
+        assertThat(during(600)).containsExactly("raised blocked", "cleared blocked");
+    }
+
+    @Test
+    void aHungServerIsOneCallForEachRestart() {
+        sendable = false;
+        during(200, BLOCKED, DOWN);
+        sendable = true;
+
+        assertThat(during(600, restarted("rabbitmq", "08:00"))).containsExactly("raised restarted");
+        assertThat(during(600, restarted("rabbitmq", "08:10"))).containsExactly("raised restarted");
+        assertThat(during(600)).isEmpty();
+        assertThat(open.raised()).isEmpty();
+    }
+
+    @Test
+    void aHungReadyMadeIsOneCall() {
+        DeviceTrouble stuck = PipelineTrouble.STUCK.about("table", "");
+
+        assertThat(during(70, stuck)).isEmpty();
+        assertThat(during(30, stuck, restarted("table-001", "08:00"))).containsExactly("raised restarted");
+        assertThat(during(600)).isEmpty();
+    }
+
+    @Test
+    void troubleOnTheWayOfTheCallsStopsTheHeartbeatInstead() {
+        CallRoute route = CallRoute.of(parse("""
+                trouble: {to: filter}
+                microservices:
+                  press: {nextService: {default: [{name: mail}]}}
+                  filter: {nextService: {default: [{name: mail}]}}
+                  mail: {always: yes}
+                """).file().orElseThrow());
+        DeviceTrouble deadMail = PipelineTrouble.DEAD.about("mail", "");
+
+        assertThat(List.of(deadMail, restarted("mail-001", "08:00"))).allMatch(route::has);
+        assertThat(List.of(DOWN, BLOCKED, deadMail.on("w"))).noneMatch(route::has);
+        assertThat(List.of(deadMail, DOWN)).allMatch(route::stopsHeartbeat);
+        assertThat(List.of(PipelineTrouble.DEAD.about("press", ""), DOWN.on("w")))
+                .noneMatch(route::stopsHeartbeat);
+    }
+
+    @Test
+    void aTargetThatCanNeverWorkIsRefused() {
+        assertThat(parse("trouble: {to: mial, heartbeat: monitor/ping}\nmicroservices: {mail: {always: yes}}")
+                        .faults()
+                        .toString())
+                .contains("did you mean", "is not a URL");
+    }
+
+    private static Parsed parse(String yaml) {
+        return ServicesParser.parse(yaml.getBytes(StandardCharsets.UTF_8), "services.yml");
+    }
+
+    private static DeviceTrouble restarted(String subject, String time) {
+        return new DeviceTrouble("restarted", "", subject, "", "", "2026-03-02T" + time + ":00Z");
+    }
+
+    private List<String> during(int seconds, DeviceTrouble... found) {
+        List<String> sent = new ArrayList<>();
+        for (long end = now + seconds * 1_000L; now < end; now += 10_000) {
+            for (TroubleCall call : open.look(List.of(found), now, Instant.EPOCH)) {
+                if (sendable) {
+                    open.sent(call);
+                    sent.add(call.state() + " " + call.trouble().code());
+                }
+            }
+        }
+        return sent;
+    }
+}

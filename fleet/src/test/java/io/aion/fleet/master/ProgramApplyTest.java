@@ -1,0 +1,291 @@
+package io.aion.fleet.master;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.fleet.desired.Applied;
+import io.aion.fleet.desired.Author;
+import io.aion.fleet.desired.CannotApply;
+import io.aion.fleet.desired.DesiredFile;
+import io.aion.fleet.desired.DesiredSettings;
+import io.aion.services.DevicePart;
+import io.aion.services.Fault;
+import io.aion.services.change.Change;
+import io.aion.services.split.Worker;
+import io.aion.services.split.Worker.MasterAddress;
+import io.aion.spring.programs.ProgramManifest.ProgramFile;
+import io.aion.spring.programs.ProgramStore;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which version of a folder the master hands its workers, on real files. */
+class ProgramApplyTest {
+
+    private static final String FILE = """
+            microservices:
+              orders: {}
+              press: {targetNode: press-*, command: [./press/run]}
+              pack: {targetNode: pack-1}
+            """;
+
+    @TempDir
+    private Path home;
+
+    private DesiredSettings settings;
+    private FleetStore fleet;
+    private DesiredFile file;
+
+    @BeforeEach
+    void start() throws IOException {
+        settings = new DesiredSettings(home.resolve("config"), 1 << 20, 3, Duration.ofHours(1));
+        write("config/press/run", "one");
+        write("Runtime/pack/run", "pack");
+        write("Runtime/orders/run", "stays here");
+        open();
+        join("press-1", "pack-1");
+    }
+
+    @AfterEach
+    void close() {
+        file.close();
+    }
+
+    @Test
+    void changedCodeIsAChangeOfItsWorkersAlone() throws Exception {
+        apply(FILE);
+        String before = id("press-1");
+        String other = part("pack-1").text();
+        assertThat(programs("press-1")).containsOnlyKeys("./press");
+        assertThat(programs("pack-1")).containsOnlyKeys("Runtime/pack");
+        assertThat(file.current().programs()).isEmpty();
+        assertThat(apply(FILE).changed()).isFalse();
+
+        write("config/press/run", "two");
+        Applied plan = programApply().compare(bytes(FILE), false);
+        assertThat(home.resolve("programs/manifests").toFile().list()).hasSize(2);
+        // The text in effect has the old pins, as that of `aionctl get file` has.
+        Applied applied = apply(new String(file.text(), StandardCharsets.UTF_8));
+
+        assertThat(applied.workers()).isEqualTo(plan.workers()).hasSize(1);
+        assertThat(applied.workers().getFirst().changes())
+                .map(Change::toString)
+                .containsExactly("~ microservice press program ./press: " + before.substring(0, 12) + " -> "
+                        + id("press-1").substring(0, 12));
+        assertThat(part("pack-1").text()).isEqualTo(other);
+    }
+
+    @Test
+    void aRollbackTakesTheProgramsOfItsRevision() throws Exception {
+        Files.move(home.resolve("config/press"), home.resolve("away"));
+        apply(FILE);
+        byte[] installedOnWorker = file.text();
+        Files.move(home.resolve("away"), home.resolve("config/press"));
+        apply(FILE);
+        byte[] first = file.text();
+        String one = id("press-1");
+        write("config/press/run", "two");
+        apply(FILE);
+
+        rollback(first);
+        assertThat(id("press-1")).isEqualTo(one);
+        rollback(installedOnWorker);
+        assertThat(programs("press-1")).isEmpty();
+        apply(FILE);
+        Files.move(home.resolve("config/press"), home.resolve("away"));
+        apply(FILE);
+        assertThat(programs("press-1")).isEmpty();
+    }
+
+    @Test
+    void aRestartSendsNoCodeThatWasNotApplied() throws Exception {
+        apply(FILE);
+        String applied = id("press-1");
+        write("config/press/run", "half edited");
+
+        restartWith(FILE);
+        assertThat(id("press-1")).isEqualTo(applied);
+        assertThat(file.revisions()).hasSize(1);
+
+        restartWith(FILE + "  more: {}\n");
+        assertThat(id("press-1")).isNotEqualTo(applied);
+    }
+
+    @Test
+    void theFirstWorkerOfAGroupGetsTheFolderAsItIsThen() throws Exception {
+        join("pack-1");
+        apply(FILE);
+        join("pack-1", "press-7");
+        assertThat(paths("press-7")).containsExactly("run");
+    }
+
+    @Test
+    void environmentsAndIgnoredFilesStay() throws Exception {
+        for (String path : List.of(
+                ".venv/x",
+                "env/pyvenv.cfg",
+                "a/node_modules/x",
+                "a/__pycache__/x",
+                ".git/x",
+                "bin/x",
+                "bin/kept",
+                "a/b.log",
+                "a/bin/x")) {
+            write("config/press/" + path, "x");
+        }
+        write("config/press/.dockerignore", "# built here\r\n/bin/\r\n**/*.l[a-z]g\r\n!bin/kept\r\n");
+        Files.createSymbolicLink(home.resolve("config/press/a/again"), Path.of("../run"));
+
+        apply(FILE);
+
+        assertThat(paths("press-1")).containsExactly(".dockerignore", "a/again", "a/bin/x", "bin/kept", "run");
+    }
+
+    @Test
+    void aFolderWithLinksThatLeaveItChangesNothing() throws Exception {
+        Files.createSymbolicLink(home.resolve("config/press/out"), home.resolve("Runtime/orders"));
+        Files.createSymbolicLink(home.resolve("config/press/loop"), Path.of("."));
+        Files.createSymbolicLink(home.resolve("config/press/lost"), Path.of("nothing"));
+
+        Applied refused = programApply().apply(bytes(FILE), false, _ -> true, Author.UNKNOWN);
+
+        assertThat(refused.faults())
+                .map(Fault::toString)
+                .singleElement()
+                .asString()
+                .contains(
+                        ":3:1: error: the folder ./press of 'press'",
+                        "out leads out",
+                        "in a circle",
+                        "lost leads nowhere");
+        assertThat(file.known()).isFalse();
+
+        restartWith(FILE);
+        assertThat(part("press-1").errors()).hasSize(1);
+        assertThat(paths("pack-1")).containsExactly("run");
+    }
+
+    @Test
+    void aSingleFileBesideTheFileIsNamed() throws Exception {
+        write("config/press.py", "x");
+        assertThat(apply(FILE.replace("./press/run", "python3, $(AION_SERVICES_DIR)/press.py"))
+                        .faults())
+                .anyMatch(fault -> fault.message().endsWith("press.py, but only folders go to workers"));
+        assertThat(programs("press-1")).isEmpty();
+    }
+
+    @Test
+    void whatNoRevisionNamesIsSwept() throws Exception {
+        apply(FILE);
+        ProgramStore store = new ProgramStore(home);
+        String oldest = id("press-1");
+        Files.createDirectories(store.version(oldest).resolve(".venv"));
+        for (String code : List.of("two", "three", "four")) {
+            write("config/press/run", code);
+            apply(FILE);
+        }
+
+        new ProgramSweeper(file, fleet, () -> true, Clock.systemUTC()).sweep();
+        assertThat(store.manifest(oldest)).isPresent();
+        new ProgramSweeper(file, fleet, () -> true, Clock.offset(Clock.systemUTC(), Duration.ofDays(2))).sweep();
+
+        assertThat(store.manifest(oldest)).isEmpty();
+        assertThat(home.resolve("programs/versions")).isEmptyDirectory();
+        try (Stream<Path> kept = Files.list(home.resolve("programs/files"))) {
+            for (Path one : kept.toList()) {
+                assertThat(Files.readString(one)).isIn("two", "three", "four", "pack");
+            }
+        }
+        assertThat(home.resolve("programs/files").toFile().list()).hasSize(4);
+    }
+
+    private void open() throws IOException {
+        fleet = new FleetStore(settings.folder());
+        file = DesiredFile.open(settings.file(), settings, fleet, _ -> List.of(), () -> true, Clock.systemUTC());
+    }
+
+    private ProgramApply programApply() {
+        return new ProgramApply(
+                file,
+                settings,
+                fleet,
+                new Workers(
+                        file,
+                        fleet,
+                        (_, _, _, _) -> new CompletableFuture<>(),
+                        Duration.ZERO,
+                        Clock.systemUTC(),
+                        () -> 0));
+    }
+
+    private void restartWith(String text) throws IOException {
+        close();
+        write("config/services.yml", text);
+        open();
+    }
+
+    private void join(String... names) throws IOException {
+        MasterAddress master = new MasterAddress("office", "127.0.0.1", 11_012);
+        fleet.workerList()
+                .write(
+                        Stream.of(names)
+                                .map(name -> new Worker(name, "a2V5", master, Set.of(), false))
+                                .toList(),
+                        Set.of(names));
+        file.followFleet();
+    }
+
+    private Applied apply(String text) throws CannotApply {
+        Applied applied = programApply().apply(bytes(text), false, _ -> true, Author.UNKNOWN);
+        assertThat(applied.wrong()).as(applied.faults().toString()).isFalse();
+        return applied;
+    }
+
+    private void rollback(byte[] revision) throws CannotApply {
+        assertThat(programApply()
+                        .apply(revision, true, _ -> true, Author.UNKNOWN)
+                        .changed())
+                .isTrue();
+    }
+
+    private DevicePart part(String worker) {
+        return Objects.requireNonNull(file.parts().get(worker));
+    }
+
+    private Map<String, String> programs(String worker) {
+        return part(worker).file().programs();
+    }
+
+    private String id(String worker) {
+        assertThat(programs(worker)).hasSize(1);
+        return programs(worker).values().iterator().next();
+    }
+
+    private List<String> paths(String worker) throws IOException {
+        return new ProgramStore(home)
+                .manifest(id(worker)).orElseThrow().files().stream()
+                        .map(ProgramFile::path)
+                        .toList();
+    }
+
+    private void write(String path, String content) throws IOException {
+        Files.createDirectories(home.resolve(path).resolveSibling(".").normalize());
+        Files.writeString(home.resolve(path), content);
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,32 @@
+package io.aion.fleet.master;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.fleet.rollout.Activity;
+import io.aion.fleet.rollout.AffectedWorker;
+import io.aion.fleet.rollout.Rollout;
+import io.aion.fleet.rollout.RolloutPlan;
+import io.aion.fleet.rollout.StepVerdict;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class RolloutPlanTest {
+
+    @Test
+    void aChangeThatNeverHasKanbanIsJudgedForAWeek() {
+        List<AffectedWorker> idle = List.of(new AffectedWorker(
+                "press-1", true, false, false, true, true, false, true, Set.of("web"), Map.of("web", Activity.NONE)));
+        Rollout promoted =
+                RolloutPlan.promote(Rollout.begin(1, false, Instant.EPOCH), idle, StepVerdict.NONE, Instant.EPOCH);
+
+        assertThat(List.of(6, 8))
+                .map(days -> RolloutPlan.next(
+                        promoted, idle, StepVerdict.NONE, 0, 0, Instant.EPOCH.plus(Duration.ofDays(days))))
+                .map(Rollout::judged)
+                .containsExactly(true, false);
+    }
+}

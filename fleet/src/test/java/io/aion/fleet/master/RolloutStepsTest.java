@@ -1,0 +1,269 @@
+package io.aion.fleet.master;
+
+import static io.aion.fleet.master.SimulatedFleet.text;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aion.fleet.rollout.Rollout.State;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which worker has which part, whatever happens during a roll-out. */
+class RolloutStepsTest {
+
+    private static final int WORKERS = 20;
+
+    @TempDir
+    private Path folder;
+
+    private SimulatedFleet fleet;
+
+    @BeforeEach
+    void open() throws Exception {
+        fleet = new SimulatedFleet(folder, WORKERS, new Random(1));
+    }
+
+    @AfterEach
+    void close() {
+        fleet.close();
+    }
+
+    @Test
+    void oneThenATenthThenAllAndARollbackAtOnce() throws Exception {
+        assertThat(fleet.rollout().state()).as("of the first parts").isEqualTo("none");
+        fleet.away.add("press-01");
+        fleet.apply(text("better"));
+
+        fleet.run(56);
+        assertThat(fleet.running("better")).containsExactly("press-02");
+        assertThat(fleet.workers().status().getLast().state()).isEqualTo("waiting");
+        fleet.run(70);
+        assertThat(fleet.running("better")).containsExactly("press-02", "press-03", "press-04");
+        fleet.runToEnd();
+        assertThat(fleet.rollout().state()).isEqualTo("done");
+        assertThat(fleet.running("good")).containsExactly("press-01");
+
+        fleet.away.clear();
+        assertAllRun("better");
+        fleet.apply(text("good"));
+        assertAllRun("good");
+    }
+
+    @Test
+    void aStopKeepsTheFileAndTakesEveryDeviceBack() throws Exception {
+        fleet.apply(text("givesUp"));
+        fleet.runUntil(() -> !fleet.rollout().givenUp().isEmpty());
+        fleet.away.add("press-20");
+        fleet.runToEnd();
+        fleet.away.clear();
+
+        assertAllRun("good");
+        assertThat(fleet.everRan("givesUp")).containsExactly("press-01");
+        assertThat(fleet.rollout().givenUp()).containsOnlyKeys("press-01");
+        assertThat(folder.resolve("services.yml")).hasContent(text("givesUp"));
+        assertThat(fleet.file().faults().getFirst().message()).contains("taken back: press gave up");
+        assertThat(fleet.file().revisions().getFirst().author().via()).isEqualTo("rollout");
+
+        // Its baseline is still that from before the first try.
+        fleet.apply(text("halves"));
+        assertThat(fleet.runToEnd()).isLessThan(60);
+        fleet.apply(text("halves"));
+        assertThat(fleet.rollout().state()).isEqualTo("running");
+        fleet.runToEnd();
+        fleet.workers().steer(State.PROMOTED);
+        assertAllRun("halves");
+        assertThat(fleet.file().faults()).isEmpty();
+    }
+
+    @Test
+    void aPersonPausesUndoesAndBeginsAgain() throws Exception {
+        assertThatThrownBy(() -> fleet.workers().steer(State.PAUSED)).hasMessageContaining("there is no roll-out");
+        fleet.apply(text("better"));
+        fleet.workers().steer(State.PAUSED);
+        fleet.run(400);
+        assertThat(fleet.running("better")).hasSize(1);
+        fleet.workers().steer(State.RUNNING);
+        fleet.run(4);
+        assertThat(fleet.running("better")).hasSize(3);
+
+        assertThat(fleet.workers().steer(State.UNDONE).state()).isEqualTo("undone");
+        assertAllRun("good");
+        fleet.workers().steer(State.RUNNING);
+        fleet.run(4);
+        assertThat(fleet.running("better")).hasSize(1);
+
+        fleet.apply(text("good"));
+        assertAllRun("good");
+        assertThatThrownBy(() -> fleet.workers().steer(State.RUNNING)).hasMessageContaining("apply it again");
+    }
+
+    @Test
+    void aSecondChangeBeginsAnewUnlessItIsOnlyTheMasters() throws Exception {
+        fleet.apply(text("better"));
+        fleet.run(80);
+        fleet.apply("# moves each line\n" + text("better") + "  more: {}\n");
+        fleet.run(4);
+        assertThat(fleet.running("better")).hasSize(3);
+
+        fleet.apply(text("givesUp"));
+        fleet.run(4);
+        assertThat(fleet.running("good")).hasSize(WORKERS - 1);
+        fleet.runToEnd();
+        assertAllRun("good");
+    }
+
+    @Test
+    void aStopGoesBackToTheLastFileThatPassedAllItsSteps() throws Exception {
+        fleet.apply(text("better"));
+        fleet.runUntil(() -> fleet.running("better").size() == WORKERS);
+
+        fleet.apply(text("givesUp"));
+        fleet.runToEnd();
+
+        assertAllRun("good");
+        fleet.apply(text("better"));
+        fleet.run(4);
+        assertThat(fleet.running("better"))
+                .as("it was never accepted, so it goes in steps")
+                .hasSize(1);
+    }
+
+    @Test
+    void aLastStepWhoseWorkersFallSilentHasNotPassed() throws Exception {
+        fleet.apply(text("better"));
+        fleet.runUntil(() -> fleet.running("better").size() == WORKERS);
+        fleet.run(4);
+        fleet.away.addAll(fleet.rollout().steps().getLast().devices());
+
+        fleet.runToEnd();
+
+        assertThat(fleet.rollout().state()).isEqualTo("stopped");
+    }
+
+    @Test
+    void aDeviceThatRefusesIsReplacedAndOneThatVanishesStopsIt() throws Exception {
+        fleet.refusing.add("press-01");
+        fleet.apply(text("better"));
+        fleet.runUntil(() -> fleet.running("better").equals(List.of("press-02")));
+        fleet.run(4);
+        fleet.away.add("press-02");
+
+        fleet.runToEnd();
+
+        assertThat(fleet.rollout().summary()).contains("stopped", "press-02 took the change, and went away");
+        fleet.away.clear();
+        assertAllRun("good");
+    }
+
+    @Test
+    void harmThatShowsOnlyAfterTheFirstStepStillStopsIt() throws Exception {
+        fleet.apply(text("givesUpLate"));
+
+        fleet.runToEnd();
+
+        assertThat(fleet.rollout().state()).isEqualTo("stopped");
+        assertThat(fleet.everRan("givesUpLate")).hasSize(3);
+    }
+
+    @Test
+    void aDeviceWhoseFiguresCeaseStopsIt() throws Exception {
+        fleet.apply(text("endsRabbitMq"));
+
+        fleet.runToEnd();
+
+        assertThat(fleet.rollout().summary()).contains("stopped", "gives no figures");
+        assertThat(fleet.everRan("endsRabbitMq")).containsExactly("press-01");
+    }
+
+    @Test
+    void aDeviceThatHasStoodStillForMinutesIsNotTheFirst() throws Exception {
+        fleet.idle.add("press-01");
+        fleet.run(320);
+        fleet.apply(text("better"));
+
+        fleet.run(4);
+
+        assertThat(fleet.running("better")).containsExactly("press-02");
+    }
+
+    @Test
+    void aNewEdgeFromTheMasterReachesAllAtOnce() throws Exception {
+        fleet.apply(text("givesUp") + "  orders: {nextService: {default: [{name: press}]}}\n");
+        assertAllRun("givesUp");
+
+        fleet.runToEnd();
+
+        assertAllRun("good");
+        assertThat(fleet.file().current().microservices()).containsOnlyKeys("office");
+    }
+
+    /** An apply writes services.yml, its revision and the roll-out. A stop writes the roll-out and a revision. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void aKillAfterAnyWriteLeavesAWholeState(int writes) throws Exception {
+        List<Path> revisions = revisions();
+        if (writes == 1) {
+            fleet.close();
+            Files.writeString(folder.resolve("services.yml"), text("givesUp"));
+        } else {
+            fleet.apply(text("givesUp"));
+            revisions = revisions();
+        }
+        if (writes == 3) {
+            fleet.run(2);
+        } else if (writes > 3) {
+            fleet.runUntil(() -> fleet.rollout().state().equals("stopped"));
+        }
+        fleet.close();
+        if (writes == 4) {
+            for (Path later : revisions()) {
+                if (!revisions.contains(later)) {
+                    Files.delete(later);
+                }
+            }
+        }
+
+        fleet.open();
+
+        assertThat(fleet.ownMode()).isEqualTo(writes > 3 ? "good" : "givesUp");
+        fleet.runToEnd();
+        assertThat(fleet.rollout().state()).isEqualTo("stopped");
+        assertThat(fleet.everRan("givesUp")).containsExactly("press-01");
+        assertAllRun("good");
+    }
+
+    @Test
+    void aRestartKeepsTheRateFromBefore() throws Exception {
+        fleet.apply(text("halves"));
+        fleet.run(4);
+        fleet.close();
+        fleet.open();
+
+        fleet.runToEnd();
+
+        assertThat(fleet.rollout().evidence().getFirst().figure()).isEqualTo("rate");
+        assertThat(fleet.everRan("halves")).hasSize(1);
+    }
+
+    private List<Path> revisions() throws IOException {
+        try (Stream<Path> files = Files.list(folder.resolve("revisions"))) {
+            return files.toList();
+        }
+    }
+
+    private void assertAllRun(String mode) {
+        fleet.run(2);
+        assertThat(fleet.running(mode)).hasSize(WORKERS);
+        assertThat(fleet.ownMode()).isEqualTo(mode);
+    }
+}

@@ -1,0 +1,158 @@
+package io.aion.fleet.master;
+
+import static io.aion.fleet.master.SimulatedFleet.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.fleet.rollout.Rollout.State;
+import io.aion.fleet.rollout.RolloutView.StepView;
+import io.aion.fleet.rollout.TrialResult;
+import io.aion.fleet.rollout.TrialResult.Group;
+import io.aion.fleet.rollout.TrialResult.TriedRule;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a trial on a worker's log decides at night. {@code WorkerTrialTest} in system-tests runs a real one. */
+class RolloutTrialTest {
+
+    private static final String RULE = "  zfilter: {targetNode: press-*, readyMade: {compute: {where: raw > %d}}}\n";
+
+    private SimulatedFleet fleet;
+
+    @BeforeEach
+    void open(@TempDir Path folder) throws Exception {
+        fleet = new SimulatedFleet(folder, 3, new Random(1));
+        fleet.apply(text("good") + RULE.formatted(1));
+        fleet.runToEnd();
+        fleet.surroundings = load -> load.perSecond = 0;
+        fleet.run(310);
+    }
+
+    @AfterEach
+    void close() {
+        fleet.close();
+    }
+
+    @Test
+    void theSameOutputsPassEachStepAndAionGoesOnJudging() throws Exception {
+        change("good").complete(result(false, 864_000, 3, 3));
+        fleet.runUntil(() -> fleet.trials.containsKey("press-02"));
+        trial("press-02").complete(result(false, 864_000, 0, 0));
+        fleet.runToEnd();
+
+        assertThat(fleet.rollout().summary())
+                .isEqualTo("The roll-out is done. AION goes on judging it until enough kanban have come.");
+        assertThat(fleet.rollout().steps())
+                .extracting(StepView::note)
+                .allMatch(note -> note.contains("no output differs"));
+    }
+
+    @Test
+    void kanbanThatWouldBeGivenUpStopIt() throws Exception {
+        change("good").complete(result(true, 864_000, 1, 40));
+        fleet.runToEnd();
+
+        assertThat(fleet.rollout().summary())
+                .contains(
+                        "taken back: in a trial on 864,000 logged kanban of press-01, zfilter gives up 40 instead of 1: raw is null");
+    }
+
+    @Test
+    void otherOutputsWaitForKanbanOrAPerson() throws Exception {
+        CompletableFuture<TrialResult> trial = change("good");
+        fleet.run(400);
+        assertThat(fleet.rollout().untried()).as("while the trial runs").isFalse();
+        trial.complete(result(true, 864_000, 0, 0));
+
+        stillWaits("the outputs differ (zfilter finished 4, would finish 14)");
+    }
+
+    @Test
+    void aFewKanbanProveNothing() throws Exception {
+        change("good").complete(result(false, 99, 0, 0));
+
+        stillWaits("does not prove zfilter");
+    }
+
+    @Test
+    void aProgramThatChangedTooIsNotProven() throws Exception {
+        change("better").complete(result(false, 864_000, 0, 0));
+
+        stillWaits("does not prove press");
+    }
+
+    @Test
+    void aRuleWhoseOutputsWereNotComparedPassesNoStep() throws Exception {
+        List<TrialResult.Untried> untried = List.of(new TrialResult.Untried("zfilter", "the span is too short"));
+        change("good")
+                .complete(new TrialResult(
+                        864_000, false, result(false, 864_000, 0, 0).ran(), List.of(), untried));
+
+        stillWaits("zfilter was not tried: the span is too short");
+    }
+
+    @Test
+    void aPlaceholderWithoutAFieldStopsIt() throws Exception {
+        TrialResult.Receiver history = new TrialResult.Receiver("history", List.of(new Group("no field 'bar'", 40)), 0);
+        change("good").complete(new TrialResult(40, true, List.of(), List.of(history), List.of()));
+        fleet.runToEnd();
+
+        assertThat(fleet.rollout().summary()).contains("taken back", "history gives up 40 instead of 0");
+    }
+
+    @Test
+    void aFailedTrialSaysWhy() throws Exception {
+        change("good").completeExceptionally(new IOException("there is no kanban in this span"));
+
+        stillWaits("could not try the change on the log of press-01: there is no kanban");
+    }
+
+    @Test
+    void aPausedRollOutDoesNotPassAndAnUndoneOneEndsItsTrial() throws Exception {
+        CompletableFuture<TrialResult> first = change("good");
+        fleet.workers().steer(State.UNDONE);
+        assertThat(first).isCancelled();
+
+        fleet.trials.clear();
+        fleet.workers().steer(State.RUNNING);
+        fleet.runUntil(() -> !fleet.trials.isEmpty());
+        fleet.workers().steer(State.PAUSED);
+        trial("press-01").complete(result(false, 864_000, 0, 0));
+        fleet.run(400);
+        assertThat(fleet.rollout().summary()).contains("paused at step 1");
+    }
+
+    private CompletableFuture<TrialResult> change(String mode) throws Exception {
+        fleet.apply(text(mode) + RULE.formatted(2));
+        fleet.runUntil(() -> !fleet.trials.isEmpty());
+        return trial("press-01");
+    }
+
+    private CompletableFuture<TrialResult> trial(String worker) {
+        return Objects.requireNonNull(fleet.trials.get(worker));
+    }
+
+    private void stillWaits(String finding) {
+        fleet.run(400);
+        assertThat(fleet.rollout().summary()).contains("step 1 of 2: it waits for kanban", finding);
+        assertThat(fleet.rollout().untried()).isTrue();
+    }
+
+    private static TrialResult result(boolean differs, long kanban, long gaveUp, long wouldGiveUp) {
+        TriedRule rule = new TriedRule(
+                "zfilter",
+                "finished 4, would finish 14",
+                kanban,
+                differs ? List.of(new Group("", 10)) : List.of(),
+                wouldGiveUp == 0 ? List.of() : List.of(new Group("raw is null", wouldGiveUp)),
+                gaveUp);
+        return new TrialResult(kanban, differs, List.of(rule), List.of(), List.of());
+    }
+}

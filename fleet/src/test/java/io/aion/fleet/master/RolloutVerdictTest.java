@@ -1,0 +1,138 @@
+package io.aion.fleet.master;
+
+import static io.aion.fleet.master.SimulatedFleet.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.fleet.desired.CannotApply;
+import io.aion.fleet.rollout.Evidence;
+import io.aion.testing.Seeds;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Harm stops a roll-out, and noise does not. */
+class RolloutVerdictTest {
+
+    @TempDir
+    private Path folder;
+
+    private interface Scenario {
+        void run(SimulatedFleet fleet, Random random) throws Exception;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "givesUp, givenUp, 60",
+        "halves, rate, 60",
+        "swallows, rate, 60",
+        "slow, time, 60",
+        "complains, errors, 60",
+        "crashes, restarts, 60",
+        "hangs, rate, 180"
+    })
+    void harmStopsAtTheFirstDevice(String mode, String figure, long within) {
+        withFleet(4, (fleet, _) -> {
+            fleet.apply(text(mode));
+
+            assertThat(fleet.runToEnd()).isLessThanOrEqualTo(within);
+            assertThat(fleet.rollout().state()).isEqualTo("stopped");
+            Evidence first = fleet.rollout().evidence().getFirst();
+            assertThat(first.figure()).isEqualTo(figure);
+            assertThat(first.reason()).isEqualTo("its reason");
+            assertThat(fleet.rollout().summary()).contains("press ", " on press-01");
+            assertThat(fleet.everRan(mode)).containsExactly("press-01");
+            assertThat(fleet.running("good")).hasSize(4);
+        });
+    }
+
+    @Test
+    void whatWasThereBeforeIsNoHarm() {
+        withFleet(3, (fleet, random) -> {
+            double perSecond = 0.02 * Math.pow(2_000, random.nextDouble());
+            double share = 0.2 * random.nextDouble() * random.nextInt(2);
+            double errors = random.nextDouble() * random.nextInt(2);
+            fleet.surroundings = load -> {
+                load.perSecond = perSecond;
+                load.shareGivenUp = share;
+                load.errorsPerSecond = errors;
+            };
+            fleet.startsIn = random.nextInt(100);
+            fleet.run(310);
+            assertPasses(fleet);
+        });
+    }
+
+    @Test
+    void burstsAreNoFallingRate() {
+        withFleet(1, (fleet, random) -> {
+            AtomicInteger reports = new AtomicInteger();
+            int period = 10 + random.nextInt(50);
+            fleet.surroundings = load -> load.perSecond = reports.incrementAndGet() % period < 3 ? 200 : 0;
+            fleet.run(310);
+            assertPasses(fleet);
+        });
+    }
+
+    @Test
+    void whatHitsAllDevicesIsNoHarm() {
+        withFleet(3, (fleet, random) -> {
+            fleet.apply(text("better"));
+            fleet.run(random.nextInt(50));
+            boolean stands = random.nextBoolean();
+            fleet.surroundings = load -> {
+                load.perSecond = stands ? 0 : 3;
+                load.shareGivenUp = 0.5;
+                load.micros *= 5;
+                load.errorsPerSecond = 3;
+            };
+            fleet.run(400);
+            if (stands) {
+                assertThat(fleet.rollout().state())
+                        .as(fleet.rollout().summary())
+                        .isEqualTo("running");
+                return;
+            }
+            assertPasses(fleet);
+        });
+    }
+
+    @Test
+    void aNewMicroserviceMayChangeTheRates() {
+        withFleet(2, (fleet, _) -> {
+            fleet.apply(text("halves") + "  zfilter: {targetNode: press-*}\n");
+            fleet.runToEnd();
+            assertThat(fleet.rollout().state()).isEqualTo("done");
+        });
+    }
+
+    private static void assertPasses(SimulatedFleet fleet) throws CannotApply {
+        if (fleet.everRan("better").isEmpty()) {
+            fleet.apply(text("better"));
+        }
+        fleet.runToEnd();
+        assertThat(fleet.rollout().state()).as(fleet.rollout().summary()).isEqualTo("done");
+    }
+
+    /** A verdict from samples errs now and then, so the build has fixed seeds. {@code -Daion.seeds=N} tries others. */
+    private void withFleet(int workers, Scenario scenario) {
+        Seeds.Property property = random -> {
+            try (SimulatedFleet fleet = new SimulatedFleet(Files.createTempDirectory(folder, ""), workers, random)) {
+                scenario.run(fleet, random);
+            }
+        };
+        if (Seeds.forEach(0, property) == 0) {
+            for (long seed : new long[] {7_919, 104_729}) {
+                try {
+                    property.holds(new Random(seed));
+                } catch (Exception | AssertionError e) {
+                    throw new AssertionError("-Daion.seed=" + seed + ": " + e.getMessage(), e);
+                }
+            }
+        }
+    }
+}

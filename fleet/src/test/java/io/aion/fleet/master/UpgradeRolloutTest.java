@@ -1,0 +1,61 @@
+package io.aion.fleet.master;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Random;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The master's side of an upgrade. {@code testing/system-tests/upgrade} has real workers. */
+class UpgradeRolloutTest {
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aWorkerThatIsAwayForItsRestartIsNotReplaced() throws Exception {
+        try (SimulatedFleet fleet = upgrading()) {
+            fleet.away.add("press-01");
+            fleet.run(200);
+            assertThat(fleet.everRan("new")).containsExactly("press-01");
+            fleet.away.clear();
+            fleet.upgradeHangs = false;
+            fleet.runToEnd();
+            assertThat(fleet.rollout().state()).isEqualTo("done");
+            assertThat(fleet.running("new")).hasSize(3);
+        }
+    }
+
+    @Test
+    void aWorkerThatNeverComesBackStopsIt() throws Exception {
+        try (SimulatedFleet fleet = upgrading()) {
+            fleet.away.add("press-01");
+            fleet.runToEnd();
+            assertThat(fleet.rollout().state()).isEqualTo("stopped");
+            assertThat(fleet.everRan("new")).containsExactly("press-01");
+        }
+    }
+
+    @Test
+    void aWorkerThatGivesUpStopsItWithItsReason() throws Exception {
+        try (SimulatedFleet fleet = upgrading()) {
+            fleet.upgradeFault = "its Java does not run here";
+            assertThat(fleet.runToEnd()).isLessThan(10);
+            assertThat(fleet.rollout().summary()).contains("press-01 can't run the AION in next: its Java");
+            assertThat(fleet.running("good")).hasSize(3);
+        }
+    }
+
+    private SimulatedFleet upgrading() throws Exception {
+        Path archives = Files.createDirectories(folder.resolve("next"));
+        new GZIPOutputStream(Files.newOutputStream(archives.resolve("aion-2.tar.gz"))).close();
+        SimulatedFleet fleet = new SimulatedFleet(folder, 3, new Random(1));
+        fleet.upgradeHangs = true;
+        fleet.apply("aionArchives: next\n" + SimulatedFleet.text("new"));
+        fleet.run(10);
+        return fleet;
+    }
+}

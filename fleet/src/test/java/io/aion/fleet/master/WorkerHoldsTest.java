@@ -1,0 +1,146 @@
+package io.aion.fleet.master;
+
+import static io.aion.fleet.master.SimulatedFleet.text;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aion.fleet.rollout.Rollout.State;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.FileSystemUtils;
+
+/** Workers that keep their part: because a person says so, or because the master has forgotten that part. */
+class WorkerHoldsTest {
+
+    @TempDir
+    private Path folder;
+
+    @TempDir
+    private Path backup;
+
+    private SimulatedFleet fleet;
+
+    @BeforeEach
+    void open() throws Exception {
+        fleet = new SimulatedFleet(folder, 3, new Random(1));
+    }
+
+    @AfterEach
+    void close() {
+        fleet.close();
+    }
+
+    @Test
+    void aHeldWorkerKeepsItsRevisionOverARestartUntilItIsReleased() throws Exception {
+        String before = fleet.file().revisions().getFirst().id();
+        fleet.workers().hold("press-01", true);
+        fleet.close();
+        fleet.open();
+        fleet.apply(text("better"));
+        fleet.runToEnd();
+
+        String after = fleet.file().revisions().getFirst().id();
+        assertThat(fleet.rollout().held()).containsExactly("press-01");
+        assertThat(fleet.workers().status())
+                .extracting(worker -> List.of(worker.state(), worker.revision(), worker.aionVersion()))
+                .containsExactly(
+                        List.of("held", before, "1.2"),
+                        List.of("current", after, "1.2"),
+                        List.of("current", after, "1.2"));
+        fleet.workers().hold("press-01", false);
+        fleet.run(2);
+        assertThat(fleet.running("better")).hasSize(3);
+        assertThatThrownBy(() -> fleet.workers().hold("pres-01", true)).hasMessageContaining("is no worker");
+    }
+
+    @Test
+    void aChangeForHeldWorkersAloneWaitsAndIsJudgedLater() throws Exception {
+        fleet.running("good").forEach(name -> fleet.workers().hold(name, true));
+        fleet.apply(text("givesUp"));
+        fleet.run(400);
+        assertThat(fleet.rollout().summary()).contains("connected and not held");
+
+        fleet.running("good").forEach(name -> fleet.workers().hold(name, false));
+        fleet.runToEnd();
+
+        assertThat(fleet.everRan("givesUp")).hasSize(1);
+    }
+
+    @Test
+    void theChosenWorkerIsTheFirst() throws Exception {
+        fleet.workers().chooseFirst("press-03");
+        fleet.apply(text("better"));
+        fleet.run(4);
+
+        assertThat(fleet.running("better")).containsExactly("press-03");
+    }
+
+    @Test
+    void aRestoredMasterDowngradesOnlyTheWorkerThatAPersonReleases() throws Exception {
+        restoreAfterAChange();
+        fleet.apply(text("good") + "  more: {}\n");
+        fleet.run(400);
+
+        assertThat(fleet.running("better")).hasSize(3);
+        assertThat(fleet.workers().status()).allMatch(worker -> worker.why().contains("this master never made"));
+        fleet.workers().hold("press-02", false);
+        fleet.run(2);
+        assertThat(fleet.running("good")).containsExactly("press-02");
+    }
+
+    @Test
+    void aNewFileOfARestoredMasterGoesInStepsAndTheOthersKeepWhatTheyRun() throws Exception {
+        restoreAfterAChange();
+
+        fleet.apply(text("givesUp"));
+        fleet.runToEnd();
+        assertThat(fleet.running("better")).containsExactly("press-02", "press-03");
+
+        fleet.apply(text("best"));
+        fleet.runToEnd();
+        assertThat(fleet.running("best")).hasSize(3);
+    }
+
+    @Test
+    void theFileThatTheWorkersRunEndsTheHold() throws Exception {
+        restoreAfterAChange();
+
+        fleet.apply(text("better"));
+        fleet.run(4);
+        assertThat(fleet.running("better")).hasSize(3);
+        fleet.runToEnd();
+
+        assertThat(fleet.workers().status()).extracting(WorkerStatus::state).containsOnly("current");
+    }
+
+    @Test
+    void aMasterFromBeforeTheLedgerKnowsThePartsOfItsRevisions() throws Exception {
+        fleet.away.add("press-03");
+        fleet.apply(text("better"));
+        fleet.runToEnd();
+        fleet.close();
+        Files.delete(folder.resolve("parts.json"));
+        fleet.open();
+
+        fleet.away.clear();
+        fleet.run(4);
+
+        assertThat(fleet.running("better")).hasSize(3);
+    }
+
+    private void restoreAfterAChange() throws Exception {
+        FileSystemUtils.copyRecursively(folder, backup);
+        fleet.apply(text("better"));
+        fleet.workers().steer(State.PROMOTED);
+        fleet.run(4);
+        fleet.restore(backup);
+        fleet.run(60);
+        assertThat(fleet.running("better")).hasSize(3);
+    }
+}

@@ -1,0 +1,265 @@
+package io.aion.fleet.master;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.fleet.desired.Applied;
+import io.aion.fleet.desired.CannotApply;
+import io.aion.fleet.desired.DesiredFile;
+import io.aion.fleet.desired.DesiredSettings;
+import io.aion.fleet.desired.RevisionChanges;
+import io.aion.services.split.Worker.MasterAddress;
+import io.aion.spring.ServicesView;
+import io.aion.spring.WorkerReport;
+import io.aion.spring.WorkerReport.Assignment;
+import io.aion.spring.WorkerReport.FileStatus;
+import io.aion.spring.WorkerReport.Roster;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The master's broker, on real files. The test reports for the workers. */
+class WorkerPartsTest {
+
+    private static final String FILE = """
+            devices: {press-1: {values: {plc: a}}, press-2: {values: {plc: b}}}
+            microservices:
+              orders: {nextService: {default: [{name: press}]}}
+              press: {targetNode: press-*, env: {PLC: "${value:plc}"}}
+            """;
+
+    @TempDir
+    private Path folder;
+
+    private final Map<String, String> joined = new HashMap<>();
+    private final Map<String, WorkerReport> connected = new HashMap<>();
+    private DesiredFile file;
+    private Workers workers;
+
+    @BeforeEach
+    void open() throws IOException {
+        DesiredSettings settings = new DesiredSettings(folder, 1 << 20, 5, Duration.ofHours(1));
+        FleetStore store = new FleetStore(folder);
+        file = DesiredFile.open(settings.file(), settings, store, _ -> List.of(), () -> true, Clock.systemUTC());
+        workers = new Workers(
+                file,
+                store,
+                (_, _, _, _) -> new CompletableFuture<>(),
+                Duration.ofMinutes(1),
+                Clock.systemUTC(),
+                System::nanoTime);
+    }
+
+    @AfterEach
+    void close() {
+        file.close();
+    }
+
+    @Test
+    void aWorkerThatJoinsLaterGetsItsPartOrIsHeldWhileTheOthersGoOn() throws Exception {
+        connect("press-1");
+        apply(FILE);
+        connect("press-3");
+
+        assertThat(connect("press-2")).containsOnlyKeys("press-1", "press-2");
+        assertThat(states()).containsExactly("press-1 pending", "press-2 pending", "press-3 held");
+        assertThat(workers.status().getLast().why()).contains("line 4: 'press-3' has no value 'plc'");
+        assertThat(file.compare(bytes(FILE)).wrong()).isFalse();
+        Applied other = file.compare(bytes(FILE.replace("plc: a", "plc: c")));
+        assertThat(other.wrong()).as("a change for another worker").isFalse();
+        assertThat(other.workers()).extracting(Applied.WorkerChanges::name).containsExactly("press-1");
+        assertThat(file.compare(bytes(FILE.replace("{plc: b}", "{}"))).wrong())
+                .as("a further worker lacks it")
+                .isTrue();
+        assertThat(file.revisions()).hasSize(1);
+        ServicesView others = new ServicesView(folder.resolve("services.yml"));
+        others.look();
+        assertThat(others.current().microservices()).containsOnlyKeys("orders");
+        assertThat(others.current().devices()).containsOnlyKeys("press-1", "press-2", "press-3");
+    }
+
+    @Test
+    void aRevisionSaysOnceWhatItChangedOnAllWorkers() throws Exception {
+        connect("press-1");
+        connect("press-2");
+        apply(FILE);
+        apply(FILE.replace("env: {", "env: {MODEL: new, "));
+
+        assertThat(RevisionChanges.of(file, file.revisions().getFirst().id()).orElseThrow())
+                .extracting(change -> change.name() + " " + change.key())
+                .containsExactly("press env.MODEL", "press-1 part", "press-2 part");
+    }
+
+    /** As after a kill between the file and its revision. */
+    @Test
+    void aBrokerThatStartsKnowsItsWorkersAndFinishesAnApply() throws Exception {
+        connect("press-1");
+        apply(FILE);
+        take("press-1");
+        close();
+        Files.writeString(folder.resolve("services.yml"), FILE.replace("plc: a", "plc: c"));
+
+        open();
+
+        assertThat(file.current().microservices()).containsOnlyKeys("orders");
+        assertThat(states()).containsExactly("press-1 away");
+        assertThat(part("press-1").text()).contains("PLC: c");
+    }
+
+    /** An apply writes the file, and then three more. Each appears in one step, so a kill leaves the first few. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void afterAKillAtAnyWriteAllServicesRunOneWholeFile(int written) throws Exception {
+        connect("press-1");
+        apply(FILE);
+        apply(FILE + "  more: {}\n");
+        String revision = "revisions/" + file.revisions().getFirst().id();
+        close();
+        List<String> writes = List.of(revision + ServicesView.OWN_PART, revision, revision + ".author");
+        for (String lost : writes.subList(written, writes.size())) {
+            Files.delete(folder.resolve(lost));
+        }
+        ServicesView others = new ServicesView(folder.resolve("services.yml"));
+        others.look();
+        assertThat(others.current().microservices())
+                .containsOnlyKeys(written < 2 ? List.of("orders") : List.of("orders", "more"));
+
+        open();
+
+        others.look();
+        assertThat(others.current().microservices()).containsOnlyKeys("orders", "more");
+        assertThat(file.current().microservices()).containsOnlyKeys("orders", "more");
+        assertThat(file.revisions()).hasSize(2);
+    }
+
+    @Test
+    void aRefusalIsShownUntilThePartChangesOrIsTaken() throws Exception {
+        connect("press-1");
+        apply(FILE);
+        report("press-1", "own", part("press-1").version());
+
+        assertThat(update()).containsOnlyKeys("press-1");
+        assertThat(workers.status())
+                .containsExactly(new WorkerStatus("press-1", "refused", "disk full", 1, null, null, "", "", false));
+        apply(FILE.replace("plc: a", "plc: c"));
+        assertThat(states()).containsExactly("press-1 pending");
+        take("press-1");
+        assertThat(update()).isEmpty();
+        assertThat(states()).containsExactly("press-1 current");
+    }
+
+    @Test
+    void aRemovedWorkerIsForgottenOnceTheFileDoesNotNeedIt() throws Exception {
+        connect("press-1");
+        apply(FILE);
+        joined.clear();
+        connected.clear();
+
+        update();
+        assertThat(states()).containsExactly("press-1 removed");
+        assertThat(file.current().microservices()).containsOnlyKeys("orders");
+
+        connect("press-2");
+        assertThat(states()).containsExactly("press-2 pending");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pres-*", "Press-*", "press_*", "pres-1", "pres-*, renamedFrom: press"})
+    void aSlipInTargetNodeEndsNoMicroservice(String slip) throws Exception {
+        connect("press-1");
+        connect("press-2");
+        String text = "microservices:\n  recorder: {}\n  check: {targetNode: press-*}\n  %s: {targetNode: %s}\n";
+        apply(text.formatted("press", "press-*"));
+
+        Applied applied = file.apply(bytes(text.formatted(slip.contains("renamed") ? "stamp" : "press", slip)));
+
+        assertThat(applied.wrong()).isTrue();
+        assertThat(applied.faults())
+                .singleElement()
+                .satisfies(fault -> assertThat(fault.line()).isEqualTo(4));
+        assertThat(part("press-2").text()).contains("press:");
+    }
+
+    @Test
+    void thePlanNamesEachWorkerThatIsLeftWithNothing() throws Exception {
+        connect("press-1");
+        connect("press-2");
+        apply("microservices: {press: {targetNode: press-*}}");
+
+        assertThat(apply("microservices: {press: {targetNode: press-1*}, later: {targetNode: oven-*}}")
+                        .workers())
+                .filteredOn(Applied.WorkerChanges::endsEverything)
+                .extracting(Applied.WorkerChanges::name)
+                .containsExactly("press-2");
+    }
+
+    @Test
+    void movingEverythingToAWorkerEndsNothing() throws Exception {
+        connect("press-1");
+        apply("microservices: {a: {}}");
+
+        assertThat(update()).isEmpty();
+        assertThat(apply("microservices: {a: {targetNode: press-1}}").endsEverything())
+                .isFalse();
+        take("press-1");
+        assertThat(apply("microservices: {}").endsEverything()).isTrue();
+        assertThat(part("press-1").text()).endsWith("microservices: {}\n");
+    }
+
+    private Map<String, Assignment> connect(String worker) {
+        joined.put(worker, "a2V5");
+        report(worker, "own", "");
+        return update();
+    }
+
+    private void take(String worker) {
+        report(worker, part(worker).version(), "");
+        update();
+    }
+
+    private Assignment part(String worker) {
+        return Objects.requireNonNull(
+                update().get(worker), () -> workers.status().toString());
+    }
+
+    private void report(String worker, String version, String refused) {
+        FileStatus status = new FileStatus(version, !version.equals("own"), Set.of(), false, null);
+        MasterAddress master = new MasterAddress("office", "127.0.0.1", 11_012);
+        connected.put(
+                worker, new WorkerReport(1, master, status, true, refused, refused.isEmpty() ? "" : "disk full", null));
+    }
+
+    private Map<String, Assignment> update() {
+        return workers.update(new Roster(joined, connected, Map.of()));
+    }
+
+    private List<String> states() {
+        return workers.status().stream()
+                .map(worker -> worker.name() + " " + worker.state())
+                .toList();
+    }
+
+    private Applied apply(String text) throws CannotApply {
+        Applied applied = file.apply(bytes(text));
+        assertThat(applied.wrong()).as(applied.faults().toString()).isFalse();
+        return applied;
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

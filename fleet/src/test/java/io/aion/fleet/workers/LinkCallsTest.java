@@ -1,0 +1,66 @@
+package io.aion.fleet.workers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
+
+class LinkCallsTest {
+
+    private static final Duration LONG = Duration.ofSeconds(120);
+
+    private final CompletableFuture<Boolean> entered = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+
+    @Test
+    void aSlowCallHoldsUpNoOtherAndEndsWithTheConnection() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Socket one = new Socket(server.getInetAddress(), server.getLocalPort());
+                Socket other = server.accept()) {
+            LinkCalls master = side(one, "press-1");
+            LinkCalls worker = side(other, "office");
+            FutureTask<LinkAnswer> slow = new FutureTask<>(() -> master.call(LinkCall.get("/slow"), LONG));
+            Thread.ofVirtual().start(slow);
+            entered.get();
+            byte[] largest = new byte[LinkCall.LARGEST];
+            new Random(1).nextBytes(largest);
+
+            assertThat(master.call(new LinkCall("PUT", "/echo", Map.of(), largest, true, LinkCall.LARGEST), LONG)
+                            .body())
+                    .isEqualTo(largest);
+            assertThat(worker.call(LinkCall.get("/echo"), LONG).status()).isEqualTo(200);
+            assertThat(master.call(LinkCall.get("/slow"), Duration.ofMillis(10)).problem())
+                    .startsWith("press-1 has not answered");
+
+            other.shutdownOutput();
+
+            assertThat(slow.get().problem()).isEqualTo("press-1 is not connected");
+        } finally {
+            released.complete(true);
+        }
+    }
+
+    private LinkCalls side(Socket socket, String other) throws IOException {
+        LinkCalls calls = new LinkCalls(new JsonSocket(socket, LONG), other, call -> {
+            if (call.path().equals("/slow")) {
+                entered.complete(true);
+                released.join();
+            }
+            return new LinkAnswer(200, Map.of(), call.body());
+        });
+        Thread.ofVirtual().start(new FutureTask<>(() -> {
+            try (calls) {
+                return calls.receive();
+            }
+        }));
+        return calls;
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.aion.fleet.workers;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Calls for help: a kanban for each trouble, and a heartbeat while there is none. */
-@NullMarked
-package io.aion.send.help;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,73 @@
+package io.aion.send.trust;
+
+import io.aion.fleet.workers.MasterLink;
+import io.aion.fleet.workers.ServiceBrokerClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Makes a clone of a disk image a worker: asks with the image's invitation until the master admits it, and takes the name that it gets. */
+public final class Enrolment implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Enrolment.class);
+    private static final Duration ASK_EVERY = Duration.ofSeconds(10);
+
+    private final String invitation;
+    private final TrustedSockets sockets;
+    private final ServiceBrokerClient broker;
+    private final MasterLink link;
+    private final Runnable joined;
+    private final Thread thread = Thread.ofVirtual().name("enrolment").unstarted(this::run);
+
+    /** @param joined opens the port for other devices */
+    public Enrolment(
+            String invitation, TrustedSockets sockets, ServiceBrokerClient broker, MasterLink link, Runnable joined) {
+        this.invitation = invitation;
+        this.sockets = sockets;
+        this.broker = broker;
+        this.link = link;
+        this.joined = joined;
+    }
+
+    /** Returns at once. Nothing happens without an invitation, or once this device has a master. */
+    public void start() {
+        thread.start();
+    }
+
+    private void run() {
+        String said = "";
+        try {
+            while (!invitation.isEmpty() && sockets.masterChoice().master().isEmpty()) {
+                try {
+                    join();
+                } catch (IOException | IllegalArgumentException e) {
+                    if (!e.toString().equals(said)) {
+                        LOG.warn("this device has not joined by aion.send-anything.invitation: {}", e.getMessage());
+                    }
+                    said = e.toString();
+                    Thread.sleep(ASK_EVERY);
+                }
+            }
+        } catch (InterruptedException e) {
+            LOG.debug("AION ends");
+        }
+    }
+
+    /** The choice of the master comes last, so that a device that is cut off before it does all again. */
+    private void join() throws IOException, InterruptedException {
+        TrustedDevice master = sockets.join(invitation, Set.of());
+        broker.apply(
+                master.name(),
+                "deviceName: " + JsonMapper.shared().writeValueAsString(master.knownAs()) + "\nmicroservices: {}\n");
+        joined.run();
+        link.manage(master.name(), true);
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}

@@ -1,5 +1,0 @@
-/** Carries a worker's reports to its master, and its part of services.yml back. The service brokers decide. */
-@NullMarked
-package io.aion.send.workers;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.aion.send.workers;
-
-import org.jspecify.annotations.NullMarked;
