@@ -7,7 +7,7 @@ import java.time.Duration;
  * How a {@code KanbanSender} sends.
  *
  * @param inFlight most kanban sent and not yet confirmed. 32: enough to keep RabbitMQ's batches full on a local
- *     connection, few enough that a full queue makes at most that many copies
+ *     connection, few enough that a full queue makes at most that many copies. Fewer once they have 1 MiB together
  * @param strictOrder one in flight always, so that a full queue or a lost connection can't reorder; slower by the
  *     round trip of each confirm
  * @param waitForExchange whether a missing exchange, or one without its bindings yet, is waited for (a microservice, whose exchange the service broker

@@ -27,8 +27,8 @@ final class GatheringSockets extends SocketFactory {
 
     private static final int LONGER = 4;
 
-    /** A sixth of the heap of a service. As large a batch still fits. */
-    static final long MOST_WAITING_BYTES = 16 << 20;
+    /** Each follower may have so much, and a batch. With TLS or in a hurry more may come, which then waits in a file. */
+    static final long MOST_WAITING_BYTES = 1 << 20;
 
     private static final long UNTIL_TAKEN_NANOS = 10_000_000;
 

@@ -6,12 +6,12 @@ import com.rabbitmq.client.ConnectionFactory;
 import io.aion.log.LogTail.TailListener;
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.connection.BrokerConnection;
+import io.aion.messaging.connection.DirectExecutor;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Date;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,8 +49,7 @@ public final class LogReader implements AutoCloseable {
         // After a loss reading begins anew from a position; a consumer that the client recovers would not.
         this.factory = address.factory();
         // What arrives is only put into a queue: no thread is kept for that.
-        factory.setSharedExecutor(Executors.newThreadPerTaskExecutor(
-                Thread.ofVirtual().name(name + " arrivals").factory()));
+        factory.setSharedExecutor(new DirectExecutor());
         if (!factory.isSSL()) {
             factory.setSocketFactory(sockets);
         }

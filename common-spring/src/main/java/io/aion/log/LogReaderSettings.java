@@ -6,7 +6,7 @@ import java.time.Duration;
  * Limits of reading.
  *
  * @param stream its name
- * @param prefetch messages that RabbitMQ may send ahead; without TLS no more are read while 16 MiB of them wait
+ * @param prefetch messages that RabbitMQ may send ahead; without TLS no more are read while 1 MiB of them waits
  *     and nobody is in a hurry
  * @param gather how long messages gather on their way in before they are read
  * @param batchKanban entries of a batch at most

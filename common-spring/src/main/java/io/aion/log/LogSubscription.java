@@ -6,6 +6,7 @@ import com.rabbitmq.client.DefaultConsumer;
 import com.rabbitmq.client.Envelope;
 import com.rabbitmq.client.ShutdownSignalException;
 import io.aion.messaging.connection.BrokerConnection;
+import io.aion.messaging.connection.Spool;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ public final class LogSubscription implements AutoCloseable {
 
     /** What arrives: an entry, or the end of it all. */
     private sealed interface StreamEvent {
-        record Entry(LogEntry entry) implements StreamEvent {}
+        record Message(Envelope envelope, AMQP.BasicProperties properties, Spool.Body body) implements StreamEvent {}
 
         record End(String reason) implements StreamEvent {}
     }
@@ -35,6 +36,7 @@ public final class LogSubscription implements AutoCloseable {
     private final LogReaderSettings settings;
     private final GatheringSockets sockets;
     private final LinkedBlockingQueue<StreamEvent> arrived = new LinkedBlockingQueue<>();
+    private final Spool spool = new Spool();
     private @Nullable LogEntry held;
     private int unacknowledged;
     private long missed;
@@ -51,17 +53,7 @@ public final class LogSubscription implements AutoCloseable {
             @Override
             public void handleDelivery(
                     String consumerTag, Envelope envelope, AMQP.BasicProperties properties, byte[] body) {
-                Object at = properties.getHeaders() == null
-                        ? null
-                        : properties.getHeaders().get(OFFSET);
-                count(body.length);
-                arrived.add(new StreamEvent.Entry(new LogEntry(
-                        at instanceof Number number ? number.longValue() : 0,
-                        envelope.getDeliveryTag(),
-                        properties,
-                        envelope.getExchange(),
-                        envelope.getRoutingKey(),
-                        body)));
+                arrive(envelope, properties, body);
             }
 
             @Override
@@ -97,6 +89,13 @@ public final class LogSubscription implements AutoCloseable {
             entry = take(Duration.ofNanos(Math.max(0, until - System.nanoTime())));
         }
         return batch;
+    }
+
+    private synchronized void arrive(Envelope envelope, AMQP.BasicProperties properties, byte[] body) {
+        if (!closed) {
+            count(body.length);
+            arrived.add(new StreamEvent.Message(envelope, properties, spool.keep(body)));
+        }
     }
 
     private synchronized void count(long bytes) {
@@ -150,9 +149,19 @@ public final class LogSubscription implements AutoCloseable {
         }
         return switch (arrived.poll(wait.toNanos(), TimeUnit.NANOSECONDS)) {
             case null -> null;
-            case StreamEvent.Entry(LogEntry entry) -> {
-                count(-entry.body().length);
-                yield GzippedBody.unpack(entry);
+            case StreamEvent.Message(Envelope envelope, AMQP.BasicProperties properties, Spool.Body kept) -> {
+                byte[] body = kept.take();
+                count(-body.length);
+                Object at = properties.getHeaders() == null
+                        ? null
+                        : properties.getHeaders().get(OFFSET);
+                yield GzippedBody.unpack(new LogEntry(
+                        at instanceof Number number ? number.longValue() : 0,
+                        envelope.getDeliveryTag(),
+                        properties,
+                        envelope.getExchange(),
+                        envelope.getRoutingKey(),
+                        body));
             }
             case StreamEvent.End(String reason) -> throw new LogUnavailable(reason, null);
         };

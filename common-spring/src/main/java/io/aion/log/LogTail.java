@@ -24,7 +24,7 @@ final class LogTail implements LogHandler {
     /** A listener that has more waiting is detached. At 5,000 a second, it may take a second for one batch. */
     static final int BACKLOG_ENTRIES = 5_000;
     /** Listeners share the entries, so this is also the limit for all of them together. */
-    static final long BACKLOG_BYTES = GatheringSockets.MOST_WAITING_BYTES;
+    static final long BACKLOG_BYTES = 4 << 20;
 
     private final EntryQueue recent = new EntryQueue();
     private final List<TailListener> listeners = new ArrayList<>();

@@ -8,12 +8,11 @@ import org.springframework.util.unit.DataSize;
 /**
  * Settings of the kanban-replicator, {@code aion.kanban-replicator.*}.
  *
- * @param prefetch messages that RabbitMQ may send ahead. 64: the stream keeps flowing, and 64 of the largest kanban
- *     (1 MiB) fit into the heap
+ * @param prefetch messages that RabbitMQ may send ahead. 64: the stream keeps flowing
  * @param gather how long messages collect before the replicator reads them, and up to five times as long while few come.
  *     5 ms: it reads many at once, after the kanban itself has arrived, and 64 in 5 ms are still 12,800 a second
  * @param batchKanban most kanban in one batch. 500: a larger batch is no faster
- * @param batchBytes most bytes in one batch. 4 MB: a few of the largest kanban
+ * @param batchBytes most bytes in one batch. 1 MB: decoded, it takes up to ten times that
  * @param linger how long a batch waits for more kanban. 250 ms: at most four batches a second under low load, and a
  *     trace is complete before anyone has typed its flow
  * @param firstPause pause before the replicator tries again after a failure. 100 ms: a lost connection is usually
@@ -35,7 +34,7 @@ public record KanbanReplicatorProperties(
         @DefaultValue("64") int prefetch,
         @DefaultValue("5ms") Duration gather,
         @DefaultValue("500") int batchKanban,
-        @DefaultValue("4MB") DataSize batchBytes,
+        @DefaultValue("1MB") DataSize batchBytes,
         @DefaultValue("250ms") Duration linger,
         @DefaultValue("100ms") Duration firstPause,
         @DefaultValue("10s") Duration longestPause,

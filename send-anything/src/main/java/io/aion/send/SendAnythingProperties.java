@@ -81,7 +81,7 @@ public record SendAnythingProperties(
      *     files, and a master may have 100 workers
      * @param maxQueues most queues of all sending devices whose kanban are taken at the same time; each has a channel
      *     of its own on RabbitMQ, so that a full queue holds up only its own senders
-     * @param buffer most bytes of kanban that RabbitMQ has not confirmed. 32 MB: eight full windows. One device gets
+     * @param buffer most bytes of kanban that RabbitMQ has not confirmed. 12 MB: three full windows. One device gets
      *     at most as much as is still free, so that a full queue does not hold up other devices
      * @param greetWithin how long a connection may take to say who it is. 10 s: a device sends that at once
      * @param remembered ids of kanban to remember for each queue, to recognise repeated ones. 1,000: fifteen windows
@@ -93,7 +93,7 @@ public record SendAnythingProperties(
             @DefaultValue("11012") int port,
             @DefaultValue("256") int maxConnections,
             @DefaultValue("512") int maxQueues,
-            @DefaultValue("32MB") DataSize buffer,
+            @DefaultValue("12MB") DataSize buffer,
             @DefaultValue("10s") Duration greetWithin,
             @DefaultValue("1000") int remembered,
             @DefaultValue("2GB") DataSize keepFree) {

@@ -15,6 +15,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -52,6 +53,7 @@ public final class BrokerConnection implements AutoCloseable {
     private final String name;
     private final ConnectionFactory factory;
     private final ExecutorService deliveries;
+    private final Spool spool = new Spool();
     private final List<AlarmListener> alarmListeners = new CopyOnWriteArrayList<>();
     private final CurrentConnection current = new CurrentConnection();
     /** The last logged reason why there is no connection; empty while there is one. Only the connecting thread uses it. */
@@ -64,7 +66,8 @@ public final class BrokerConnection implements AutoCloseable {
         factory.setThreadFactory(
                 Thread.ofPlatform().daemon().name("rabbitmq-" + name + "-", 0).factory());
         this.deliveries = deliveries;
-        factory.setSharedExecutor(deliveries);
+        // The library's own queue before a busy consumer would hold a whole prefetch on the heap.
+        factory.setSharedExecutor(new DirectExecutor());
     }
 
     /**
@@ -113,6 +116,16 @@ public final class BrokerConnection implements AutoCloseable {
     /** Whether there is a connection now. */
     public boolean isOpen() {
         return current.isOpen();
+    }
+
+    /** For the bodies that its readers have received and not settled. */
+    public Spool spool() {
+        return spool;
+    }
+
+    /** Runs the consumer of one channel, in order. Deliveries arrive on the thread that reads the socket. A task must not throw. */
+    public Executor newConsumerExecutor() {
+        return new SerialExecutor(deliveries);
     }
 
     /** RabbitMQ's address. */

@@ -40,6 +40,7 @@ final class HandlerAttempt implements Work {
             @Nullable Object handsOn) {}
 
     private final Delivery delivery;
+    private final Kanban content;
     private final int attempt;
     private final KanbanOutputs outputs;
     private final KanbanSender sender;
@@ -73,12 +74,13 @@ final class HandlerAttempt implements Work {
         this.progress = progress;
         this.payloads = payloads;
         this.entries = entries;
-        received = Payloads.handedOn(delivery.kanban()) != null;
+        content = delivery.kanban();
+        received = Payloads.handedOn(content) != null;
     }
 
     @Override
     public Kanban kanban() {
-        return delivery.kanban();
+        return content;
     }
 
     @Override
@@ -153,12 +155,12 @@ final class HandlerAttempt implements Work {
 
     @Override
     public byte[] payload(String name) {
-        return payloads.read(delivery.kanban(), name);
+        return payloads.read(content, name);
     }
 
     @Override
     public Map<String, PayloadReference> payloads() {
-        return Payloads.of(delivery.kanban());
+        return Payloads.of(content);
     }
 
     @Override
@@ -233,7 +235,7 @@ final class HandlerAttempt implements Work {
         }
         List<@Nullable Object> handedOn = new ArrayList<>();
         finished.forEach(output -> handedOn.add(output.handsOn()));
-        return Payloads.unused(delivery.kanban(), handedOn);
+        return Payloads.unused(content, handedOn);
     }
 
     /** The outputs so far. */

@@ -5,6 +5,7 @@ import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.KanbanLimits;
+import io.aion.messaging.connection.Spool;
 import io.aion.messaging.message.DeadHeaders;
 import io.aion.messaging.message.TrailHeaders;
 import java.io.IOException;
@@ -23,11 +24,11 @@ final class DeadMessage {
     private final @Nullable Path folder;
     private final DeadHeaders.Dead dead;
     private AMQP.BasicProperties properties;
-    private byte[] body;
+    private Spool.Body body;
     private String note = "";
 
     /** @param folder for its body, made when it is needed; null for none */
-    DeadMessage(AMQP.BasicProperties properties, byte[] body, DeadHeaders.Dead dead, @Nullable Path folder) {
+    DeadMessage(AMQP.BasicProperties properties, Spool.Body body, DeadHeaders.Dead dead, @Nullable Path folder) {
         this.properties = properties;
         this.body = body;
         this.dead = dead;
@@ -41,7 +42,7 @@ final class DeadMessage {
     }
 
     byte[] body() {
-        return body;
+        return body.bytes();
     }
 
     /**
@@ -58,15 +59,16 @@ final class DeadMessage {
         // Ids of foreign senders may hold any character; a derived one is a file name.
         Path file = folder.resolve(id == null ? UUID.randomUUID().toString() : KanbanId.derived(id, "", 0, 0));
         Files.createDirectories(folder);
-        Files.write(file, body);
-        note = "; RabbitMQ takes no body of " + body.length + " bytes, it is in the file " + file;
+        byte[] large = body.bytes();
+        Files.write(file, large);
+        note = "; RabbitMQ takes no body of " + large.length + " bytes, it is in the file " + file;
         Kanban pointer = Kanban.empty().withFiles("", List.of(file.toString()));
         properties = properties
                 .builder()
                 .contentType(KanbanCodec.JSON)
                 .contentEncoding(null)
                 .build();
-        body = KanbanCodec.toJson(pointer, KanbanLimits.STANDARD);
+        body = () -> KanbanCodec.toJson(pointer, KanbanLimits.STANDARD);
         return true;
     }
 }

@@ -7,7 +7,7 @@ import io.aion.kanban.Trail;
 /**
  * A kanban from a {@link KanbanReader}. Settle it with {@link #handled()} or {@link #park}, from any thread and in any order; a
  * second settlement does nothing. When the reader closes or loses its connection, unsettled kanban go back to the head of their
- * queue, in order.
+ * queue, in order. Read {@link #kanban()} and {@link #body()} before that settlement: in a large backlog, it deletes the file that has them.
  */
 public interface Delivery {
 

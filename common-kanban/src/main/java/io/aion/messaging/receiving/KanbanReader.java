@@ -14,9 +14,11 @@ import io.aion.messaging.connection.Backoff;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.connection.ChannelRecovery;
 import io.aion.messaging.connection.CloseReasons;
+import io.aion.messaging.connection.Spool;
 import io.aion.messaging.message.KanbanLogLine;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.messaging.receiving.QueueSubscription.DeliveryTag;
+import io.aion.messaging.receiving.ReceiveWindow.Admission;
 import io.aion.messaging.receiving.ReceiveWindow.WindowSlot;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.topology.Names;
@@ -24,6 +26,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -131,12 +134,12 @@ public final class KanbanReader implements AutoCloseable {
         return new QueueDelivery(
                 new ReceiveWindow(0),
                 parking,
-                new WindowSlot(TrailHeaders.id(properties), null, repeated, false),
+                new WindowSlot(TrailHeaders.id(properties), null, repeated, false, () -> new byte[] {'{', '}'}),
                 addressedHere(Kanban.empty()),
+                _ -> addressedHere(Kanban.empty()),
                 TrailHeaders.read(properties, clock),
                 instance.number(),
-                properties,
-                new byte[] {'{', '}'});
+                properties);
     }
 
     /**
@@ -195,21 +198,33 @@ public final class KanbanReader implements AutoCloseable {
                 settings.number() == 0 ? named.number() : settings.number());
     }
 
-    private void receive(QueueSubscription from, Envelope envelope, AMQP.BasicProperties properties, byte[] body) {
+    private void receive(QueueSubscription from, Envelope envelope, AMQP.BasicProperties properties, Spool.Body body) {
         String fault = "";
         KanbanCodec.Decoded decoded;
         try {
-            decoded = KanbanCodec.decode(properties.getContentType(), body, settings.limits());
+            decoded = decode(properties, body.bytes());
         } catch (BadKanban e) {
             fault = e.reason();
             decoded = new KanbanCodec.Decoded(Kanban.empty(), true);
         }
         DeliveryTag tag = from.tag(envelope);
         Trail trail = TrailHeaders.read(properties, clock);
-        WindowSlot slot = new WindowSlot(TrailHeaders.id(properties), tag, envelope.isRedeliver(), decoded.foreign());
+        WindowSlot slot =
+                new WindowSlot(TrailHeaders.id(properties), tag, envelope.isRedeliver(), decoded.foreign(), body);
         QueueDelivery delivery = new QueueDelivery(
-                window, parking, slot, addressedHere(decoded.kanban()), trail, instance.number(), properties, body);
-        switch (window.admit(from, slot)) {
+                window,
+                parking,
+                slot,
+                addressedHere(decoded.kanban()),
+                bytes -> addressedHere(decode(properties, bytes).kanban()),
+                trail,
+                instance.number(),
+                properties);
+        Admission admission = window.admit(from, slot);
+        if (admission != Admission.NEW) {
+            body.release();
+        }
+        switch (admission) {
             case NEW -> {
                 if (fault.isEmpty()) {
                     callConsumer(delivery);
@@ -221,6 +236,10 @@ public final class KanbanReader implements AutoCloseable {
             case COPY -> KanbanLogLine.about(LOG.atDebug(), trail).log("another copy of it");
             case IGNORED -> KanbanLogLine.about(LOG.atDebug(), trail).log("not taken any more");
         }
+    }
+
+    private KanbanCodec.Decoded decode(AMQP.BasicProperties properties, byte[] body) {
+        return KanbanCodec.decode(properties.getContentType(), body, settings.limits());
     }
 
     /** The queue decides {@code processNumber} and {@code nextDeviceName}, whatever the sender wrote. */
@@ -247,14 +266,14 @@ public final class KanbanReader implements AutoCloseable {
     }
 
     /** Subscribes on each new channel. */
-    private final class Subscribing implements ChannelRecovery.User, QueueSubscription.Listener {
+    private final class Subscribing implements ChannelRecovery.User {
 
         /** The last logged reason why the queue can't be read; empty while it can. */
         private String reported = "";
 
         @Override
         public boolean use(Channel channel, long epoch) throws IOException, InterruptedException {
-            QueueSubscription subscription = new QueueSubscription(channel, epoch, queue, settings, this);
+            QueueSubscription subscription = new QueueSubscription(channel, epoch, queue, settings, new Receiving());
             if (!window.opened(subscription)) {
                 subscription.close();
                 return false;
@@ -284,10 +303,26 @@ public final class KanbanReader implements AutoCloseable {
                         reason.startsWith("NOT_FOUND") ? " until the service broker has made it" : "");
             }
         }
+    }
+
+    /** Takes the deliveries of one channel. */
+    private final class Receiving implements QueueSubscription.Listener {
+        private final Executor inOrder = connection.newConsumerExecutor();
 
         @Override
-        public void delivered(QueueSubscription from, Envelope envelope, AMQP.BasicProperties properties, byte[] body) {
-            receive(from, envelope, properties, body);
+        public void delivered(
+                QueueSubscription from, Envelope envelope, AMQP.BasicProperties properties, byte[] bytes) {
+            Spool.Body body = connection.spool().keep(bytes);
+            inOrder.execute(() -> {
+                try {
+                    receive(from, envelope, properties, body);
+                } catch (RuntimeException | Error e) {
+                    body.abandon();
+                    window.lost(from);
+                    from.abandon();
+                    LOG.error("a kanban of {} could not be received, and comes again: {}", queue, e.toString());
+                }
+            });
         }
 
         @Override

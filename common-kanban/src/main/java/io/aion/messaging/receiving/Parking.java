@@ -7,6 +7,7 @@ import io.aion.messaging.SenderSettings;
 import io.aion.messaging.connection.Backoff;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.connection.CloseReasons;
+import io.aion.messaging.connection.Spool;
 import io.aion.messaging.message.DeadHeaders;
 import io.aion.messaging.message.KanbanLogLine;
 import io.aion.messaging.message.Target;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +42,10 @@ final class Parking {
     private final Clock clock;
     private final boolean ownsSender;
     private final CountDownLatch closed = new CountDownLatch(1);
+
+    /** One attempt at a time, so that only one body is taken out of the spool. */
+    private final ReentrantLock attempt = new ReentrantLock(true);
+
     private @Nullable KanbanSender sender;
 
     /** @param readerConnection gives the address and the name for a connection of its own */
@@ -61,7 +67,7 @@ final class Parking {
     }
 
     /** On a new thread: runs {@code first}, parks the message, and runs {@code parked}. */
-    void park(AMQP.BasicProperties properties, byte[] body, String reason, Runnable first, Runnable parked) {
+    void park(AMQP.BasicProperties properties, Spool.Body body, String reason, Runnable first, Runnable parked) {
         KanbanLogLine.about(LOG.atWarn(), properties)
                 .log(
                         "kanban {} of flow {} from {} is given up: {}",
@@ -120,6 +126,7 @@ final class Parking {
 
     /** Whether RabbitMQ confirmed it. If not, its body was too large and is in a file now, and the caller sends it again. */
     private boolean isTaken(DeadMessage message) throws InterruptedException, ExecutionException, IOException {
+        attempt.lockInterruptibly();
         try {
             sender().forward(Target.dead(queue), message.properties(), message.body())
                     .get();
@@ -131,6 +138,8 @@ final class Parking {
                 return false;
             }
             throw e;
+        } finally {
+            attempt.unlock();
         }
     }
 

@@ -5,6 +5,8 @@ import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.messaging.receiving.ReceiveWindow.WindowSlot;
+import java.lang.ref.WeakReference;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A delivery as it came from a queue. Settling it acknowledges the message there. */
@@ -13,11 +15,14 @@ public final class QueueDelivery implements Delivery {
     private final ReceiveWindow window;
     private final Parking parking;
     private final WindowSlot slot;
-    private final Kanban kanban;
+    private final Function<byte[], Kanban> decoder;
     private final Trail trail;
     private final int number;
     private final AMQP.BasicProperties properties;
-    private final byte[] body;
+
+    /** Weak, because a decoded kanban takes up to ten times its bytes, and hundreds may wait for their acknowledgement. */
+    private volatile WeakReference<Kanban> decoded;
+
     private volatile @Nullable Runnable afterAck;
     private volatile @Nullable Runnable beforeAck;
 
@@ -26,18 +31,18 @@ public final class QueueDelivery implements Delivery {
             Parking parking,
             WindowSlot slot,
             Kanban kanban,
+            Function<byte[], Kanban> decoder,
             Trail trail,
             int number,
-            AMQP.BasicProperties properties,
-            byte[] body) {
+            AMQP.BasicProperties properties) {
         this.window = window;
         this.parking = parking;
         this.slot = slot;
-        this.kanban = kanban;
+        this.decoder = decoder;
         this.trail = trail;
         this.number = number;
         this.properties = properties;
-        this.body = body;
+        decoded = new WeakReference<>(kanban);
     }
 
     @Override
@@ -50,7 +55,8 @@ public final class QueueDelivery implements Delivery {
 
     @Override
     public void park(String reason) {
-        parking.park(properties, body, reason, () -> window.parkingBegun(slot), () -> window.settle(slot, false, null));
+        parking.park(
+                properties, slot.body, reason, () -> window.parkingBegun(slot), () -> window.settle(slot, false, null));
     }
 
     @Override
@@ -75,6 +81,11 @@ public final class QueueDelivery implements Delivery {
 
     @Override
     public Kanban kanban() {
+        Kanban kanban = decoded.get();
+        if (kanban == null) {
+            kanban = decoder.apply(body());
+            decoded = new WeakReference<>(kanban);
+        }
         return kanban;
     }
 
@@ -110,7 +121,7 @@ public final class QueueDelivery implements Delivery {
 
     @Override
     public byte[] body() {
-        return body;
+        return slot.body.bytes();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.aion.messaging.receiving;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.aion.messaging.ReaderStats;
+import io.aion.messaging.connection.Spool;
 import io.aion.messaging.receiving.QueueSubscription.DeliveryTag;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ final class ReceiveWindow {
 
         final boolean redelivered;
         final boolean foreign;
+        final Spool.Body body;
         /** It has no tag, because it came from no queue. */
         final boolean local;
         /** Its own tag, then those of its copies. */
@@ -49,7 +51,9 @@ final class ReceiveWindow {
 
         private boolean givenUp;
 
-        WindowSlot(@Nullable String id, @Nullable DeliveryTag tag, boolean redelivered, boolean foreign) {
+        WindowSlot(
+                @Nullable String id, @Nullable DeliveryTag tag, boolean redelivered, boolean foreign, Spool.Body body) {
+            this.body = body;
             this.id = id;
             this.redelivered = redelivered;
             this.foreign = foreign;
@@ -151,6 +155,7 @@ final class ReceiveWindow {
                     && current.mayRaise(slot.redelivered);
             unwrittenAcks++;
         }
+        slot.body.release();
         if (current == null) {
             acknowledged(1);
         } else if (raise) {
@@ -186,6 +191,7 @@ final class ReceiveWindow {
      * a new one.
      */
     synchronized void giveBack(WindowSlot slot) {
+        slot.body.abandon();
         if (remove(slot) && !closing && subscription != null) {
             // Closing waits for RabbitMQ's answer, and the calling thread may be the one that reads it.
             Thread.ofVirtual().name("give-back").start(subscription::close);
@@ -270,6 +276,7 @@ final class ReceiveWindow {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        unsettled.forEach(slot -> slot.body.abandon());
         QueueSubscription last = subscription;
         closed = true;
         subscription = null;

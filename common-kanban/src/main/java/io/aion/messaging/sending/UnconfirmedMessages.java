@@ -67,10 +67,14 @@ final class UnconfirmedMessages {
         }
     }
 
+    /** No new message is sent while the bodies have so many bytes. A full queue would keep them on the heap. */
+    private static final int FULL_BYTES = 1 << 20;
+
     private final Deque<OutgoingMessage> messages = new ArrayDeque<>();
     private final SendPace.Rules rules;
     private final boolean waitForRoute;
     private SendPace pace;
+    private long bytes;
     private int pending;
     private int inFlight;
 
@@ -92,12 +96,13 @@ final class UnconfirmedMessages {
 
     /** Whether a new message may be sent now. */
     boolean hasRoom() {
-        return pending == 0 && messages.size() < pace.inFlight();
+        return pending == 0 && messages.size() < pace.inFlight() && bytes < FULL_BYTES;
     }
 
     /** A message is about to be written for the first time. */
     void sending(OutgoingMessage message, long sequence) {
         messages.addLast(message);
+        bytes += message.body.length;
         message.state = State.IN_FLIGHT;
         message.sequence = sequence;
         inFlight++;
@@ -106,6 +111,7 @@ final class UnconfirmedMessages {
     /** Forgets a message that could not be written. */
     void withdraw(OutgoingMessage message) {
         if (messages.remove(message)) {
+            bytes -= message.body.length;
             if (message.state == State.IN_FLIGHT) {
                 inFlight--;
             } else if (message.state == State.PENDING) {
@@ -239,6 +245,7 @@ final class UnconfirmedMessages {
         List<OutgoingMessage> unanswered =
                 messages.stream().filter(one -> !one.hasEnded()).toList();
         messages.clear();
+        bytes = 0;
         pending = 0;
         inFlight = 0;
         return unanswered;
@@ -316,7 +323,7 @@ final class UnconfirmedMessages {
     /** Removes from the head only: an ended message behind an open one shows that it has overtaken that one. */
     private void removeEnded() {
         while (!messages.isEmpty() && messages.getFirst().hasEnded()) {
-            messages.removeFirst();
+            bytes -= messages.removeFirst().body.length;
         }
     }
 }

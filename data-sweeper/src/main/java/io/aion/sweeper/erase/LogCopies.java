@@ -36,7 +36,7 @@ public final class LogCopies {
     private static final long CONFIRM_MILLIS = 60_000;
 
     private static final LogReaderSettings FIRST = new LogReaderSettings(
-            Names.LOG, 64, Duration.ofMillis(5), 64, 4 << 20, Duration.ZERO, ANSWER, ANSWER, ANSWER);
+            Names.LOG, 64, Duration.ofMillis(5), 64, 1 << 20, Duration.ZERO, ANSWER, ANSWER, ANSWER);
 
     private final BrokerAddress address;
     private final Clock clock;

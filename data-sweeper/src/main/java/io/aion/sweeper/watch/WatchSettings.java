@@ -23,7 +23,7 @@ public record WatchSettings(Duration every, Delays delays, Duration change, Dura
             Duration.ofSeconds(5), new Delays(30_000, 30_000), Duration.ofMinutes(1), Duration.ofMinutes(5));
 
     /**
-     * 64 of the largest kanban fit into the heap. They may gather for a moment, since no file goes before it is a minute old. A stream that
+     * Entries may gather for a moment, since no file goes before it is a minute old. A stream that
      * is there answers within milliseconds.
      */
     static final LogReaderSettings LOG = new LogReaderSettings(
@@ -31,7 +31,7 @@ public record WatchSettings(Duration every, Delays delays, Duration change, Dura
             64,
             Duration.ofMillis(100),
             500,
-            4 << 20,
+            1 << 20,
             Duration.ZERO,
             Duration.ofSeconds(20),
             Duration.ofMillis(100),

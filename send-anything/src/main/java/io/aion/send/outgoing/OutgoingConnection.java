@@ -1,6 +1,7 @@
 package io.aion.send.outgoing;
 
 import io.aion.cache.Payloads;
+import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
 import io.aion.messaging.message.Micros;
 import io.aion.messaging.receiving.Delivery;
@@ -100,9 +101,11 @@ final class OutgoingConnection implements AutoCloseable {
                 case Frame.Taken answer -> {
                     UnansweredKanban sent = answered(answer.sequence());
                     if (sent != null) {
+                        Kanban withFiles =
+                                hasFiles(sent.delivery()) ? sent.delivery().kanban() : null;
                         sent.delivery().handled();
-                        if (hasFiles(sent.delivery())) {
-                            files.free(sent.window().queue, sent.delivery());
+                        if (withFiles != null) {
+                            files.free(sent.window().queue, withFiles);
                         }
                         taken.run();
                     }

@@ -3,6 +3,7 @@ package io.aion.send.outgoing;
 import io.aion.cache.Cache;
 import io.aion.cache.CacheSettings;
 import io.aion.cache.Payloads;
+import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
 import io.aion.messaging.connection.Backoff;
 import io.aion.messaging.message.KanbanLogLine;
@@ -189,9 +190,9 @@ final class OutgoingTransfers implements AutoCloseable {
     }
 
     /** The other device has taken a kanban over: its payloads are of no more use here. */
-    void free(Peer.DeviceQueue queue, Delivery delivery) {
-        if (Payloads.handedOn(delivery.kanban()) != null) {
-            payloads(queue).free(Payloads.unused(delivery.kanban(), List.of()));
+    void free(Peer.DeviceQueue queue, Kanban kanban) {
+        if (Payloads.handedOn(kanban) != null) {
+            payloads(queue).free(Payloads.unused(kanban, List.of()));
         }
     }
 

@@ -10,15 +10,11 @@ import io.aion.messaging.connection.QueueDepths;
 import io.aion.messaging.connection.QueueDepths.Depth;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -119,7 +115,7 @@ public final class KanbanMover {
 
     private Moved move(Channel channel, String from, Destination to, int waiting)
             throws IOException, InterruptedException {
-        BlockingQueue<Delivery> taken = new LinkedBlockingQueue<>();
+        TakenMessages taken = new TakenMessages();
         AtomicReference<@Nullable Return> returned = new AtomicReference<>();
         channel.confirmSelect();
         channel.addReturnListener(returned::set);
@@ -129,9 +125,8 @@ public final class KanbanMover {
         int count = 0;
         int looks = 0;
         while (System.nanoTime() < end) {
-            List<Delivery> batch = new ArrayList<>();
-            Delivery first = taken.poll(LOOK.toMillis(), TimeUnit.MILLISECONDS);
-            if (first == null) {
+            List<Delivery> batch = taken.next(LOOK);
+            if (batch.isEmpty()) {
                 OptionalInt left = QueueDepths.left(channel, from);
                 boolean empty = left.isPresent() && left.getAsInt() == 0 && taken.isEmpty();
                 // RabbitMQ no longer counts a kanban that is on its way to this consumer.
@@ -149,8 +144,6 @@ public final class KanbanMover {
                 continue;
             }
             looks = 0;
-            batch.add(first);
-            taken.drainTo(batch);
             String trouble = publish(channel, batch, to, returned);
             if (!trouble.isEmpty()) {
                 return new Moved(count, from + " was not moved: " + trouble);

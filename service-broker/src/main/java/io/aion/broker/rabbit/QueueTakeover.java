@@ -15,13 +15,9 @@ import io.aion.messaging.message.TrailHeaders;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +42,7 @@ public final class QueueTakeover implements AutoCloseable {
     private final Clock clock;
     private final long began;
     private final Channel channel;
-    private final BlockingQueue<Delivery> taken = new LinkedBlockingQueue<>();
+    private final TakenMessages taken = new TakenMessages();
     private final AtomicReference<@Nullable Return> returned = new AtomicReference<>();
     private final int ready;
     private final boolean hadReader;
@@ -156,13 +152,10 @@ public final class QueueTakeover implements AutoCloseable {
 
     /** Empty if the queue is empty, or gives this consumer nothing. */
     private List<Delivery> next() throws IOException, InterruptedException {
-        List<Delivery> batch = new ArrayList<>();
         for (int looks = 1; looks <= LOOKS_IF_HELD; looks++) {
-            Delivery first = taken.poll(LOOK.toMillis(), TimeUnit.MILLISECONDS);
-            if (first != null) {
-                batch.add(first);
-                taken.drainTo(batch);
-                break;
+            List<Delivery> batch = taken.next(LOOK);
+            if (!batch.isEmpty()) {
+                return batch;
             }
             if (looks >= LOOKS_IF_EMPTY) {
                 left = QueueDepths.left(channel, queue);
@@ -171,7 +164,7 @@ public final class QueueTakeover implements AutoCloseable {
                 }
             }
         }
-        return batch;
+        return List.of();
     }
 
     /** Gives back what it has taken and not acknowledged, in front and in order. */

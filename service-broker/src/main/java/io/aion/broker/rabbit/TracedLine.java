@@ -12,12 +12,8 @@ import io.aion.topology.Traced;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -85,7 +81,7 @@ final class TracedLine implements AutoCloseable {
     }
 
     private void move(Channel from, Channel to) throws IOException, InterruptedException, TimeoutException {
-        BlockingQueue<Delivery> taken = new LinkedBlockingQueue<>();
+        TakenMessages taken = new TakenMessages();
         AtomicReference<@Nullable Return> returned = new AtomicReference<>();
         to.confirmSelect();
         to.addReturnListener(returned::set);
@@ -95,13 +91,10 @@ final class TracedLine implements AutoCloseable {
         log.info("what is traced in the virtual host {} goes to the log", host);
         said = "";
         while (!thread.stopped() && from.isOpen()) {
-            Delivery first = taken.poll(LOOK.toMillis(), TimeUnit.MILLISECONDS);
-            if (first == null) {
+            List<Delivery> batch = taken.next(LOOK);
+            if (batch.isEmpty()) {
                 continue;
             }
-            List<Delivery> batch = new ArrayList<>();
-            batch.add(first);
-            taken.drainTo(batch);
             for (Delivery each : batch) {
                 Optional<TracedCopy.Copy> made = copy.of(each.getEnvelope(), each.getProperties(), each.getBody());
                 if (made.isPresent()) {

@@ -7,6 +7,7 @@ import io.aion.messaging.receiving.Delivery;
 import io.aion.status.gateway.ReceiveStream.Next;
 import io.aion.status.window.Handed;
 import io.aion.topology.Names.Instance;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,14 +41,15 @@ final class KanbanOutcomes {
             delivery.park(e.reason());
             return Optional.empty();
         }
-        StatusKanban message = UnknownFields.with(KanbanCodec.toProto(delivery.kanban()), delivery.unknown());
+        StatusKanban message = Next.messageOf(delivery);
         int bytes = message.getSerializedSize();
         if (bytes > maxMessageBytes) {
             delivery.park("it has " + bytes + " bytes as a message of gRPC, which takes " + maxMessageBytes
                     + "; put the data in a file");
             return Optional.empty();
         }
-        return Optional.of(new Next(delivery, message, bytes, strikes.suspect(instance, delivery)));
+        return Optional.of(
+                new Next(delivery, new WeakReference<>(message), bytes, strikes.suspect(instance, delivery)));
     }
 
     /**

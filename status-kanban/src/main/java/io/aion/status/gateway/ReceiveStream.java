@@ -1,10 +1,12 @@
 package io.aion.status.gateway;
 
+import io.aion.kanban.KanbanCodec;
 import io.aion.kanbanpb.StatusKanban;
 import io.aion.messaging.receiving.Delivery;
 import io.aion.messaging.receiving.KanbanReader;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
+import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
@@ -12,8 +14,21 @@ import org.jspecify.annotations.Nullable;
 /** One open receive stream and what waits to be written to it. Guarded by the lock of its {@link InstanceGate}. */
 final class ReceiveStream {
 
-    /** A kanban, its form on the wire, the size of that, and whether the microservice may be dying of it. */
-    record Next(Delivery delivery, StatusKanban message, int bytes, boolean suspect) {}
+    /**
+     * A kanban, its size on the wire, and whether the microservice may be dying of it.
+     *
+     * @param built its message. Weak, because it takes many times its size, and a whole prefetch may wait
+     */
+    record Next(Delivery delivery, WeakReference<StatusKanban> built, int bytes, boolean suspect) {
+        StatusKanban message() {
+            StatusKanban message = built.get();
+            return message == null ? messageOf(delivery) : message;
+        }
+
+        static StatusKanban messageOf(Delivery delivery) {
+            return UnknownFields.with(KanbanCodec.toProto(delivery.kanban()), delivery.unknown());
+        }
+    }
 
     private final long id;
     private final ServerCallStreamObserver<StatusKanban> observer;

@@ -26,7 +26,7 @@ public final class LogWatch implements AutoCloseable {
     /** Well under what the board's subscribers wait for the next state. */
     private static final Duration GATHER = Duration.ofMillis(100);
 
-    private static final int BATCH_BYTES = 4 << 20;
+    private static final int BATCH_BYTES = 1 << 20;
     /** One that is there answers within milliseconds. */
     private static final Duration FIRST_ANSWER = Duration.ofSeconds(20);
 

@@ -1,0 +1,196 @@
+package io.aion.messaging.connection;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the bodies that RabbitMQ has sent ahead: on the heap up to a limit, and the rest in temporary files without a name.
+ *
+ * <p>RabbitMQ's prefetch counts messages, not bytes. To stop reading the socket would stop all queues of the connection, and RabbitMQ closes
+ * a connection that it can't write to.
+ */
+public final class Spool {
+    private static final Logger LOG = LoggerFactory.getLogger(Spool.class);
+
+    /** A body of so many bytes takes less of the heap than its properties, and always stays there. */
+    private static final int SMALL = 1 << 10;
+
+    /** A file ends with its last body. So a backlog that lasts needs a new file now and then. */
+    private static final long FILE_BYTES = 8 << 20;
+
+    private final long heapLimit;
+    private final Path folder;
+    private long heapBytes;
+    private @Nullable SpoolFile newest;
+    private boolean warned;
+
+    /** With a 48th of the heap, which is 2 MiB in AION's services, and the JVM's temporary folder. */
+    public Spool() {
+        this(Runtime.getRuntime().maxMemory() / 48, Path.of(System.getProperty("java.io.tmpdir")));
+    }
+
+    Spool(long heapLimit, Path folder) {
+        this.heapLimit = heapLimit;
+        this.folder = folder;
+    }
+
+    /** A body that is kept. Only the first call of {@link #release} or {@link #abandon} has an effect. */
+    public interface Body {
+        /**
+         * Its bytes, which the caller must not change.
+         *
+         * @throws UncheckedIOException if its file can't be read, as may be after {@link #release}
+         */
+        byte[] bytes();
+
+        /** Frees its room. Nobody reads it any more. */
+        default void release() {}
+
+        /** The same while a thread may still read it. The garbage collector closes its file. */
+        default void abandon() {}
+
+        /** Reads and releases it. */
+        default byte[] take() {
+            byte[] bytes = bytes();
+            release();
+            return bytes;
+        }
+    }
+
+    /** Keeps a body. It stays on the heap if no file can be written. */
+    public synchronized Body keep(byte[] bytes) {
+        if (bytes.length <= SMALL) {
+            return () -> bytes;
+        }
+        if (heapBytes > 0 && heapBytes + bytes.length > heapLimit) {
+            try {
+                return write(bytes);
+            } catch (IOException e) {
+                if (!warned) {
+                    warned = true;
+                    LOG.warn("waiting kanban may fill the heap, because {} takes no file: {}", folder, e.toString());
+                }
+            }
+        }
+        heapBytes += bytes.length;
+        return new OnHeap(bytes);
+    }
+
+    private Body write(byte[] bytes) throws IOException {
+        SpoolFile file = newest;
+        if (file == null || file.bodies == 0 || file.size >= FILE_BYTES) {
+            file = new SpoolFile(folder);
+            newest = file;
+        }
+        Body body = new InFile(file, bytes.length);
+        try {
+            file.content.seek(file.size);
+            file.content.write(bytes);
+        } catch (IOException e) {
+            body.release();
+            throw e;
+        }
+        file.size += bytes.length;
+        return body;
+    }
+
+    private static final class SpoolFile {
+        /** Not a channel, which one interrupted thread would close for all. */
+        final RandomAccessFile content;
+
+        long size;
+        int bodies;
+
+        SpoolFile(Path folder) throws IOException {
+            Path path = Files.createTempFile(folder, "aion-spool", "");
+            try {
+                content = new RandomAccessFile(path.toFile(), "rw");
+            } finally {
+                Files.delete(path);
+            }
+        }
+    }
+
+    private final class OnHeap implements Body {
+        private final byte[] bytes;
+        private boolean released;
+
+        OnHeap(byte[] bytes) {
+            this.bytes = bytes;
+        }
+
+        @Override
+        public byte[] bytes() {
+            return bytes;
+        }
+
+        @Override
+        public void release() {
+            synchronized (Spool.this) {
+                heapBytes -= released ? 0 : bytes.length;
+                released = true;
+            }
+        }
+
+        @Override
+        public void abandon() {
+            release();
+        }
+    }
+
+    private final class InFile implements Body {
+        private final SpoolFile file;
+        private final long start;
+        private final int length;
+        private boolean released;
+
+        InFile(SpoolFile file, int length) {
+            this.file = file;
+            this.length = length;
+            start = file.size;
+            file.bodies++;
+        }
+
+        @Override
+        public byte[] bytes() {
+            byte[] bytes = new byte[length];
+            synchronized (Spool.this) {
+                try {
+                    file.content.seek(start);
+                    file.content.readFully(bytes);
+                } catch (IOException e) {
+                    throw new UncheckedIOException("a kanban can't be read back from " + folder, e);
+                }
+            }
+            return bytes;
+        }
+
+        @Override
+        public void release() {
+            synchronized (Spool.this) {
+                if (!released && --file.bodies == 0) {
+                    try {
+                        file.content.close();
+                    } catch (IOException e) {
+                        LOG.debug("closing a file in {}: {}", folder, e.toString());
+                    }
+                }
+                released = true;
+            }
+        }
+
+        @Override
+        public void abandon() {
+            synchronized (Spool.this) {
+                released = true;
+                newest = null;
+            }
+        }
+    }
+}

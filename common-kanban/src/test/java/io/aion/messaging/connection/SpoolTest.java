@@ -1,0 +1,73 @@
+package io.aion.messaging.connection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SpoolTest {
+    private static final int MIB = 1 << 20;
+
+    @Test
+    void bodiesBeyondTheLimitWaitInFilesThatEndWithThem(@TempDir Path folder) throws IOException {
+        Spool spool = new Spool(2 * MIB, folder);
+        List<Spool.Body> kept =
+                IntStream.range(0, 12).mapToObj(i -> spool.keep(body(i))).toList();
+        assertThat(openFiles(folder)).isEqualTo(2);
+        assertThat(folder).isEmptyDirectory();
+
+        for (int i = 0; i < kept.size(); i++) {
+            assertThat(Arrays.equals(kept.get(i).take(), body(i))).isTrue();
+            kept.get(i).release();
+        }
+
+        spool.keep(body(0));
+        spool.keep(body(1));
+        assertThat(openFiles(folder)).isZero();
+    }
+
+    @Test
+    void anAbandonedBodyCanStillBeRead(@TempDir Path folder) {
+        Spool spool = new Spool(1, folder);
+        spool.keep(body(0));
+        Spool.Body second = spool.keep(body(1));
+        second.abandon();
+        second.release();
+        assertThat(second.bytes()).hasSize(MIB).endsWith(1);
+    }
+
+    @Test
+    void withoutAFolderTheyStayOnTheHeap(@TempDir Path folder) {
+        Spool spool = new Spool(1, folder.resolve("missing"));
+        spool.keep(body(0));
+        byte[] second = body(1);
+        assertThat(spool.keep(second).bytes()).isSameAs(second);
+    }
+
+    private static byte[] body(int fill) {
+        byte[] body = new byte[MIB];
+        Arrays.fill(body, (byte) fill);
+        return body;
+    }
+
+    private static long openFiles(Path folder) throws IOException {
+        try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
+            return descriptors.filter(link -> leadsInto(link, folder)).count();
+        }
+    }
+
+    private static boolean leadsInto(Path link, Path folder) {
+        try {
+            return Files.readSymbolicLink(link).startsWith(folder.toRealPath());
+        } catch (IOException closedMeanwhile) {
+            return false;
+        }
+    }
+}

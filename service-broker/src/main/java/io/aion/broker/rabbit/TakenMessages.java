@@ -1,0 +1,44 @@
+package io.aion.broker.rabbit;
+
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.Delivery;
+import com.rabbitmq.client.Envelope;
+import io.aion.messaging.connection.Spool;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/** What a consumer has received, for another thread. A prefetch of large messages does not fill the heap. */
+final class TakenMessages {
+    private static final int BATCH_BYTES = 1 << 20;
+
+    private record Taken(Envelope envelope, AMQP.BasicProperties properties, Spool.Body body) {}
+
+    private final Spool spool = new Spool();
+    private final BlockingQueue<Taken> waiting = new LinkedBlockingQueue<>();
+
+    void add(Delivery delivery) {
+        waiting.add(new Taken(delivery.getEnvelope(), delivery.getProperties(), spool.keep(delivery.getBody())));
+    }
+
+    boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
+    /** The next ones, in order; empty if none came within the wait. */
+    List<Delivery> next(Duration wait) throws InterruptedException {
+        List<Delivery> batch = new ArrayList<>();
+        long bytes = 0;
+        Taken next = waiting.poll(wait.toMillis(), TimeUnit.MILLISECONDS);
+        while (next != null) {
+            byte[] body = next.body().take();
+            batch.add(new Delivery(next.envelope(), next.properties(), body));
+            bytes += body.length;
+            next = bytes < BATCH_BYTES ? waiting.poll() : null;
+        }
+        return batch;
+    }
+}
