@@ -2,12 +2,14 @@
 
 import base64
 import contextlib
+import ctypes
 import json
 import os
 import secrets
 import shutil
 import signal
 import socket
+import struct
 import subprocess
 import threading
 import time
@@ -83,6 +85,14 @@ def simulator(name):
         yield port
 
 
+def unplug(connection):
+    """Drops all packets for this socket, as if its cable were out. Returns the function that says whether its peer still repeats any."""
+    drop_all, attach_filter = ctypes.create_string_buffer(struct.pack("HBBI", 6, 0, 0, 0)), 26
+    ends = [f"0100007F:{port:04X}" for _, port in (connection.getpeername(), connection.getsockname())]
+    connection.setsockopt(socket.SOL_SOCKET, attach_filter, struct.pack("HP", 1, ctypes.addressof(drop_all)))
+    return lambda: any(row[1:3] == ends and int(row[4][:8], 16) for row in map(str.split, Path("/proc/net/tcp").read_text().splitlines()))
+
+
 class Proxy:
     """A TCP connection that a test can cut."""
 
@@ -97,6 +107,8 @@ class Proxy:
         """A function of what the client has sent. If it is true, the server gets that, and its answer is lost."""
         self.lose = None
         """The same, but the server does not get it."""
+        self.before_answer = None
+        """A function that gets the socket to the client before each answer."""
         self.cuts = 0
         self.refused = 0
         self._accepting = self._start_accepting()
@@ -153,6 +165,8 @@ class Proxy:
                     doomed.set()
                 if doomed.is_set() and not from_client:
                     break
+                if not from_client and self.before_answer:
+                    self.before_answer(sink)
                 sink.sendall(data)
         self._end(source, sink)
 

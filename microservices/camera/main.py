@@ -60,14 +60,15 @@ class Camera:
     def shoot(self, work: aion.Work) -> None:
         """Hands the kanban on with a fresh frame. A late one would show another part."""
         deadline = template.deadline(work, self._settings["maxAge"])
-        cause = "the kanban came too late"
+        asked, cause = time.monotonic(), "the kanban came too late"
         while (left := deadline - time.monotonic()) > 0:
             if self._service.stopping.is_set():
                 raise TryLater("it stops before it has a frame")
-            if frame := self.source.fresh(min(left, LOOK)):
+            # The process may have stood still while it waited.
+            if (frame := self.source.fresh(asked, min(left, LOOK))) and time.monotonic() <= deadline:
                 work.finish({**self._facts(frame), **work.kanban.metadata}, success=True, payloads={"frame": self._jpeg(frame)})
                 return
-            cause = Backoff.outage() or f"{self._subject} sends none, or more than this device can decode"
+            cause = Backoff.outage() or f"{self._subject} has sent none that is known to be current"
         raise aion.GiveUp(f"no fresh frame within {self._settings['maxAge']} s of the start of its flow ('maxAge'): {cause}")
 
     def _facts(self, frame: Frame) -> dict[str, object]:

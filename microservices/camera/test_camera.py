@@ -1,10 +1,13 @@
 """Against GStreamer's RTSP server, and a video file."""
 
+import contextlib
+import http.server
 import json
 import os
 import signal
 import statistics
 import subprocess
+import threading
 import time
 from pathlib import Path
 
@@ -13,6 +16,7 @@ import numpy as np
 import pytest
 from aion import ids
 from conftest import free_port, listens, until
+from stream_clock import StreamClock
 from tests.contract import SourceContract, odd_readings, put_all, warnings
 
 PASSWORD = "ses/a@me#1"
@@ -113,3 +117,52 @@ def test_a_file_plays_again_and_again_at_a_rate(device, tmp_path):
     frames = [next_frame(device) for _ in range(8)]
     assert frames[-1][0]["clock"] - frames[0][0]["clock"] >= 0.6 and frames[0][1].shape == (32, 64)
     device.stop()
+
+
+@pytest.mark.parametrize("share", [0.3, 0.7, 0.98])
+def test_the_times_of_a_stream_show_a_slow_link(share):
+    clock = StreamClock()
+    for frame in range(100):
+        clock.taken(frame / 25, 50 + frame / 25)
+    assert clock.trusted and not clock.lags
+    for frame in range(300):
+        assert clock.taken(4 + frame / 25, 54 + frame / 25 / share) == pytest.approx(54 + frame / 25, abs=0.1)
+    assert clock.lags
+
+
+def test_a_drifting_clock_is_trusted_but_no_stream_that_begins_slow_or_with_a_backlog():
+    for pace, trusted in ((1.001, True), (0.999, True), (1.4, False), (0.5, False)):
+        clock = StreamClock()
+        for frame in range(20_000):
+            clock.taken(frame / 25, 50 + frame / 25 * pace)
+        assert (clock.trusted, clock.lags) == (trusted, pace > 1.1)
+
+
+@pytest.mark.parametrize("path", ["snapshot", "uneven", "lagging"])
+def test_a_camera_over_http_gives_fresh_frames(device, path):
+    class Pictures(http.server.BaseHTTPRequestHandler):
+        def do_GET(self):
+            began = time.monotonic()
+            with contextlib.suppress(OSError):
+                self.wfile.write(b"HTTP/1.0 200 OK\r\n")
+                if path == "snapshot":
+                    return self.picture(began)
+                self.wfile.write(b"Content-Type: multipart/x-mixed-replace;boundary=next\r\n")
+                for count in range(1, 10_000):
+                    self.wfile.write(b"\r\n--next\r\n")
+                    self.picture(began + count / 100 if path == "lagging" else time.monotonic())
+                    time.sleep(0.1 if count % 5 else 0.3)  # its pace is the input
+
+        def picture(self, at):
+            stripes = np.array([[255 * (int(at * 1000) >> bit & 1) for bit in range(32)]] * 64, np.uint8).repeat(16, axis=1)
+            jpeg = cv2.imencode(".jpg", stripes)[1].tobytes()
+            self.wfile.write(b"Content-Type: image/jpeg\r\nContent-Length: %d\r\n\r\n" % len(jpeg) + jpeg)
+
+    with http.server.ThreadingHTTPServer(("127.0.0.1", port := free_port()), Pictures) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        device.start("camera", {"url": f"http://127.0.0.1:{port}/{path}", "maxAge": 3600})
+        assert max(age(device) for _ in range(8)) <= 0
+        device.stop()
+        device.start("camera", {"url": f"http://127.0.0.1:{port}/{path}", "every": 200})
+        assert len({next_frame(device)[0]["clock"] for _ in range(7)}) == 7 and "the camera" not in device.log
+        server.shutdown()

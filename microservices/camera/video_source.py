@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import errno
 import logging
+import math
 import os
 import re
-import resource
 import threading
 import time
 from collections.abc import Callable
@@ -17,16 +17,19 @@ from typing import Self
 import cv2
 import numpy as np
 from camera_address import encoded, shown
+from stream_clock import StreamClock
 
 GOODBYE = 5.0  # seconds for the last frame: AION ends by force after 10
 ANSWER = 10_000  # milliseconds for a network camera to answer
 FIRST_PAUSE, LONGEST_PAUSE = 1.0, 15.0  # seconds between two tries to open it
-JAM = 0.15  # seconds that a frame takes longer than the one before
-STEADY = 25  # awaited frames in a row that prove a stream live, also if its times drift or are made up
+OLDEST = 1.0  # seconds by which a frame of `take` may lag
+IDLE_CHECK = 10.0  # seconds between two requests to a camera over HTTP whose pictures nobody wants
 USUAL_RATE = 25.0  # frames a second of a file that does not say
 SIZES = (1920, 1080), (1280, 720), (640, 480)  # pixels that a USB camera is asked for; in the last one, OpenCV's own, small people are lost
 USB_RATE = 30.0  # frames a second, which most of them can
 STOPPED, UNPLUGGED = "it sends no pictures any more", "look whether the camera is plugged in"
+NO_PICTURE = "it has no picture that can be read"
+LAGS = "its stream falls behind, because the network or this device is too slow for it; choose a smaller stream"
 
 # Over UDP a busy network tears pictures. FFmpeg takes it from here only.
 os.environ.setdefault("OPENCV_FFMPEG_CAPTURE_OPTIONS", "rtsp_transport;tcp")
@@ -51,6 +54,10 @@ class Pace:
         """``rate``: frames a second."""
         self._every, self._next = (1 / rate, 0.0) if rate else (0.0, float("inf"))
 
+    def wait(self, now: float) -> float:
+        """Seconds until a frame is wanted."""
+        return self._next - now
+
     def due(self, now: float) -> bool:
         """Whether a frame of this time is wanted."""
         return now >= self._next
@@ -66,7 +73,8 @@ class Source:
     def __init__(self, address: str, rate: float, tell: Callable[[str], None] | None = None) -> None:
         """``rate``: most frames a second that are kept, or 0. ``tell`` gets each problem in place of the log, and an empty text at its end."""
         self._tell = tell
-        self._wanted = False
+        self._wanted_since = math.inf
+        self._asked_since = math.inf
         self._fresh: Frame | None = None
         self._address, self._rate, self._pace = address, rate, Pace(rate)
         self._ready = threading.Condition()
@@ -83,6 +91,8 @@ class Source:
     def __exit__(self, *_: object) -> None:
         # OpenCV aborts the process if it ends in the middle of a frame.
         self._end.set()
+        with self._ready:
+            self._ready.notify_all()
         self._thread.join(GOODBYE)
 
     def take(self, limit: float) -> Frame | None:
@@ -92,13 +102,14 @@ class Source:
             frame, self._newest = self._newest, None
             return frame
 
-    def fresh(self, limit: float) -> Frame | None:
-        """The next frame that the camera sends, never one that has waited in a buffer; waits for it so many seconds."""
+    def fresh(self, since: float, limit: float) -> Frame | None:
+        """The first frame that is known to be taken after `since`, by `time.monotonic`. Waits so many seconds; a further call waits on."""
         with self._ready:
-            self._wanted = True
+            if since != self._asked_since:
+                self._fresh, self._wanted_since, self._asked_since = None, since, since
+                self._ready.notify_all()
             self._ready.wait_for(lambda: self._fresh is not None, limit)
-            frame, self._fresh, self._wanted = self._fresh, None, False
-            return frame
+            return self._fresh
 
     def _run(self) -> None:
         pause, told = FIRST_PAUSE, ""
@@ -116,14 +127,15 @@ class Source:
             elif problem and (problem != told or problem == STOPPED):  # it may have been back meanwhile
                 log.warning("%s: %s; tried again until it is there", shown(self._address), problem)
             told = problem
-            if not problem or time.monotonic() - began > LONGEST_PAUSE:
+            if problem in ("", LAGS) or time.monotonic() - began > LONGEST_PAUSE:
                 pause = FIRST_PAUSE  # what was there for a while is soon back
             if problem:
                 self._end.wait(pause)
                 pause = min(pause * 2, LONGEST_PAUSE)
 
     def _read(self) -> str:
-        """Reads as long as there is something; returns what is wrong, or nothing at the end of a file."""
+        """Reads as long as there is something; returns what is wrong, or nothing at the end of a file or a request."""
+        opened = time.monotonic()
         remote = "://" in self._address  # may be longer than a file's name can be
         file = not remote and Path(self._address).is_file()
         reason = "OpenCV finds no video in it"
@@ -145,50 +157,72 @@ class Source:
         try:
             if not video.isOpened():
                 return f"it can't be opened: {reason}"
-            frames = self._frames(video, 1 / (video.get(cv2.CAP_PROP_FPS) or USUAL_RATE) if file else 0.0)
-            return "" if file and frames else STOPPED if frames else "it has no picture that can be read"
+            if not (self._address.lower().startswith("http") and _has_single_pictures(video)):
+                return self._frames(video, 1 / (video.get(cv2.CAP_PROP_FPS) or USUAL_RATE) if file else 0.0)
+            if not self._pictures(video, opened):
+                return NO_PICTURE
         finally:
             video.release()
+        with self._ready:
+            self._ready.wait_for(lambda: self._wanted_since < math.inf or self._end.is_set(), min(self._pace.wait(time.monotonic()), IDLE_CHECK))
+        return ""
 
-    def _frames(self, video: cv2.VideoCapture, step: float) -> int:
-        """Keeps the newest frame until there are no more; returns how many there were. ``step``: seconds from one to the next."""
-        count, began, awaited, took, least_lag = 0, time.monotonic(), 0, 0.0, float("inf")
-        while not self._end.is_set():
-            waits, asked = _waits(), time.monotonic()
-            if not video.grab():
-                break
-            took, before = time.monotonic() - asked, took
-            # A frame that it did not have to wait for lay in a buffer. The first after a jam is awaited, but old too.
-            awaited = awaited + 1 if _waits() > waits and took < before + JAM else 0
+    def _frames(self, video: cv2.VideoCapture, step: float) -> str:
+        """Keeps the newest frame until there are no more; returns what is wrong. ``step``: seconds from one frame of a file to the next."""
+        count, began, clock = 0, time.monotonic(), StreamClock()
+        while not self._end.is_set() and video.grab():
             count += 1
-            if count == 1 and self._tell:
-                self._tell("")
             if step:
                 self._end.wait(max(0.0, began + count * step - time.monotonic()))
-            now, at = time.monotonic(), time.time()
-            # The thread also waits for Python's lock and for the disk. So the stream's own times must agree that the frame is not late.
-            lag = now - video.get(cv2.CAP_PROP_POS_MSEC) / 1000
-            least_lag = lag if awaited >= STEADY else min(least_lag, lag)
-            due, wanted = self._pace.due(now), self._wanted and (step or (awaited > 1 and lag < least_lag + JAM))
-            if not due and not wanted:
-                continue
-            good, picture = video.retrieve()
-            if not good or picture is None or not picture.size:
-                continue  # a broken picture; the next one may be whole
-            with self._ready:
-                if wanted and self._wanted:
-                    self._fresh = Frame(picture, at, now)
-                if due:
-                    self._pace.took(now)
-                    self.passed_over += self._newest is not None
-                    self._newest = Frame(picture, at, now)
-                self._ready.notify_all()
-        return count
+            now, position = time.monotonic(), video.get(cv2.CAP_PROP_POS_MSEC) / 1000
+            # HLS comes in pieces of several seconds, and never keeps pace.
+            timed = not step and position > 0 and ".m3u8" not in self._address
+            taken = clock.taken(position, now) if timed else now
+            if clock.lags:
+                return LAGS
+            if self._tell and (clock.trusted or (not timed and count > 1)):
+                self._tell("")
+            self._offer(video, taken, certain=bool(step) or (timed and clock.trusted))
+        return "" if step and count else STOPPED if count else NO_PICTURE
+
+    def _pictures(self, video: cv2.VideoCapture, opened: float) -> bool:
+        """Of one request for MJPEG or a snapshot; returns whether it had any.
+
+        These have no times, so a lag would not show. But no picture is older than its request, so each request is kept short.
+        """
+        if not video.grab():
+            return False
+        if self._tell:
+            self._tell("")
+        offered = self._offer(video, opened, certain=True, oldest=math.inf)
+        while self._rate * OLDEST > 1 and self._wanted_since == math.inf and video.grab() and time.monotonic() < opened + OLDEST:
+            self._offer(video, time.monotonic(), certain=False)
+        return offered
+
+    def _offer(self, video: cv2.VideoCapture, taken: float, certain: bool, oldest: float = OLDEST) -> bool:
+        """Keeps the grabbed frame if anybody wants it. `fresh` gets it only if `taken` is `certain`. Returns False for a broken picture."""
+        now, at = time.monotonic(), time.time()
+        due = self._pace.due(now) and now - taken <= oldest
+        if not due and not (certain and taken >= self._wanted_since):
+            return True
+        good, picture = video.retrieve()
+        if not good or picture is None or not picture.size:
+            return False
+        frame = Frame(picture, at - (now - taken), taken)
+        with self._ready:
+            if certain and taken >= self._wanted_since:
+                self._fresh, self._wanted_since = frame, math.inf
+            if due:
+                self._pace.took(now)
+                self.passed_over += self._newest is not None
+                self._newest = frame
+            self._ready.notify_all()
+        return True
 
 
-def _waits() -> int:
-    """How often this thread has waited, as for the network."""
-    return resource.getrusage(resource.RUSAGE_THREAD).ru_nvcsw
+def _has_single_pictures(video: cv2.VideoCapture) -> bool:
+    codec = (int(video.get(cv2.CAP_PROP_FOURCC)) & 0xFFFFFFFF).to_bytes(4, "little").upper()
+    return codec in (b"MJPG", b"MPNG") and video.get(cv2.CAP_PROP_FRAME_COUNT) <= 1
 
 
 def enlarge(video: cv2.VideoCapture, rate: float) -> None:

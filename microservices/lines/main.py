@@ -9,7 +9,7 @@ import aion
 from aion.store import Seldom
 from options import LinesSettings
 from port import Port
-from readymade import incoming, template
+from readymade import incoming, tcp, template
 from readymade.machine_connection import ANSWER_LIMIT, failure_sentence, reason_of
 from readymade.retry import Backoff, TryLater
 from readymade.service import Service
@@ -17,7 +17,7 @@ from readymade.settings import load
 from splitter import Splitter
 from texts import Texts
 
-QUIET = 0.2  # seconds without a byte that show that a new connection has not begun within a line
+QUIET = 0.2  # seconds without a byte that make a pause between two lines
 LONGEST_PAUSE = 2.0  # seconds between two attempts to open; what a reader scans meanwhile is lost
 MAX_SHOWN = 60  # bytes of a line in the log
 
@@ -58,17 +58,20 @@ class Lines:
         if not port or time.monotonic() > deadline:
             raise aion.GiveUp(f"nothing was sent to {self._subject}: its flow began more than {self._settings['maxAge']} s ago ('maxAge')")
         try:
-            port.write(command)
+            port.deliver(command, max(deadline, time.monotonic() + tcp.SHORTEST_DELIVERY))
         except OSError as error:
-            raise aion.GiveUp(f"{self._subject} may have got only a part of it: {reason_of(error)}") from None
+            raise aion.GiveUp(f"{self._subject} may have got all, a part or none of it: {reason_of(error)}") from None
 
     def _read(self, port: Port) -> None:
         question, data = self._texts.question, port.read(QUIET)
         self._splitter.restart(within_line=bool(data) and ("serial" in self._settings or self._splitter.within_line))
         self._port, heard = port, time.monotonic()
         due, answer_due = heard if question else math.inf, math.inf
+        line_began = heard
         while True:
-            lines = self._splitter.take(data)
+            lines, paused = self._splitter.take(data), not data and time.monotonic() - heard >= QUIET
+            if paused and self._settings["framing"] == "none":
+                lines += self._splitter.end_by_pause()
             self._begin_flows(lines)
             if self._service.stopping.is_set():
                 return
@@ -78,7 +81,9 @@ class Lines:
                 answer_due = math.inf
             if data:
                 heard = now
-            elif now - heard > ANSWER_LIMIT:
+            if lines or not self._splitter.holds_line:
+                line_began = now
+            elif paused and now - line_began > ANSWER_LIMIT:
                 self._splitter.give_up(f"has no end after {ANSWER_LIMIT:.0f} s (check 'framing')")
             if now > answer_due:
                 raise TryLater(f"answers 'ask' with no line within {ANSWER_LIMIT:.0f} s (check the command, 'framing' and the wires)")

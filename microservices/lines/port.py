@@ -1,23 +1,27 @@
 """A serial port or a TCP connection, which one thread reads and two may write."""
 
+import contextlib
 import os
 import select
 import socket
 import threading
+import time
 
 from options import LinesSettings
+from readymade import tcp
 from readymade.machine_connection import ANSWER_LIMIT
 from readymade.serial_port import open_serial
 
 # A reader may be silent for days. These find one that has lost its power within half a minute.
 KEEPALIVE = {socket.TCP_KEEPIDLE: 10, socket.TCP_KEEPINTVL: 5, socket.TCP_KEEPCNT: 3, socket.TCP_USER_TIMEOUT: 25_000}
+ACK_POLL = 2  # milliseconds; no event says that the peer has acknowledged
 
 
 class Port:
     """Opens at once, which may raise TryLater. All methods raise OSError."""
 
     def __init__(self, settings: LinesSettings) -> None:
-        self._writing = threading.Lock()
+        self._writing = threading.RLock()
         self._closed = False
         self._lost = "it was unplugged" if "serial" in settings else "it has closed the connection"
         if "serial" in settings:
@@ -49,6 +53,24 @@ class Port:
                 if not select.select([], [self._file], [], ANSWER_LIMIT)[1]:
                     raise TimeoutError
                 data = data[os.write(self._file.fileno(), data) :]
+
+    def deliver(self, data: bytes, deadline: float) -> None:
+        """Like `write`. Over TCP, it returns when the device's system has all of it, and nothing arrives after the deadline."""
+        if not isinstance(connection := self._file, socket.socket):
+            self.write(data)
+            return
+        with self._writing, tcp.expiring(connection, deadline):
+            ended = select.poll()
+            ended.register(connection, select.POLLHUP)
+            try:
+                self.write(data)
+                while tcp.unacknowledged(connection):
+                    if time.monotonic() > deadline or (ended.poll(ACK_POLL) and tcp.unacknowledged(connection)):
+                        raise TimeoutError
+            except OSError:
+                with contextlib.suppress(OSError):
+                    connection.shutdown(socket.SHUT_RDWR)  # the reading thread then closes it
+                raise
 
     def close(self) -> None:
         with self._writing:

@@ -4,6 +4,8 @@ import re
 from collections.abc import Callable
 
 STX, ETX = b"\2", b"\3"
+TRAILERS = b"\0\f\3"  # what scales and printer ports send after a line end
+CONTROLS = bytes(range(33))  # and the space
 MAX_LINE = 65_536  # bytes; the largest QR code has 7,089
 
 
@@ -17,10 +19,16 @@ class Splitter:
         self._dropped = dropped
         self._pending = b""
         self._skipping = False
+        self._ends_lines = False
 
     @property
     def within_line(self) -> bool:
         return bool(self._pending) or self._skipping
+
+    @property
+    def holds_line(self) -> bool:
+        """Whether a line has begun. A checksum or a line end that follows a frame is none."""
+        return STX in self._pending or len(self._pending.strip()) > 2 if self._framed else bool(self._pending)
 
     def restart(self, within_line: bool) -> None:
         """For a new connection. If that may begin `within_line`, it skips all before the first end."""
@@ -29,20 +37,31 @@ class Splitter:
     def take(self, data: bytes) -> list[bytes]:
         """The lines that these bytes complete, without the empty ones."""
         *ended, self._pending = self._end.split(self._pending + data)
+        self._ends_lines |= bool(ended)
+        if not self._framed:
+            self._pending = self._pending.lstrip(TRAILERS)
         lines = [line for part in ended if (line := self._whole(part))]
         if len(self._pending) > MAX_LINE:
             self.give_up(f"has no end within {MAX_LINE} bytes (check 'framing' and 'baud')")
         return lines
 
+    def end_by_pause(self) -> list[bytes]:
+        """The line that a pause completes. With a device that has ever sent a line end, a pause is only a slow network."""
+        if self._ends_lines:
+            return []
+        line, self._pending = self._whole(self._pending), b""
+        return [line] if line.strip(CONTROLS) else []
+
     def give_up(self, reason: str) -> None:
         """Drops the line that has begun, and also its rest if that still comes."""
-        # A checksum or a line end may follow a frame.
-        if self._pending and (not self._framed or STX in self._pending or len(self._pending.strip()) > 2):
+        if not self._framed and not self._pending.strip(CONTROLS):
+            self._pending = b""
+        elif self.holds_line:
             self._dropped(reason, self._pending)
             self.restart(within_line=True)
 
     def _whole(self, part: bytes) -> bytes:
-        before, start, line = part.rpartition(STX) if self._framed else (b"", b"", part)
+        before, start, line = part.rpartition(STX) if self._framed else (b"", b"", part.lstrip(TRAILERS))
         headless, self._skipping = not start if self._framed else self._skipping, False
         if cut := before.partition(STX)[2].strip():
             self._dropped("has no ETX", cut)

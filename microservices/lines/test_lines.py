@@ -4,11 +4,12 @@ import contextlib
 import os
 import random
 import socket
+import time
 import tty
 
 import pytest
 from aion import ids
-from conftest import PATIENCE, free_port, until
+from conftest import PATIENCE, free_port, unplug, until
 from splitter import MAX_LINE, Splitter
 from tests.contract import SourceContract, warnings
 
@@ -97,3 +98,30 @@ def test_a_scale_is_asked_also_after_its_adapter_was_unplugged(device, tmp_path)
         os.close(port)
         os.close(scale)
     device.logs("does not match 'pattern'")
+
+
+def test_a_text_that_meets_a_pulled_cable_goes_to_dead_and_never_arrives_later(device, connected):
+    marker = connected(send="MARK {n}", maxAge=3600)
+    device.handled(device.put({"n": 1}))
+    repeating = unplug(marker)
+    device.put({"n": 2}, ids.first_id(int((time.time() - 3597) * 1e6)))
+    assert "none of it" in device.dead()[1]
+    marker = connected()
+    assert not repeating()
+    device.put({"n": 3})
+    assert marker.recv(99) == b"MARK 3\r\n"
+
+
+@pytest.mark.parametrize("byte", [b"\f", b"\0", b"\3", b"\6"])
+def test_a_lone_control_byte_costs_no_line(byte):
+    splitter = Splitter(False, lambda reason, _: pytest.fail(reason))
+    assert splitter.take(b"A\r\n" + byte) == [b"A"]
+    splitter.give_up("has paused")
+    assert splitter.take(b"B\r\n\fC\r\nD") + splitter.end_by_pause() == [b"B", b"C"]
+
+
+def test_a_pause_ends_a_scan_without_framing(device, connected):
+    reader = connected(framing="none")
+    for code in ("004", "005"):
+        reader.sendall(code.encode())
+        assert device.take()["metadata"] == {"line": code}

@@ -1,11 +1,13 @@
 """Reads the tags of a ControlLogix or CompactLogix in a cycle, and writes those that the settings allow."""
 
+import contextlib
 import functools
 from collections.abc import Callable
 from datetime import UTC, datetime
 from typing import TypeVar
 
 from client import Client, LogixSettings, subject
+from readymade import tcp
 from readymade.machine import run_machine
 from readymade.machine_connection import RetryTimer, SharedConnection, Unit
 from readymade.schema import schema_of
@@ -32,6 +34,9 @@ class LogixConnection:
     def prepare(self, unit: Unit, name: str, value: object) -> Callable[[], None]:
         tag = self._reconnecting(lambda: Tag(self._client, unit.write[name].address))
         return functools.partial(tag.write, tag.encode(value))
+
+    def expiring(self, deadline: float) -> contextlib.AbstractContextManager[None]:
+        return tcp.expiring(self._client.conn.Socket, deadline)
 
     def close(self) -> None:
         self._client.close()
@@ -67,7 +72,7 @@ class LogixConnection:
                 values[name] = tag.decode(answered(answers[name])) if name in answers else tag.read()
             except ValueRefused as refusal:
                 values[name] = Unreadable(str(refusal))
-        return Reading(values | self._refused, now)
+        return Reading(values | self._refused, now, piecemeal=len(values) > 1)
 
 
 def main() -> None:

@@ -15,8 +15,6 @@ def dialect(rows: Sequence[tags.Row]) -> tags.AddressOf:
     suffix = tags.scaling(rows)
 
     def address_of(row: tags.Row) -> str:
-        if "scope" in row and row.get("record", "TAG").upper() not in ("TAG", "ALIAS"):  # a comment
-            return ""
         name = (f"Program:{row['scope']}." if row.get("scope") else "") + row.get("address", "")
         if array := re.search(r"\[(.+)\]$", row.get("type", "")):
             if not array[1].isdecimal():

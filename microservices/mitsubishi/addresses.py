@@ -23,6 +23,8 @@ class ShiftJisText:
     """Up to `capacity` bytes, filled up with zeros to whole words."""
 
     capacity: int
+    high_byte_first: bool
+    """Keyence keeps "AB" as 0x4142, and Mitsubishi as 0x4241."""
 
     @property
     def size(self) -> int:
@@ -30,16 +32,19 @@ class ShiftJisText:
 
     def decode(self, data: bytes) -> object:
         try:
-            return data[: self.capacity].partition(b"\0")[0].decode("cp932")
+            return self._ordered(data)[: self.capacity].partition(b"\0")[0].decode("cp932")
         except UnicodeDecodeError:
             raise ValueRefused("its bytes are no text in Shift_JIS, or its length cuts a character") from None
 
     def encode(self, value: object) -> bytes:
         with contextlib.suppress(UnicodeEncodeError):
             data: bytes = fitted(value, "s").encode("cp932")
-            if len(data) <= self.capacity and self.decode(data) == value:
-                return data.ljust(self.size, b"\0")
+            if len(data) <= self.capacity and self.decode(words := self._ordered(data.ljust(self.size, b"\0"))) == value:
+                return words
         raise ValueRefused(f"it takes at most {self.capacity} bytes of Shift_JIS")
+
+    def _ordered(self, data: bytes) -> bytes:
+        return bytes(data[at ^ 1] for at in range(len(data))) if self.high_byte_first else data
 
 
 def point(text: str, series: str) -> Point:
@@ -57,5 +62,5 @@ def point(text: str, series: str) -> Point:
     if found["bit"]:
         return Point(area, 2 * number, Bit(2, int(found["bit"], 16), ORDER))
     if (kind := (found["type"] or "INT").upper()) == "STRING":
-        return Point(area, 2 * number, ShiftJisText(length))
+        return Point(area, 2 * number, ShiftJisText(length, series == "KV"))
     return Point(area, 2 * number, Number(NUMBERS[kind], ORDER, Scale.parse(found["factor"], found["offset"])), length)

@@ -1,5 +1,6 @@
 """Reads the devices of a Mitsubishi or Keyence PLC in a cycle, and writes the values that the settings allow."""
 
+import contextlib
 import functools
 from collections.abc import Callable
 
@@ -34,6 +35,9 @@ class MitsubishiConnection:
         data = target.layout.encode(value)
         self._plc.read_bytes(target.area, target.start, len(data))
         return lambda: self._plc.write_bytes(target.area, target.start, data)
+
+    def expiring(self, deadline: float) -> contextlib.AbstractContextManager[None]:
+        return self._plc.expiring(deadline)
 
     def close(self) -> None:
         self._plc.close()

@@ -3,10 +3,12 @@
 These two commands need no library. plc-comm-slmp, which the tests use as a second client, speaks only 4E frames to an iQ-R.
 """
 
+import contextlib
 import socket
 import struct
 
 from addresses import BITS, WORDS
+from readymade import tcp
 from readymade.machine import MachineSettings
 from readymade.machine_connection import ANSWER_LIMIT
 from readymade.retry import TryLater
@@ -70,6 +72,10 @@ class Plc:
     def write_bytes(self, area: str, start: int, data: bytes) -> None:
         """In one request, which it never repeats."""
         self._ask(WRITE, area, start, len(data), packed(data) if area in BITS else data)
+
+    def expiring(self, deadline: float) -> contextlib.AbstractContextManager[None]:
+        """For one write."""
+        return tcp.expiring(self._socket, deadline)
 
     def close(self) -> None:
         self._socket.close()

@@ -10,11 +10,12 @@ from readymade import tags
 HEADERS = tags.HEADERS | {
     "name": f"labelname ラベル名 {tags.HEADERS['name']} comment コメント",
     "address": f"assigndevicelabel 割付けデバイスラベル device devicename デバイス デバイス名 {tags.HEADERS['address']}",
+    "scope": "devicename デバイス名",  # tells devices with the same comment apart
 }
 # How the names of GX Works begin, in upper case and without spaces.
 TYPES = {
     "BOOL": ("BIT", "ビット"),
-    "INT": ("WORD[SIGNED", "ワード[符号付き"),
+    "INT": ("WORD[SIGNED", "ワード[符号付き", "TIMER", "RETENTIVETIMER", "COUNTER", "タイマ", "積算タイマ", "カウンタ"),
     "UINT": ("WORD[UNSIGNED", "ワード[符号なし"),
     "DINT": ("DOUBLEWORD[SIGNED", "ダブルワード[符号付き"),
     "UDINT": ("DOUBLEWORD[UNSIGNED", "ダブルワード[符号なし"),
@@ -30,8 +31,10 @@ def dialect(series: str, rows: Sequence[tags.Row]) -> tags.AddressOf:
 
     def address_of(row: tags.Row) -> str:
         device = row.get("address", "").upper()
-        point(device.partition(" ")[0], series)
         kind = _type(unicodedata.normalize("NFKC", row.get("type", "")).upper().replace(" ", ""))
+        # GX Works has one name for the contact and the present value of a timer or counter.
+        device = re.sub(r"^(S?T|C)(?=\d)", r"\1S" if kind.startswith("BOOL") else r"\1N", device)
+        point(device.partition(" ")[0], series)
         return f"{device} {kind}".rstrip() + suffix(row)
 
     return address_of

@@ -2,6 +2,7 @@
 
 import contextlib
 import functools
+import itertools
 import struct
 import subprocess
 import sys
@@ -142,3 +143,29 @@ def test_a_list_of_labels(tmp_path, caplog, content):
     (tmp_path / "a.csv").write_text(content, "utf-16")
     found = addresses_to_read(str(tmp_path / "a.csv"), schema_of(__file__), functools.partial(dialect, "FX5"), HEADERS)
     assert found == {"a": "D0 INT[3]", "b": "D4 STRING[8]"} and "there is no X8" in caplog.text
+
+
+def test_device_comments_with_timers_counters_and_the_same_words(tmp_path):
+    (tmp_path / "a.csv").write_text("Oven\nDevice Name\tComment\nT0\ttime\nST2\ttime\nC1\ttrays\n")
+    found = addresses_to_read(str(tmp_path / "a.csv"), schema_of(__file__), functools.partial(dialect, "Q"), HEADERS)
+    assert found == {"time": "TN0", "T0_time": "TN0", "ST2_time": "STN2", "trays": "CN1"}
+
+
+def test_keyence_has_the_first_character_in_the_high_byte(port):
+    assert exchange(port, "D50 STRING[3]", "ABC", series="KV") == "ABC"
+    assert struct.unpack("<2H", words(port, "D50", 2)) == (0x4142, 0x4300)
+
+
+def test_each_part_triggers_once_with_its_own_number(device):
+    answers = itertools.count()
+
+    def scan(_):
+        part, step = divmod(next(answers), 19)
+        plc.write_devices("D0", [part], bit_unit=False)
+        plc.write_devices("M0", [step < 9], bit_unit=True)
+
+    with virtual() as port, other_client(port) as plc, Proxy(port) as proxy:
+        proxy.before_answer = scan
+        device.start("mitsubishi", at(proxy.port) | {"read": {"ready": "M0", "part": "D0"}, "every": 10, "onlyChanges": True})
+        assert [device.take_where(lambda values: values["ready"])["part"] for _ in range(6)] == list(range(6))
+        device.stop()

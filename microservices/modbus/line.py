@@ -1,15 +1,17 @@
 """A TCP connection or a serial port, on which one request at a time waits for its answer."""
 
+import contextlib
 import math
 import os
 import select
 import socket
 import time
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 
 import serial
 from framing import EXCEPTION, READS, RtuFraming, TcpFraming
 from options import ModbusSettings
+from readymade import tcp
 from readymade.machine_connection import ANSWER_LIMIT, AskAgain, NoAnswer
 from readymade.retry import log
 from readymade.serial_port import open_serial
@@ -49,6 +51,7 @@ class Line:
         self._overdue: dict[tuple[int, int, int], float] = {}
         self._unanswered = (-1, -math.inf)  # the unit of the last request without an answer, and its time
         self._neighbours_listen = False
+        self._deadline = math.inf
         self._open()
 
     def ask(self, unit: int, pdu: bytes, answer_size: int, spare: float = math.inf) -> bytes:
@@ -61,7 +64,7 @@ class Line:
         if self._neighbours_listen:
             time.sleep(max(asked + LISTENING - time.monotonic(), 0))
         began = time.monotonic()
-        answer = self._read(unit, pdu, answer_size, wait) if pdu[0] in READS else self._exchange(unit, pdu, answer_size, wait)
+        answer = self._read(unit, pdu, answer_size, wait) if pdu[0] in READS else self._write(unit, pdu, answer_size, wait)
         if answer is not None:
             return answer
         if self._rtu and unit != silent and math.isinf(spare) and began < asked + LISTENING and not self._neighbours_listen:
@@ -72,6 +75,15 @@ class Line:
         late = self._timeout - wait + LATE * self._timeout if self._rtu else 0
         self._overdue[kind] = time.monotonic() + late
         raise NoAnswer(self._silence(), late)
+
+    @contextlib.contextmanager
+    def expiring(self, deadline: float) -> Iterator[None]:
+        """For the writes within the block, which may each get another connection."""
+        self._deadline = deadline
+        try:
+            yield
+        finally:
+            self._deadline = math.inf
 
     def close(self) -> None:
         """May be called twice."""
@@ -108,8 +120,23 @@ class Line:
             return self._exchange(unit, pdu, answer_size, wait)  # some devices ignore what comes just after the connect
         return answer
 
+    def _write(self, unit: int, pdu: bytes, answer_size: int, wait: float) -> bytes | None:
+        self._await_quiet()
+        if time.monotonic() > self._deadline:
+            raise NoAnswer("could not be asked within 'maxAge'")
+        if not isinstance(self._port, socket.socket):
+            return self._request(unit, pdu, answer_size, wait)
+        with tcp.expiring(self._port, self._deadline):
+            answer = self._request(unit, pdu, answer_size, wait)
+        if answer is None and tcp.unacknowledged(self._port):
+            raise TimeoutError  # ends the connection, and the request with it
+        return answer
+
     def _exchange(self, unit: int, pdu: bytes, answer_size: int, wait: float) -> bytes | None:
         self._await_quiet()
+        return self._request(unit, pdu, answer_size, wait)
+
+    def _request(self, unit: int, pdu: bytes, answer_size: int, wait: float) -> bytes | None:
         frame, echoed = self._framing.request(unit, pdu, answer_size), self._framing.echoes
         on_wire = (len(frame) + answer_size + 3) * self._character
         self._asked += 1

@@ -57,6 +57,9 @@ class ModbusConnection:
             read_bytes(self._line, device.id, target.area, target.start, target.layout.size)
         return lambda: write_bytes(self._line, device.id, target.area, target.start, data)
 
+    def expiring(self, deadline: float) -> contextlib.AbstractContextManager[None]:
+        return self._line.expiring(deadline)
+
     def close(self) -> None:
         self._line.close()
 

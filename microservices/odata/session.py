@@ -15,6 +15,7 @@ from zoneinfo import ZoneInfo
 import aion
 from edm import Schema
 from readymade import numerals, tls
+from readymade.http_opener import ExpiringRequests
 from readymade.retry import TryLater, one_line
 from settings import ODataSettings
 
@@ -50,8 +51,8 @@ class Session:
         self.host = url.netloc
         self._origin, self._root = f"{url.scheme}://{url.netloc}", url.path.rstrip("/") + "/"
         self._options = [option for option in url.query.split("&") if option]
-        https = [urllib.request.HTTPSHandler(context=tls.client_context(settings))] if url.scheme == "https" else []
-        self._opener = urllib.request.build_opener(_EveryAnswer, urllib.request.HTTPCookieProcessor, *https)
+        context = tls.client_context(settings) if url.scheme == "https" else None
+        self._opener = urllib.request.build_opener(_EveryAnswer, urllib.request.HTTPCookieProcessor, ExpiringRequests(context))
         self._headers = {"User-Agent": "AION", "Accept-Encoding": "gzip"}
         if "username" in settings:
             self._headers["Authorization"] = "Basic " + base64.b64encode(f"{settings['username']}:{settings.get('password', '')}".encode()).decode()

@@ -1,5 +1,6 @@
 """Reads nodes of an OPC UA server in a cycle or by subscription, fetches their history after a break, and writes those that the settings allow."""
 
+import contextlib
 import functools
 import heapq
 import itertools
@@ -14,6 +15,7 @@ from changes import Changes
 from decoder import Decoder
 from limits import MONITOR, READ, OperationLimit
 from namespaces import Namespaces, namespace_uris
+from readymade import tcp
 from readymade.machine import run_machine
 from readymade.machine_connection import RetryTimer, SharedConnection, Unit
 from readymade.retry import TIMEOUT, log
@@ -70,7 +72,7 @@ class OpcUaConnection:
             self._resolve()
             self._subscribe(self._refused)
         if not self._subscription:
-            return [latest.reading(first or self._read(self._addresses), datetime.now(UTC))]
+            return [latest.reading(first or self._read(self._addresses), datetime.now(UTC))._replace(piecemeal=len(self._addresses) > 1)]
         if first:
             return [latest.reading(first, max(map(BY_TIME, first)))]
         changes, self._later = self._later or self._take_changes(), []
@@ -93,6 +95,9 @@ class OpcUaConnection:
         # Without a status and a timestamp, which open62541 and many PLCs refuse.
         data = ua.DataValue(ua.Variant(fitted(value, CODES[kind.name]), kind), StatusCode=None)
         return lambda: _check(call(self._client.write_values([node], [data], raise_on_partial_error=False))[0])
+
+    def expiring(self, deadline: float) -> contextlib.AbstractContextManager[None]:
+        return tcp.expiring(self._client.uaclient.protocol.transport.get_extra_info("socket"), deadline)
 
     def close(self) -> None:
         call(close_session(self._client))

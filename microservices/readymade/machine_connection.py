@@ -57,6 +57,9 @@ class MachineConnection(Protocol):
     def prepare(self, unit: Unit, name: str, value: object) -> Callable[[], None]:
         """Checks the value and that the unit answers, and returns the function that writes. Both raise ValueRefused."""
 
+    def expiring(self, deadline: float) -> contextlib.AbstractContextManager[None]:
+        """A write within this block does not reach the machine after the deadline, or after `close`. See `tcp.expiring`."""
+
     def close(self) -> None:
         """Also after a failure."""
 

@@ -8,11 +8,13 @@ from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 
 import aion
+from aion import ids
 
 from readymade import incoming
 from readymade.machine_connection import AskAgain, NoAnswer, SharedConnection, Unit
 from readymade.retry import LONGEST_ASKED, Backoff, TryLater, log, one_line
 from readymade.service import Service
+from readymade.settling import settled
 from readymade.values import Reading, Unreadable
 
 SPARE_SHARE = 0.1  # of a cycle: what a silent unit gets even if the others leave no time
@@ -28,6 +30,8 @@ class _Turn:
     backoff: Backoff
     silent: bool = False
     full_wait_at: float = 0.0
+    asked_at: int = 0  # microseconds since the epoch
+    values: dict[str, object] = field(default_factory=dict)
     sent: dict[str, object] | None = None
     told: dict[tuple[str, str], float] = field(default_factory=dict)
 
@@ -77,7 +81,11 @@ class MachineReader:
     def _read(self, turn: _Turn) -> list[Reading]:
         try:
             with self._connection.lent(turn.unit) as connection:
+                turn.asked_at = time.time_ns() // 1000
                 readings = connection.read(turn.unit, self._spare(turn))
+                if readings and readings[0].piecemeal:
+                    readings = [settled(readings[0], turn.values, lambda: connection.read(turn.unit, math.inf)[0], self._only_changes)]
+                    turn.values = readings[0].values
         except NoAnswer as silence:
             turn.silent = True
             if not isinstance(silence, AskAgain):
@@ -113,7 +121,8 @@ class MachineReader:
                 continue
             turn.sent = reading.values
             _tell_faults(turn, reading)
-            confirms.append(self._service.begin(self._kanban(turn.unit, reading)))
+            # The flow begins with the request, so that `maxAge` further on also counts an answer that was held up.
+            confirms.append(self._service.begin(self._kanban(turn.unit, reading), ids.first_id(turn.asked_at)))
         try:
             for confirm in confirms:
                 confirm.result()

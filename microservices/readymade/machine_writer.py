@@ -2,13 +2,21 @@
 
 import time
 from collections.abc import Callable, Mapping, Sequence
+from datetime import datetime
+from typing import NamedTuple
 
 import aion
 
-from readymade import template
+from readymade import tcp, template
 from readymade.machine_connection import MachineConnection, NoAnswer, SharedConnection, Unit, reason_of
 from readymade.retry import TryLater, one_line
 from readymade.values import ValueRefused
+
+
+class _Written(NamedTuple):
+    value: object
+    flow_start: datetime
+    deadline: float
 
 
 class MachineWriter:
@@ -21,6 +29,7 @@ class MachineWriter:
         self._max_age = max_age
         self._writing: aion.Work | None = None
         self._deadline = 0.0
+        self._newest: dict[tuple[Unit, str], _Written] = {}
 
     def write(self, work: aion.Work) -> None:
         """Raises TryLater while nothing is written, and aion.GiveUp."""
@@ -29,18 +38,26 @@ class MachineWriter:
         if work.repeated:
             raise aion.GiveUp(f"it was delivered before, so it may have been written; check {unit.subject} before you resend it")
         self._check_age(work, unit)
+        values = {name: metadata[name] for name in unit.write if name in metadata}
+        began = template.flow_start(work)
+        if overtaken := [name for name, value in values.items() if (newer := self._newer(unit, name, began)) and newer.value != value]:
+            raise aion.GiveUp(f"nothing was written to {unit.subject}: a flow that began later has already written '{overtaken[0]}'; send a new one")
         if unit.name and (outage := unit.outage):
             # Waiting for its answer here would delay the other units. The cycle asks it in spare time.
             unit.hurry()
             raise TryLater(outage)
         with self._connection.lent(unit) as connection:
-            writes = _prepare(connection, unit, {name: metadata[name] for name in unit.write if name in metadata})
+            writes = _prepare(connection, unit, values)
             self._check_age(work, unit)
+            deadline = max(self._deadline, time.monotonic() + tcp.SHORTEST_DELIVERY)
             done: list[str] = []
             for name, write in writes.items():
                 before = f"written before it: {', '.join(done) or 'nothing'}"
+                if time.monotonic() > deadline:
+                    raise aion.GiveUp(f"'{name}' was not written to {unit.subject} within {self._max_age} s ('maxAge'); {before}")
                 try:
-                    write()
+                    with connection.expiring(deadline):
+                        write()
                 except ValueRefused as refusal:
                     raise aion.GiveUp(f"{unit.subject} refuses '{name}': {refusal}; {before}") from None
                 except Exception as error:  # noqa: BLE001  The libraries have no common class of errors.
@@ -49,6 +66,13 @@ class MachineWriter:
                     reason = f"it {error}" if isinstance(error, TryLater) else reason_of(error)
                     raise aion.GiveUp(f"{unit.subject} has not confirmed '{name}', which may have been written: {reason}; {before}") from None
                 done.append(name)
+                if not self._newer(unit, name, began):
+                    self._newest[unit, name] = _Written(values[name], began, self._deadline)
+
+    def _newer(self, unit: Unit, name: str, began: datetime) -> _Written | None:
+        """The write of a later flow. The deadlines must agree, because the wall clock may have been set back in between."""
+        last = self._newest.get((unit, name))
+        return last if last and last.flow_start > began and last.deadline > self._deadline else None
 
     def _check_age(self, work: aion.Work, unit: Unit) -> None:
         if work is not self._writing:

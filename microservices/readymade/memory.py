@@ -4,7 +4,7 @@ import contextlib
 from collections.abc import Callable, Mapping
 from datetime import UTC, datetime
 
-from readymade.layouts import Point
+from readymade.layouts import Bit, Point
 from readymade.machine_connection import AskAgain, NoAnswer, RetryTimer
 from readymade.values import Reading, Unreadable, ValueRefused
 
@@ -27,7 +27,8 @@ def plan_blocks(points: Mapping[str, Point], max_bytes: int, max_gap: int) -> li
             blocks.append([])
         blocks[-1].append((name, point))
         end = max(end, point.end)
-    return blocks
+    # Truth values last: if they have not changed since the cycle before, they held while the other values were read.
+    return sorted(blocks, key=lambda block: any(isinstance(point.layout, Bit) for _, point in block))
 
 
 class BlockReader:
@@ -71,7 +72,7 @@ class BlockReader:
             self._witness, at = block[0][0], at + 1
             if block is self._suspect:
                 self._suspect = None
-        return Reading(values | self._refused, now)
+        return Reading(values | self._refused, now, piecemeal=len(self._blocks) > 1)
 
     def _values(self, block: Block, fetch: Fetch) -> dict[str, object]:
         first, end = block[0][1], max(point.end for _, point in block)

@@ -105,7 +105,9 @@ def _rows(path: Path, headers: Mapping[str, str]) -> dict[int, Row]:
             if not places:
                 places = _places(cells, headers)
             elif any(cells[places[column]] for column in PLACES if column in places) and _places(cells, headers) != places:
-                rows[line] = {column: cells[place] for column, place in places.items()}
+                tag = {column: cells[place] for column, place in places.items()}
+                if _is_tag(tag):
+                    rows[line] = tag
             if len(rows) > MAX_TAGS:
                 break
     except Unreadable as error:  # its cure would name the settings of `folder`
@@ -117,6 +119,11 @@ def _rows(path: Path, headers: Mapping[str, str]) -> dict[int, Row]:
     return rows
 
 
+def _is_tag(row: Row) -> bool:
+    """An export of Studio 5000 also has comments, and the parameters of add-on instructions, which have no address of their own."""
+    return "scope" not in row or (row.get("record", "TAG").upper() in ("TAG", "ALIAS") and not row["scope"].upper().endswith(":AOI"))
+
+
 def _places(cells: list[str], headers: Mapping[str, str]) -> dict[str, int]:
     """Of the columns, if this is a header."""
     words = {re.sub(r"[\W_]", "", cell.lower()): place for place, cell in reversed(list(enumerate(cells))) if cell}
@@ -126,7 +133,7 @@ def _places(cells: list[str], headers: Mapping[str, str]) -> dict[str, int]:
 
 
 def _with_structures(rows: Mapping[int, Row]) -> Iterator[tuple[int, Row]]:
-    """A name that several structures of a data block have gets that of its structure before it. The first keeps its plain name too."""
+    """A name that several structures or programs have gets theirs before it. The first keeps its plain name too."""
     counts, seen = Counter(row["name"] for row in rows.values()), set()
     path: list[str] = []
     opened: list[str] = []
@@ -136,6 +143,8 @@ def _with_structures(rows: Mapping[int, Row]) -> Iterator[tuple[int, Row]]:
             opened = [*(one for one in opened if not row["name"].startswith(f"{one}[")), row["name"]]
         elif opened:
             path, opened = path[: -len(opened)] + opened, []
+        if "scope" in row:
+            path = [row["scope"]] if row["scope"] else []
         qualified = path and not opened and counts[row["name"]] > 1
         if not qualified or row["name"] not in seen:
             yield line, row
@@ -153,7 +162,7 @@ def _addresses(rows: Mapping[int, Row], address_of: AddressOf, rule: Mapping[str
         try:
             if UNUSED.fullmatch(row["name"]) or not (address := address_of(row)):
                 continue
-            if not row["name"] or len(name) > MAX_NAME:
+            if not row["name"] or len(name) > MAX_NAME + len(row.get("scope", "")):
                 raise ValueRefused(f"a name needs 1 to {MAX_NAME} characters")
             if (first := first_lines.setdefault(name, line)) != line:
                 raise ValueRefused(f"line {first} has that name already; rename one")

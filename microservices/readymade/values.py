@@ -39,6 +39,8 @@ class Reading(NamedTuple):
     values: dict[str, object]
     time: datetime
     history: bool = False
+    piecemeal: bool = False
+    """The machine may have changed some of the values while it gave others."""
 
     def faults(self) -> dict[str, str]:
         """The reason for each value that is missing or doubtful."""

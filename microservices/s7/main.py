@@ -39,6 +39,9 @@ class S7Connection:
                 self._plc.read_bytes(target.area, target.start, layout.size)
         return lambda: self._plc.write_bytes(target, kept, data[kept:])
 
+    def expiring(self, deadline: float) -> contextlib.AbstractContextManager[None]:
+        return self._plc.expiring(deadline)
+
     def close(self) -> None:
         self._plc.close()
 

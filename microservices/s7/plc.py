@@ -1,9 +1,11 @@
 """Reads and writes the bytes of an S7."""
 
+import contextlib
 import logging
 import re
 from typing import Any, NotRequired
 
+from readymade import tcp
 from readymade.layouts import Bit, Point
 from readymade.machine import MachineSettings
 from readymade.retry import TryLater, one_line
@@ -83,6 +85,10 @@ class Plc:
             self._client.write_area(*_area(point.area), start, bytearray(data), unit)
         except S7ProtocolError as error:
             raise _refusal(error) from None
+
+    def expiring(self, deadline: float) -> contextlib.AbstractContextManager[None]:
+        """For one write."""
+        return tcp.expiring(self._client.connection.socket, deadline)  # type: ignore[union-attr, arg-type]
 
     def close(self) -> None:
         """Also after a failure."""

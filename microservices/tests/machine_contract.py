@@ -1,10 +1,12 @@
 """The contract for machines. They write at most once, so a cut sends a kanban to `dead` where the others would repeat it."""
 
 import re
+import time
 from collections.abc import Callable
 from typing import NamedTuple
 
-from conftest import Proxy
+from aion import ids
+from conftest import Proxy, unplug, until
 
 from tests.contract import CUTS, FRACTIONS, HALF_EMOJI, TEXTS, WHOLE, warnings
 
@@ -52,6 +54,30 @@ class MachineContract:
             id, reason = device.dead()
             assert id == wanted and "may have been written" in reason
         assert device.count("dead") == 0
+
+    def test_a_write_that_meets_a_pulled_cable_never_arrives_later(self, device, machine):
+        requests, repeating = [], []
+        machine.proxy.lose = requests.append
+        start(device, machine, reads=False)
+        for n in range(2):
+            requests.clear()
+            device.handled(device.put({"whole": marked(n)}))
+        before_write = next(place for place, data in enumerate(requests) if MARKED.search(data))
+        requests.clear()
+        machine.proxy.before_answer = lambda client: len(requests) == before_write and not repeating and repeating.append(unplug(client))
+        device.put({"whole": marked(1)}, ids.first_id(int((time.time() - 3597) * 1e6)))
+        until(lambda: repeating and repeating[0](), "the write")
+        assert "may have been written" in device.dead()[1]
+        assert not repeating[0]()
+
+    def test_an_older_flow_does_not_overwrite_a_newer_one(self, device, machine):
+        older = [ids.first_id(time.time_ns() // 1000 - seconds * 10**6) for seconds in (3, 2)]
+        device.put({"whole": 3})
+        device.put({"whole": 3, "fraction": 0.5}, older[0])
+        device.put({"whole": 2, "fraction": 1.5}, older[1])
+        start(device, machine, reads=False)
+        id, reason = device.dead()
+        assert id == older[1] and "began later" in reason and machine.stored() == {"text": "", "whole": 3, "fraction": 0.5}
 
     def test_an_outage_is_one_sentence_and_one_kanban_and_a_write_outlasts_it(self, device, machine, monkeypatch):
         monkeypatch.setenv("AION_SEND_OFFLINE", "true")

@@ -15,6 +15,7 @@ import aion
 import content
 from options import Options
 from readymade import incoming, template, tls
+from readymade.http_opener import ExpiringRequests
 from readymade.retry import MAX_REASON, TIMEOUT, TryLater, one_line
 
 # These client errors are about the settings or the moment, and would meet every kanban alike.
@@ -58,8 +59,8 @@ class Sender:
         self._settings = settings
         # Only the host is ever logged: the path of a webhook is often its secret.
         self._host = urlsplit(settings["url"]).netloc
-        https = [urllib.request.HTTPSHandler(context=tls.client_context(settings))] if settings["url"].startswith("https:") else []
-        self._opener = urllib.request.build_opener(_NoRedirects, *https)
+        context = tls.client_context(settings) if settings["url"].startswith("https:") else None
+        self._opener = urllib.request.build_opener(_NoRedirects, ExpiringRequests(context))
         self._headers = {"Content-Type": "application/json", "User-Agent": "AION"}
         if "token" in settings:
             self._headers["Authorization"] = f"Bearer {settings['token']}"

@@ -44,7 +44,12 @@ public final class ReadyMadeChecks implements ServicesCheck {
             if (chosen.fields().isEmpty() && chosen.empty().isEmpty() && draft.sound(service, KEY)) {
                 none(draft.keyOf(service, KEY), faults);
             }
-            chosen.fields().forEach((name, field) -> settings(name, field, ReadyMadeKeys.schema(name), faults));
+            chosen.fields().forEach((name, field) -> {
+                settings(name, field, ReadyMadeKeys.schema(name), faults);
+                if (field.value() instanceof Fields settings) {
+                    ProtocolChecks.check(name, settings, faults);
+                }
+            });
             chosen.fields().values().stream()
                     .skip(1)
                     .forEach(second -> faults.error(

@@ -199,6 +199,28 @@ class ReadyMadeTest {
         assertThat(faults(file.formatted(", offline: [{name: scada}]"))).isEmpty();
     }
 
+    @Test
+    void settingsThatWouldEndEachStartAreRefused() {
+        String plc = "mitsubishi: {host: h, port: 1, series: %s, read: {a: X18, b: X17 BOOL}, write: {c: Y1A}}";
+        assertThat(faults(file(plc.formatted("FX5")))).hasSize(2).allMatch(fault -> fault.contains("are octal"));
+        assertThat(faults(file(plc.formatted("Q")))).isEmpty();
+        assertThat(faults(file("s7: {host: h, block: 1, read: {a: MW0}}")))
+                .singleElement()
+                .asString()
+                .contains("names a tag list");
+    }
+
+    @Test
+    void aPatternIsJudgedAsPythonReadsIt() {
+        String lines = "lines: {serial: /dev/a, pattern: '%s', numbers: [net_g]}";
+        assertThat(List.of("(?<net_g>.", "(?<net_g>[0-9)", "*(?<net_g>.)", "(?<net_g>\\p{L})", "(?<net>.)"))
+                .allSatisfy(broken ->
+                        assertThat(parse(file(lines.formatted(broken))).file()).isEmpty());
+        assertThat(List.of("{(?P<net_g>[][(]{,3})}(?P=net_g)", "\\0\\((?<net_g>\\d{2})(?<!x)(?<重さ>.)$"))
+                .allSatisfy(right ->
+                        assertThat(faults(file(lines.formatted(right)))).isEmpty());
+    }
+
     private static String file(String readyMade) {
         return "microservices:\n  a:\n    readyMade:\n      " + readyMade + "\n";
     }

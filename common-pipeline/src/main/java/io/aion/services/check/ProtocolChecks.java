@@ -1,0 +1,109 @@
+package io.aion.services.check;
+
+import io.aion.services.Faults;
+import io.aion.services.shape.Item.Field;
+import io.aion.services.shape.Item.Fields;
+import io.aion.services.shape.Item.Leaf;
+import io.aion.services.shape.Values;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Settings that fit their schema, and with which a ready-made would still end at each start. */
+final class ProtocolChecks {
+
+    private static final Pattern NOT_OCTAL = Pattern.compile("[XY][0-7]*[89A-F].*");
+    private static final Pattern NAMED_GROUP = Pattern.compile("(?<!\\\\)\\(\\?P?<([^=!>][^>]*)>");
+    /** A class of characters, an escape, a comment or a reference to a group. */
+    private static final Pattern ATOM =
+            Pattern.compile("\\[\\^?+]?+(?:\\\\.|[^]\\\\])*+]|\\\\.|\\(\\?(?:#|P=)[^)]*\\)", Pattern.DOTALL);
+
+    private static final Pattern UNKNOWN_ESCAPE = Pattern.compile("\\\\[ceghijklmopqyCE-MO-RTVXY]");
+    private static final Pattern PYTHON_ONLY = Pattern.compile("\\(\\?(?:\\(|[imsu]*[ax])");
+
+    private ProtocolChecks() {}
+
+    static void check(String readyMade, Fields settings, Faults faults) {
+        switch (readyMade) {
+            case "mitsubishi" -> octalDevices(settings, faults);
+            case "lines" -> literal(settings, "pattern").ifPresent(pattern -> pattern(pattern, settings, faults));
+            case "s7" -> needsTagList("block", settings, faults);
+            case "modbus" ->
+                Stream.concat(Stream.of(settings), Values.groups(settings, "units").stream())
+                        .forEach(unit -> needsTagList("countsFrom", unit, faults));
+            default -> {}
+        }
+    }
+
+    private static void octalDevices(Fields settings, Faults faults) {
+        String series = Values.text(settings, "series").orElse("");
+        if (!Set.of("iQ-F", "FX5").contains(series)) {
+            return;
+        }
+        Stream.of("read", "write")
+                .flatMap(key -> ServicesDraft.child(settings, key).stream())
+                .flatMap(devices -> devices.fields().keySet().stream().flatMap(name -> literal(devices, name).stream()))
+                .filter(device -> NOT_OCTAL.matcher(device.value().toString()).matches())
+                .forEach(device -> faults.errorIfNew(
+                        device.at(),
+                        "there is no " + device.value() + ", because X and Y are octal on the series " + series,
+                        "correct the address or 'series'"));
+    }
+
+    private static void needsTagList(String key, Fields settings, Faults faults) {
+        Field field = settings.fields().get(key);
+        if (field != null && ServicesDraft.child(settings, "read").isPresent()) {
+            faults.errorIfNew(field.keyAt(), "'" + key + "' has no effect unless 'read' names a tag list", "remove it");
+        }
+    }
+
+    private static void pattern(Leaf pattern, Fields settings, Faults faults) {
+        String text = pattern.value().toString();
+        syntaxFault(text)
+                .ifPresent(fault -> faults.errorIfNew(
+                        pattern.at(),
+                        "'pattern' is no regular expression of Python: " + fault,
+                        "correct it; a sign that means itself needs a backslash before it"));
+        Set<String> groups =
+                NAMED_GROUP.matcher(text).results().map(group -> group.group(1)).collect(Collectors.toSet());
+        Values.list(settings, "numbers").stream()
+                .filter(name -> !groups.contains(name) && !name.contains("$"))
+                .forEach(name -> faults.errorIfNew(
+                        Objects.requireNonNull(settings.fields().get("numbers")).keyAt(),
+                        "'numbers' takes named groups of 'pattern', which has no '" + name + "'",
+                        "write it there as (?<" + name + ">...)"));
+    }
+
+    /** Python runs the pattern. Java judges only its structure, because the two differ in names, escapes and braces. */
+    private static Optional<String> syntaxFault(String pattern) {
+        if (PYTHON_ONLY.matcher(pattern).find()) {
+            return Optional.empty();
+        }
+        String structure =
+                NAMED_GROUP.matcher(ATOM.matcher(pattern).replaceAll("a")).replaceAll("(");
+        try {
+            Pattern.compile(structure.replaceAll("\\{(?!\\d+(?:,\\d*)?})", "a"));
+        } catch (PatternSyntaxException fault) {
+            return Optional.of(fault.getDescription());
+        }
+        return ATOM.matcher(pattern)
+                .results()
+                .filter(atom -> UNKNOWN_ESCAPE.matcher(atom.group()).matches())
+                .map(atom -> "it has no " + atom.group())
+                .findFirst();
+    }
+
+    /** A text without secrets and variables, which only the start knows. */
+    private static Optional<Leaf> literal(Fields owner, String key) {
+        Field field = owner.fields().get(key);
+        return field != null
+                        && field.value() instanceof Leaf leaf
+                        && Stream.of("$(", "${").noneMatch(leaf.value().toString()::contains)
+                ? Optional.of(leaf)
+                : Optional.empty();
+    }
+}
