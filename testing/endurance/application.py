@@ -1,0 +1,121 @@
+"""The application under test, as a services.yml in each of its versions.
+
+inlet ─┬─ convert ─┬─ short ── long     two windows
+       │           ├─ hot, spare        alarms; `hot` also sends mail
+       │           ├─ orders            joins the last order to each reading
+       │           └─ commands ── plc
+       ├─ tally                         a handler with state
+       └─ a second device
+
+All outputs but those for the PLC become rows of one table.
+"""
+
+import json
+from dataclasses import dataclass
+from typing import Any
+
+from model import MAX_AGE
+
+# What differs from the first version, such as {"short.every": "5s"}.
+Version = dict[str, Any]
+
+RULES = ("convert", "short", "long", "hot", "orders", "commands")
+# The values of each setting. The first version has the first.
+SETTINGS: dict[str, list[Any]] = {
+    "short.every": ["2s", "3s", "5s"],
+    "short.wait": ["1s", "4s"],
+    "short.empty": [False, True],
+    "long.every": ["30s", "10s", "45s"],
+    "long.wait": ["1s", "5s"],
+    "hot.when": ["bar > 100", "bar >= 150"],
+    "hot.for": ["0s", "1s", "2s"],
+    "hot.clearAfter": ["0s", "1s"],
+    "hot.priority": ["normal", "high"],
+    "hot.text": ["hot", "hot at {bar} bar"],
+    "convert.set": [{"bar": "raw / 10"}, {"bar": "raw * 0.1", "unit": "'bar'"}],
+    "orders.keep": [{"order": None}, {"order": None, "recipe": "none"}],
+}
+# Kinds of change, each with its keys and their values.
+CHANGES: dict[str, dict[str, list[Any]]] = {
+    "setting": SETTINGS,
+    "rule": {f"{role}.behind": [False, True] for role in ("convert", "short", "long", "hot", "tally")} | {"spare.removed": [False, True]},
+    "edge": {"spare.unlinked": [False, True], "short.direct": [False, True], "orders.direct": [False, True]},
+    "rename": {f"{role}.name": [role, f"{role}-b", f"{role}-c"] for role in (*RULES, "tally")},
+    "scale": {f"{role}.scale": [1, 2] for role in (*RULES, "tally")},
+    "queue": {f"{role}.fast": [False, True] for role in (*RULES, "tally", "rows")},
+}
+
+
+@dataclass(frozen=True)
+class Ports:
+    """Of the application's inlet, and of its counterparts at `host`."""
+
+    host: str
+    inlet: int
+    mail: int
+    plc: int
+    link: int
+
+
+def name(version: Version, role: str) -> str:
+    return str(version.get(f"{role}.name", role))
+
+
+def changed(version: Version, key: str, value: object) -> Version:
+    role, what = key.split(".")
+    return version | {key: value} | ({f"{role}.renamedFrom": name(version, role)} if what == "name" else {})
+
+
+def services_yml(version: Version, ports: Ports, handler: dict[str, Any]) -> str:
+    """`handler` has the keys that start tally in this place."""
+    services = {role: {"readyMade": ready_made} for role, ready_made in ready_mades(version, ports).items()} | {"tally": dict(handler)}
+    edges = edges_of(version)
+    services |= {role: {"readyMade": {"compute": {"where": "1 = 1"}}} for role in edges if role.startswith("before-")}
+    if version.get("spare.removed"):
+        del services["spare"]
+    for role, service in services.items():
+        service |= {key: version[f"{role}.{key}"] for key in ("scale", "fast", "renamedFrom") if f"{role}.{key}" in version}
+        if role in edges:
+            service["nextService"] = {"default": [{"name": name(version, to)} for to in edges[role] if to in services]}
+    services["inlet"]["nextService"]["default"].append({"name": "copies", "device": "far"})
+    services["hot"]["nextService"] |= {key: [{"name": "rows"}] for key in ("seen", "shelved", "unshelved")}
+    lines = ["deviceName: near", f"devices: {{far: {{addr: {ports.host}, aionPort: {ports.link}}}}}", "microservices:"]
+    return "\n".join([*lines, *(f"  {name(version, role)}: {json.dumps(service)}" for role, service in services.items()), ""])
+
+
+def edges_of(version: Version) -> dict[str, list[str]]:
+    edges = {"inlet": ["convert", "tally"], "convert": ["hot", "commands"], "commands": ["plc"], "short": ["long", "rows"], "hot": ["rows", "mail"]}
+    edges |= {role: ["rows"] for role in ("long", "spare", "orders", "tally")}
+    for role in ("short", "orders"):
+        edges["inlet" if version.get(f"{role}.direct") else "convert"].append(role)
+    if not version.get("spare.unlinked"):
+        edges["convert"].append("spare")
+    behind = [role for role in edges if version.get(f"{role}.behind")]
+    edges = {role: [f"before-{to}" if to in behind else to for to in targets] for role, targets in edges.items()}
+    return edges | {f"before-{role}": [role] for role in behind}
+
+
+def ready_mades(version: Version, ports: Ports) -> dict[str, dict[str, Any]]:
+    def settings(role: str) -> dict[str, Any]:
+        return {key.split(".")[1]: version.get(key, values[0]) for key, values in SETTINGS.items() if key.startswith(role + ".")}
+
+    mail = {"from": "aion@example.com", "to": ["shift@example.com"], "subject": "{machine} {alarm.state} {alarm.since}", "text": "{alarm.text}"}
+    return {
+        "inlet": {"webhook": {"listen": ports.inlet}},
+        "convert": {"compute": settings("convert")},
+        "short": {"window": {"by": "machine", "fields": {"n": ["list"], "state": ["seconds"]}} | settings("short")},
+        "long": {"window": {"by": "machine", "fields": {"n": ["list"]}} | settings("long")},
+        "hot": {"alarm": {"by": "machine"} | settings("hot")},
+        "spare": {"alarm": {"by": "machine", "when": "bar > 100", "text": "spare"}},
+        "orders": {"compute": {"by": "machine", "set": {"joined": "true", "samples": "0"}} | settings("orders")},
+        "commands": {"compute": {"where": "command"}},
+        "plc": {"modbus": {"host": ports.host, "port": ports.plc, "maxAge": MAX_AGE, "write": {"n": "40001 DINT"}}},
+        "mail": {"mail": {"host": ports.host, "port": ports.mail, "security": "none"} | mail},
+        "rows": {"sql": {"url": "sqlite:rows.db", "table": "outputs"}},
+    }
+
+
+FAR = """deviceName: far
+microservices:
+  copies: {readyMade: {sql: {url: "sqlite:rows.db", table: outputs, columns: {metadata: "{n}"}}}}
+"""

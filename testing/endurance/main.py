@@ -1,0 +1,155 @@
+"""Runs the steps of a seed on a device while readings flow, and lets the model judge the outputs."""
+
+import argparse
+import contextlib
+import json
+import re
+import signal
+import sys
+import threading
+import time
+from dataclasses import asdict
+from functools import partial
+from pathlib import Path
+
+from application import FAR, Ports
+from clone import Clone
+from device import PROJECT, Device, NoAnswerError, until
+from model import FLAPPING, QUIET, STEADY, UNATTENDED, History, standing_alarms, violations
+from operations import Operations
+from steps import Step, steps_of
+
+from package import Package
+
+
+class Run:
+    def __init__(self, device: Device, far: Device, base: int) -> None:
+        self.device, self.far, self.history = device, far, History()
+        self.ports = Ports(device.host, inlet=base + 1, mail=base + 2, plc=base + 3, link=base + 4)
+        self.operations = Operations(device, self.ports, base + 112, self.history)
+        self.failed: list[str] = []
+        self.over = threading.Event()
+
+    def begin(self) -> None:
+        self.far.start(FAR)
+        self.device.start(self.operations.file())
+        invitation = self.far.call("POST", "/trust/invitations", {"allow": ["copies"], "address": f"{self.ports.host}:{self.ports.link}"})
+        until("the devices join", lambda: self.device.call("POST", "/trust", invitation))
+        for order, machine in enumerate((UNATTENDED, FLAPPING, STEADY, QUIET), 4711):
+            until("the inlet takes a reading", partial(self.operations.machines.send, machine=machine, order=order))
+        until("the first alarms are raised", lambda: self.collect() and not any(standing_alarms(self.history)))
+
+    def perform(self, steps: list[Step]) -> None:
+        began = time.monotonic()
+        lanes = [partial(self.lane, [step for step in steps if step.lane == lane], began) for lane in {step.lane for step in steps}]
+        threads = [threading.Thread(target=target, daemon=True) for target in (*lanes, partial(self.send), partial(self.watch))]
+        for thread in threads:
+            thread.start()
+        for thread in threads[: len(lanes)]:
+            thread.join()
+        self.over.set()
+        for thread in threads:
+            thread.join()
+
+    def lane(self, steps: list[Step], began: float) -> None:
+        for step in steps:
+            if self.over.wait(began + step.at - time.monotonic()):
+                return
+            print(f"{time.strftime('%X')}  reading {len(self.history.readings):<6} {step.operation} {' '.join(map(str, step.arguments))}\n", end="")
+            try:
+                getattr(self.operations, step.operation)(*step.arguments)
+            except Exception as error:  # noqa: BLE001  Any error must fail the run, and not only end this thread.
+                self.failed.append(f"{step.operation} {step.arguments}: {error!r}")
+                self.over.set()
+
+    def send(self) -> None:
+        while not self.over.wait(0.1):
+            self.operations.machines.send()
+
+    def watch(self) -> None:
+        while not self.over.wait(5):
+            # Dead writes to the PLC are expected, and would make health bad for the rest of the run.
+            well = all(trouble.startswith("dead ") for trouble in self.troubles())
+            with contextlib.suppress(NoAnswerError):
+                self.history.health.append((time.time(), self.device.select("rows", "max(rowid)")[0], well))
+
+    def troubles(self) -> list[str]:
+        try:
+            listed = self.device.call("GET", "/health", seconds=10)["troubles"]
+        except NoAnswerError as error:
+            return [str(error)]
+        # One with a time is over, such as a restart. The disk is the test machine's.
+        return [f"{one['code']} ({one['text']})" for one in listed if not one["at"] and one["code"] not in ("wear", "disk-fills")]
+
+    def collect(self) -> bool:
+        self.history.rows = [json.loads(text) for text in self.device.select("rows", "metadata")]
+        self.history.copies = [int(n) for n in self.far.select("copies", "metadata")]
+        self.history.alarms = self.device.call("GET", "/board/alarms?all=true")
+        # The call lists only the oldest.
+        while parked := self.device.call("GET", "/dead?queue=dead,unrouted"):
+            for one in parked:
+                self.history.dead.append(one)
+                self.device.call("DELETE", f"/dead/{one['id']}")
+        return True
+
+    def verdict(self) -> list[str]:
+        """Waits until all is well, or the findings have not changed for longer than a window and a retry take."""
+        until("the inlet takes a last reading", self.operations.machines.send)
+        since: dict[str, float] = {}
+        while True:
+            until("the device answers", self.collect)
+            wrong = violations(self.history)
+            found = wrong + [f"trouble in the end: {trouble}" for trouble in self.troubles()]
+            if not found or time.monotonic() - since.setdefault(str(wrong), time.monotonic()) > 150:
+                return found
+            time.sleep(5)
+
+
+def seconds(text: str) -> int:
+    if not (match := re.fullmatch(r"(\d+)([smh])", text)):
+        raise argparse.ArgumentTypeError(f"'{text}' is no duration such as 90s or 10m")
+    return int(match[1]) * {"s": 1, "m": 60, "h": 3600}[match[2]]
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser("testing/endurance/run", description=__doc__)
+    parser.add_argument("folder", type=Path, help=argparse.SUPPRESS)
+    parser.add_argument("on", choices=["clone", "package"])
+    parser.add_argument("--seed", type=int, default=int(time.time()) % 100_000)
+    parser.add_argument("--for", dest="seconds", type=seconds, default="10m")
+    parser.add_argument("--steps", type=Path, help="instead of a seed: the steps.jsonl of a run, or some of its lines")
+    parser.add_argument("--clone", type=Path, default=PROJECT, help="another clone to test, such as an earlier release")
+    parser.add_argument("--ports", type=int, default=13000, help="the first of 200 free ports")
+    options = parser.parse_args()
+    folder = options.folder
+    device = Package(folder) if options.on == "package" else Clone(options.clone, folder / "near", options.ports)
+    far = Clone(options.clone, folder / "far", options.ports + 100)
+    if options.steps:
+        title, steps = str(options.steps), [Step(*json.loads(line)) for line in options.steps.read_text().splitlines()]
+    else:
+        title, steps = f"SEED={options.seed} FOR={options.seconds}s", steps_of(options.seed, options.seconds, device.parts)
+    (folder / "steps.jsonl").write_text("".join(json.dumps(step) + "\n" for step in steps))
+    print(f"{title} ON={options.on}: {len(steps)} operations, in {folder}")
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    run = Run(device, far, options.ports)
+    try:
+        run.begin()
+        run.perform(steps)
+        run.failed += run.verdict()
+    except TimeoutError as error:
+        run.failed.append(str(error))
+    finally:
+        (folder / "history.json").write_text(json.dumps(asdict(run.history)))
+        far.stop()
+        device.stop()
+    for violation in run.failed:
+        print(f"✗ {violation}")
+    confirmed = sum(reading.confirmed for reading in run.history.readings)
+    print(f"{title} ON={options.on}: {len(steps)} operations, {confirmed} confirmed readings, {len(run.failed)} violations")
+    if run.failed:
+        print(f"Logs and history are in {folder}. To repeat: make endurance ON={options.on} STEPS={folder}/steps.jsonl")
+    return bool(run.failed)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

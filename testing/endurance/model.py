@@ -1,0 +1,167 @@
+"""Judges a run by what went in and what came out. It knows the manual's promises, and neither AION's code nor the steps."""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field
+from datetime import datetime
+from itertools import groupby, pairwise
+from typing import Any
+
+# The machines. Two are hot and cool in turn, and nobody attends to the first. One is always hot. One sends a single hot reading.
+UNATTENDED, FLAPPING, STEADY, QUIET = "a", "b", "c", "d"
+# Seconds: of a write to the PLC; the longest `for` or `clearAfter` with a margin; in which health must notice a flow that stands.
+MAX_AGE, DECIDED, NOTICED = 5, 3, 90
+
+Row = dict[str, Any]
+
+
+@dataclass
+class Reading:
+    """One that is not confirmed may count, or not. Odd phases are hot. Times are seconds since 1970."""
+
+    n: int
+    machine: str
+    phase: int
+    order: int | None = None
+    command: bool = False
+    confirmed: bool = False
+    sent: float = 0
+    answered: float = 0
+
+
+@dataclass
+class History:
+    """Each list is in the order of arrival."""
+
+    readings: list[Reading] = field(default_factory=list)
+    # The action and the machine, of each that AION has accepted.
+    actions: list[tuple[str, str]] = field(default_factory=list)
+    rows: list[Row] = field(default_factory=list)
+    copies: list[int] = field(default_factory=list)
+    subjects: list[str] = field(default_factory=list)
+    # The reading's number and the time.
+    writes: list[tuple[int, float]] = field(default_factory=list)
+    # The time, the number of rows, and whether AION said that it is well.
+    health: list[tuple[float, int, bool]] = field(default_factory=list)
+    # As AION lists them in the end.
+    alarms: list[Row] = field(default_factory=list)
+    dead: list[Row] = field(default_factory=list)
+
+
+def violations(history: History) -> list[str]:
+    return [found for check in (counts, seconds, orders, alarms, standing_alarms, writes, dead, health) for found in check(history)]
+
+
+def some(what: str, found: Iterable[object]) -> Iterator[str]:
+    if listed := list(found):
+        yield f"{what} ({len(listed)}): {', '.join(map(str, listed[:8]))}"
+
+
+def windows(history: History, *, short: bool) -> list[Row]:
+    return [row for row in history.rows if "window" in row and ("state" in row) == short]
+
+
+def counts(history: History) -> Iterator[str]:
+    tallied = [row for row in history.rows if "tally" in row]
+    outputs = {
+        "the short windows": [n for row in windows(history, short=True) for n in row["n"]["list"]],
+        "the long windows": [n for row in windows(history, short=False) for inner in row["n"]["list"] for n in inner["list"]],
+        "the rows with orders": [row["n"] for row in history.rows if "joined" in row],
+        "the handler": [row["n"] for row in tallied],
+        "the second device": history.copies,
+    }
+    for output, numbers in outputs.items():
+        times = Counter(numbers)
+        yield from some(f"readings missing in {output}", (one.n for one in history.readings if one.confirmed and not times[one.n]))
+        yield from some(f"readings counted twice in {output}", (n for n in times if times[n] > 1))
+    tallies = sorted(row["tally"] for row in tallied)
+    yield from some("the handler's count repeats or jumps", (after for before, after in pairwise([0, *tallies]) if after != before + 1))
+
+
+def seconds(history: History) -> Iterator[str]:
+    """Windows may overlap after a change. Those that do must not book more seconds together than they cover."""
+    spans = defaultdict(list)
+    for row in windows(history, short=True):
+        start, end = (datetime.fromisoformat(row["window"][edge]).timestamp() for edge in ("start", "end"))
+        spans[row["machine"]].append((start, end, sum(row["state"]["seconds"].values()), row["window"]["start"]))
+    twice = []
+    for machine, its in spans.items():
+        first = last = booked = 0.0
+        for start, end, length, label in sorted(its):
+            if start >= last:
+                first, booked = start, 0
+            last, booked = max(last, end), booked + length
+            if booked > last - first + 0.01:
+                twice.append(f"{machine} at {label}")
+    yield from some("seconds counted twice", twice)
+
+
+def orders(history: History) -> Iterator[str]:
+    """Each machine names its order once, and the rule must never forget it."""
+    named = {one.machine: one.order for one in history.readings if one.order is not None}
+    yield from some("readings without their order", (row["n"] for row in history.rows if "joined" in row and row["order"] != named[row["machine"]]))
+
+
+def events(history: History, rule: str, machine: str) -> list[Row]:
+    return [row for row in history.rows if "alarm" in row and row["alarm"]["text"].startswith(rule) and row["machine"] == machine]
+
+
+def alarms(history: History) -> Iterator[str]:
+    for machine in (UNATTENDED, FLAPPING, STEADY, QUIET):
+        for rule in ("hot", "spare"):
+            yield from some(f"alarm {rule} of {machine} is out of turn", out_of_turn(events(history, rule, machine)))
+        told = [row["alarm"] for row in events(history, "hot", machine) if row["alarm"]["state"] in ("raised", "cleared")]
+        yield from some("mails missing", sorted({f"{machine} {alarm['state']} {alarm['since']}" for alarm in told} - set(history.subjects)))
+    confirmed = [one for one in history.readings if one.machine == UNATTENDED and one.confirmed]
+    phases = [list(its) for _, its in groupby(confirmed, lambda one: one.phase)]
+    lasting = {its[0].phase for its in phases if its[-1].sent - its[0].answered > DECIDED}
+    decided = {row["phase"] for row in events(history, "hot", UNATTENDED)}
+    yield from some("phases without their raised or cleared", (phase for phase in sorted(lasting - decided) if phase - 1 in lasting))
+
+
+def out_of_turn(rows: list[Row]) -> Iterator[str]:
+    allowed, shelved = {"raised"}, False
+    for row in rows:
+        state = row["alarm"]["state"]
+        if state in ("raised", "cleared"):
+            if state not in allowed or (state == "raised" and shelved) or (state == "raised") != (row["phase"] % 2 == 1):
+                yield f"{state} by reading {row['n']}"
+            allowed = {"raised", "cleared"} - {state}
+        elif state != "seen":
+            shelved = state == "shelved"
+            # An alarm that holds when its shelving ends is raised anew.
+            allowed.add("raised")
+
+
+def standing_alarms(history: History) -> Iterator[str]:
+    for machine in (STEADY, QUIET):
+        listed = {alarm["text"].split()[0]: alarm for alarm in history.alarms if alarm["by"] == {"machine": machine}}
+        yield from some(f"alarms of {machine} are gone", (rule for rule in ("hot", "spare") if rule not in listed))
+        seen = shelved = False
+        for action in (action for action, its in history.actions if its == machine):
+            seen = action != "unshelve" or (seen and not shelved)
+            shelved = action == "shelve" or (shelved and action == "seen")
+        if "hot" in listed and (seen, shelved) != (bool(listed["hot"]["seen"]), bool(listed["hot"]["shelved"])):
+            yield f"the alarm of {machine} should have seen={seen} and shelved={shelved}: {listed['hot']}"
+
+
+def writes(history: History) -> Iterator[str]:
+    commands = {one.n: one for one in history.readings if one.command and one.confirmed}
+    times = Counter(n for n, _ in history.writes)
+    refused = {one["kanban"]["metadata"]["n"] for one in history.dead if one["service"] == "plc"}
+    yield from some("written to the PLC twice", (n for n in times if times[n] > 1))
+    # The second is for the way to the PLC on a busy machine.
+    yield from some("written to the PLC late", (n for n, at in history.writes if n in commands and at > commands[n].answered + MAX_AGE + 1))
+    yield from some("neither written to the PLC nor dead", (n for n in commands if not times[n] and n not in refused))
+
+
+def dead(history: History) -> Iterator[str]:
+    """The manual promises one kind: a write that is too old, or may have happened already."""
+    yield from some("parked", (f"{one['queue']} of {one['service']}: {one['reason']}" for one in history.dead if one["service"] != "plc"))
+
+
+def health(history: History) -> Iterator[str]:
+    for rows, its in groupby(history.health, lambda look: look[1]):
+        looks = list(its)
+        if looks[-1][0] - looks[0][0] > NOTICED and all(well for _, _, well in looks):
+            yield f"health was good while the flow stood for {looks[-1][0] - looks[0][0]:.0f} s after row {rows}"

@@ -1,0 +1,91 @@
+"""Carries the steps out. A person tries again while the device does not answer, and so do these."""
+
+import time
+from functools import partial
+from pathlib import Path
+
+import plant
+from application import Ports, Version, changed, name, services_yml
+from device import Device, send_signal, until
+from model import FLAPPING, History
+
+
+class Operations:
+    def __init__(self, device: Device, ports: Ports, far_port: int, history: History) -> None:
+        self.device, self.ports, self.history = device, ports, history
+        self.versions: list[Version] = [{}]
+        self.machines = plant.Machines(ports.inlet, history)
+        self.counterparts = {
+            "mail": plant.Counterpart(ports.host, ports.mail, partial(plant.mail, history)),
+            "plc": plant.Counterpart(ports.host, ports.plc, partial(plant.plc, history)),
+            "link": plant.Counterpart(ports.host, ports.link, partial(plant.link, far_port)),
+        }
+
+    def file(self) -> str:
+        return services_yml(self.versions[-1], self.ports, self.device.handler)
+
+    def change(self, key: str, value: object) -> None:
+        self.versions.append(changed(self.versions[-1], key, value))
+        until("the change is applied", lambda: self.device.apply(self.file()))
+
+    def rollback(self) -> None:
+        self.versions.pop()
+        until("the rollback is applied", lambda: self.device.apply(self.file(), rollback=True))
+
+    def attend(self, action: str, machine: str) -> None:
+        def attempt() -> bool:
+            for alarm in self.device.call("GET", "/board/alarms?all=true"):
+                if alarm["service"] == name(self.versions[-1], "hot") and alarm["by"] == {"machine": machine}:
+                    request = {key: alarm[key] for key in ("service", "by", "since")}
+                    self.device.call(
+                        "POST", f"/board/alarms/{action}", request | ({"duration": "7d", "reason": "Repair"} if action == "shelve" else {})
+                    )
+                    self.history.actions.append((action, machine))
+                    return True
+            return machine == FLAPPING
+
+        until(f"the alarm of {machine} is listed", attempt)
+
+    def kill(self, part: str, seconds: int) -> None:
+        self._end(part, "KILL", seconds)
+
+    def restart(self, part: str, seconds: int) -> None:
+        self._end(part, "TERM", seconds)
+
+    def freeze(self, part: str, seconds: int) -> None:
+        pids = self._signal(part, "STOP")
+        time.sleep(seconds)
+        send_signal(pids, "CONT")
+
+    def reboot(self) -> None:
+        self.device.reboot()
+
+    def reinstall(self) -> None:
+        self.device.reinstall()
+
+    def away(self, counterpart: str, seconds: int) -> None:
+        self.counterparts[counterpart].away(seconds)
+
+    def burst(self, count: int, kilobytes: int) -> None:
+        for _ in range(count):
+            until("the inlet takes a reading", lambda: self.machines.send(kilobytes=kilobytes))
+
+    def write_cache(self) -> None:
+        until("the cache takes a value", lambda: self.device.redis("SET", "endurance", "1", "EX", "600"))
+
+    def rewrite_redis(self) -> None:
+        until("Redis rewrites its file", lambda: self.device.redis("BGREWRITEAOF", admin=True))
+
+    def backup(self) -> None:
+        until("a backup is written", lambda: self.device.aionctl("backup", self.device.backups, typed="a passphrase for this test\n"))
+
+    def _end(self, part: str, signal: str, seconds: int) -> None:
+        pids = self._signal(part, signal)
+        time.sleep(seconds)
+        until(f"{part} ends", lambda: not any(Path(f"/proc/{pid}/exe").exists() for pid in pids))
+        self.device.revive(part)
+
+    def _signal(self, part: str, signal: str) -> list[int]:
+        pids = until(f"{part} runs", lambda: self.device.pids(name(self.versions[-1], part)))
+        send_signal(pids, signal)
+        return pids

@@ -1,0 +1,105 @@
+"""What surrounds the device: machines that send readings, a PLC, a mail server, and the link to the second device."""
+
+import contextlib
+import email
+import http.client
+import json
+import select
+import socket
+import struct
+import threading
+import time
+from collections.abc import Callable
+
+from model import FLAPPING, QUIET, STEADY, UNATTENDED, History, Reading
+
+
+class Machines:
+    """Sends numbered readings, one at a time. It repeats none, so a reading that counts twice is AION's doing."""
+
+    def __init__(self, port: int, history: History) -> None:
+        self.port, self.readings = port, history.readings
+        self.turn = threading.Lock()
+
+    def send(self, *, machine: str = "", order: int | None = None, kilobytes: int = 0) -> bool:
+        with self.turn:
+            n, now = len(self.readings), time.time()
+            machine = machine or (UNATTENDED, FLAPPING, STEADY)[n % 3]
+            reading = Reading(n, machine, 1 if machine in (STEADY, QUIET) else int(now / 7), order, command=n % 40 == 0, sent=now)
+            self.readings.append(reading)
+            hot = reading.phase % 2
+            body = {"n": n, "machine": machine, "phase": reading.phase, "raw": 2000 if hot else 500, "state": "run" if hot else "idle"}
+            body |= {"command": reading.command, "samples": [(n + i) * 7919 % 9973 / 1e4 for i in range(kilobytes * 145)]}
+            link = http.client.HTTPConnection("127.0.0.1", self.port, timeout=180)
+            with contextlib.closing(link), contextlib.suppress(OSError, http.client.HTTPException):
+                link.request("POST", "/", json.dumps(body | ({"order": order} if order else {})), {"Content-Type": "application/json"})
+                reading.confirmed = link.getresponse().status == 202
+            reading.answered = time.time()
+            return reading.confirmed
+
+
+class Counterpart:
+    """A TCP server that can be away. It then cuts its connections, and closes each new one."""
+
+    def __init__(self, host: str, port: int, serve: Callable[[socket.socket], None]) -> None:
+        self.listener, self.serve = socket.create_server((host, port)), serve
+        self.connections: set[socket.socket] = set()
+        self.present = True
+        threading.Thread(target=self._accept, daemon=True).start()
+
+    def away(self, seconds: int) -> None:
+        self.present = False
+        for connection in list(self.connections):
+            with contextlib.suppress(OSError):
+                connection.shutdown(socket.SHUT_RDWR)
+        time.sleep(seconds)
+        self.present = True
+
+    def _accept(self) -> None:
+        while True:
+            threading.Thread(target=self._serve, args=[self.listener.accept()[0]], daemon=True).start()
+
+    def _serve(self, connection: socket.socket) -> None:
+        self.connections.add(connection)
+        with connection, contextlib.suppress(OSError):
+            if self.present:
+                self.serve(connection)
+        self.connections.remove(connection)
+
+
+def plc(history: History, connection: socket.socket) -> None:
+    """Modbus TCP. It takes function 16, Write Multiple Registers, and answers others with Illegal Function."""
+    while len(header := connection.recv(7, socket.MSG_WAITALL)) == 7:
+        transaction, _, length, unit = struct.unpack(">HHHB", header)
+        request = connection.recv(length - 1, socket.MSG_WAITALL)
+        if request[0] == 16:
+            history.writes.append((int.from_bytes(request[6:10]), time.time()))
+        answer = request[:5] if request[0] == 16 else bytes([request[0] | 0x80, 1])
+        connection.sendall(struct.pack(">HHHB", transaction, 0, len(answer) + 1, unit) + answer)
+
+
+def mail(history: History, connection: socket.socket) -> None:
+    """SMTP without extensions (RFC 5321)."""
+    connection.sendall(b"220 example.com\r\n")
+    message = None
+    with connection.makefile("rb") as lines:
+        for line in lines:
+            if message is None:
+                verb = line[:4].upper()
+                message = b"" if verb == b"DATA" else None
+                connection.sendall({b"DATA": b"354 Go on\r\n", b"QUIT": b"221 Bye\r\n"}.get(verb, b"250 OK\r\n"))
+            elif line == b".\r\n":
+                history.subjects.append(email.message_from_bytes(message)["Subject"])
+                message = None
+                connection.sendall(b"250 OK\r\n")
+            else:
+                message += line
+
+
+def link(port: int, connection: socket.socket) -> None:
+    with socket.create_connection(("127.0.0.1", port)) as far:
+        while True:
+            for side in select.select([connection, far], [], [])[0]:
+                if not (data := side.recv(65536)):
+                    return
+                (far if side is connection else connection).sendall(data)

@@ -1,0 +1,56 @@
+"""The model finds each kind of fault in a history that is right otherwise."""
+
+import unittest
+
+from model import History, Reading, violations
+
+
+def window(start, end, numbers, seconds):
+    span = {"start": f"2026-03-02T08:00:0{start}.000Z", "end": f"2026-03-02T08:00:0{end}.000Z"}
+    return {"window": span, "machine": "c", "n": {"list": numbers}, "state": {"seconds": {"run": seconds}}}
+
+
+def right():
+    return History(
+        readings=[Reading(0, "c", 1, order=7, command=True, confirmed=True), Reading(1, "c", 1)],
+        rows=[
+            window(0, 2, [0], 2),
+            {"window": {}, "n": {"list": [{"list": [0]}]}},
+            {"joined": True, "n": 0, "machine": "c", "order": 7},
+            {"tally": 1, "n": 0},
+            {"alarm": {"state": "raised", "text": "hot", "since": "then"}, "machine": "c", "phase": 1, "n": 0},
+        ],
+        copies=[0],
+        subjects=["c raised then"],
+        writes=[(0, 1)],
+        health=[(0, 5, True), (100, 5, False)],
+        alarms=[{"text": text, "by": {"machine": machine}, "seen": None, "shelved": None} for text in ("hot", "spare") for machine in "cd"],
+    )
+
+
+class Model(unittest.TestCase):
+    def test_a_reading_without_confirmation_may_be_missing(self):
+        self.assertEqual(violations(right()), [])
+
+    def test_it_finds_each_fault(self):
+        for expected, spoil in {
+            "missing in the second device": lambda history: history.copies.clear(),
+            "twice in the short windows": lambda history: history.rows.append(window(2, 4, [0], 2)),
+            "seconds counted twice": lambda history: history.rows.append(window(1, 4, [], 3)),
+            "without their order": lambda history: history.rows[2].update(order=None),
+            "repeats or jumps": lambda history: history.rows[3].update(tally=2),
+            "out of turn": lambda history: history.rows.append(history.rows[4]),
+            "mails missing": lambda history: history.subjects.clear(),
+            "are gone": lambda history: history.alarms.pop(),
+            "seen=True": lambda history: history.actions.append(("seen", "d")),
+            "PLC twice": lambda history: history.writes.append((0, 2)),
+            "PLC late": lambda history: setattr(history, "writes", [(0, 27)]),
+            "nor dead": lambda history: history.writes.clear(),
+            "parked": lambda history: history.dead.append({"queue": "dead", "service": "long", "reason": "late"}),
+            "health was good": lambda history: history.health.insert(1, (95, 5, True)) or history.health.pop(),
+        }.items():
+            with self.subTest(expected):
+                history = right()
+                spoil(history)
+                [found] = violations(history)
+                self.assertIn(expected, found)
