@@ -18,7 +18,7 @@ maven() {
   : >"$log"
   # AION_MAVEN_ARGS is for the person who builds: -T 1C, a settings file. (Not -o: generating the stubs asks for its compiler.)
   # shellcheck disable=SC2086
-  failure_lines=maven_errors step "$text" "$log" "$mvn" -B -ntp -f "$project/pom.xml" ${AION_MAVEN_ARGS:-} "$@"
+  failure_lines=maven_errors step "$text" "$log" "$mvn" -B -ntp -f "${maven_pom:-$project/pom.xml}" ${AION_MAVEN_ARGS:-} "$@"
 }
 
 # What went wrong, without Maven's advice at the end.

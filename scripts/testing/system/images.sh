@@ -66,7 +66,7 @@ sbom_of() {
 an_image_built_twice_is_the_same() {
   local image
   find "$project" \( -path '*/target/*.jar' -o -path '*/target/sbom' \) -not -path '*/.run/*' -prune -exec rm -rf {} +
-  AION_IMAGES=$work/again "$here/images"
+  AION_IMAGES=$work/again "$here/images" --ready-made none
   for image in "${services[@]}" "${examples[@]}"; do
     same "$image $(id_of "$work/again/$architecture/$image")" "$image $(id_of "$images/$image")"
   done
@@ -76,7 +76,7 @@ id_of() { sed 's/.*"imageId":"\([^"]*\)".*/\1/' "$1.json"; }
 # On a base that holds nothing, in the place of one for that processor: what AION adds is the same for all.
 an_image_for_arm64_holds_the_same() {
   empty_base "$work/base.tar" arm64
-  AION_IMAGES=$work/arm "$here/images" --platform linux/arm64 --base "tar://$work/base.tar"
+  AION_IMAGES=$work/arm "$here/images" --ready-made none --platform linux/arm64 --base "tar://$work/base.tar"
   has "$(config_of "$work/arm/arm64/aion-statuskanban.tar")" '"architecture":"arm64"'
   same "$(files_of "$work/arm/arm64/aion-statuskanban.tar" | sort)" "$(files_of "$images/aion-statuskanban.tar" | sort)"
 }

@@ -1,0 +1,73 @@
+# shellcheck shell=bash
+# The image of the ready-made microservices, from wheels and with Jib. It runs nothing of the image, so it needs no Docker engine and
+# no emulator. Sourced by scripts/images.
+
+image_python=3.13
+
+# ready_made_names: the light ones, and those that were named last. A later build without names must not take `model` from a node.
+ready_made_names() {
+  local file name named
+  mkdir -p "$folder"
+  if [ -n "$ready_made" ]; then
+    echo "${ready_made//,/ }" >"$folder/ready-made"
+  elif [ ! -f "$folder/ready-made" ]; then
+    # Earlier versions did not note what their image had.
+    if compgen -G "$folder/*/aion-ready-made.tar" >/dev/null; then echo all; fi >"$folder/ready-made"
+  fi
+  named=" $(cat "$folder/ready-made") "
+  for file in "$project"/microservices/*/settings.json; do
+    name=$(basename "${file%/*}")
+    if [[ ! -e ${file%/*}/heavy || $named == " all " || $named == *" $name "* ]]; then printf '%s ' "$name"; fi
+  done
+}
+
+# ready_made_image PLATFORMS: its tag is the default of `tag` in services.yml. Each step is checked, because bash ends at no failed
+# command below a condition.
+ready_made_image() {
+  local image=$prefix/aion-ready-made:latest log=$project/.run/log/ready-made-image.log into=$folder/${1#linux/} names
+  local work=$project/target/ready-made-image from=python:$image_python-slim options stamp
+  names=$(ready_made_names)
+  mkdir -p "$(dirname "$log")"
+  # Jib gives all platforms of one name the same files, and wheels differ.
+  if [[ $1 == *,* ]]; then
+    step "Image of the ready-made microservices for $1, with Docker" "$log" \
+      env PREFIX="$prefix" ONLY="$names" BASE='' "$project/microservices/image" latest --platform "$1" --push
+    return
+  fi
+  [ "$(docker image inspect -f '{{.Os}}/{{.Architecture}}' "$from" 2>/dev/null)" != "$1" ] || from=docker://$from
+  options=("jib:$goal" "-Djib.from.image=$from" "-Djib.from.platforms=$1" "-Djib.to.image=$image" "-Djib.outputPaths.tar=$into/aion-ready-made.tar"
+    "-Dimage.work=$work" "-Dimage.python=$image_python" "-Djib-plugin.version=$(sed -n 's|.*<jib-plugin.version>\(.*\)<.*|\1|p' "$project/pom.xml")")
+  [[ $prefix != localhost[:/]* && $prefix != 127.* ]] || options+=(-Djib.allowInsecureRegistries=true)
+  stamp="${options[*]} $names $({ ready_made_sources | tar -xO && cat "$here"/building/ready-made-image.*; } | sha256sum)"
+  [ "$if_needed" = no ] || [ "$(cat "$into/ready-made-built" 2>/dev/null)" != "$stamp" ] || return 0
+  rm -rf "$work" "$into/ready-made-built"
+  mkdir -p "$work/classes" "$work/root/aion" "$into"
+  # shellcheck disable=SC2086 # words
+  step "Packages of the ready-made microservices for $1" "$log" ready_made_files "$work" "$1" $names || return
+  maven_pom=$here/building/ready-made-image.xml maven "Image of the ready-made microservices on $from" "$log" "${options[@]}" || return
+  echo "$stamp" >"$into/ready-made-built"
+  rm -rf "$work"
+}
+
+# ready_made_sources: a tar of the folders microservices and aion, which is the client.
+ready_made_sources() {
+  tar -c --sort=name --exclude={__pycache__,'.*','test*',conftest.py,Dockerfile,image,lock,README.md} \
+    -C "$project" microservices -C "$project/clients/python/src" aion
+}
+
+# ready_made_files WORK PLATFORM NAME...: fills WORK/root/aion, so that microservices/run finds these installed.
+ready_made_files() {
+  local root=$1/root/aion wheel name lock
+  local environment=$root/ready-made/python$image_python
+  local packages=$environment/lib/python$image_python/site-packages
+  PYTHON=$image_python PLATFORM=$2 "$project/microservices/run" --wheels "$1/wheels" "${@:3}" || return
+  for wheel in "$1"/wheels/*.whl; do python3 -m zipfile -e "$wheel" "$packages" || return; done
+  ready_made_sources | tar -x -C "$root" && mv "$root/aion" "$packages/" || return
+  for name in . "${@:3}"; do
+    for lock in "$root/microservices/$name"/*requirements.lock; do
+      [ ! -f "$lock" ] || install -D "$lock" "$environment/installed/$name/$(basename "$lock" .lock).txt" || return
+    done
+  done
+  mkdir "$environment/bin" && printf '#!/bin/sh\nexec python3 "$@"\n' >"$environment/bin/python" &&
+    python3 "$here/building/notices.py" "$root"
+}
