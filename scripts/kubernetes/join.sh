@@ -6,7 +6,7 @@ master_namespace=prj
 declare -A port_of=() token_of=()
 join_forwards=()
 
-# join_master: AION on the worker runs without it too, so a failure is told and ends nothing.
+# join_master: fails if the worker should have joined and has not. Its AION runs in any case.
 join_master() {
   local ready why
   ready=$("$kubectl" -n "$master_namespace" get deployment aion-sendanything -o 'jsonpath={.status.readyReplicas}' 2>/dev/null || true)
@@ -17,6 +17,7 @@ join_master() {
   if ! why=$(join_steps); then
     say "${red}✗${plain} $host has not joined the master: $why"
     say "  Run this command again, or join it by hand: docs/operating/workers.md"
+    return 1
   fi
 }
 
@@ -40,7 +41,8 @@ join_steps() {
   # With a ConfigMap that does not exist yet, the master goes by its default name.
   give_name "$master_namespace" master >/dev/null || true
   ask_aion "$master_namespace" POST /api/trust/invitations application/json "{\"address\": \"aion-sendanything.$master_namespace:11012\"}" || return
-  ask_aion "$namespace" POST /api/trust application/json "{\"code\": \"$(json_text code)\", \"manage\": true}" || return
+  ask_aion "$namespace" POST /api/trust application/json "{\"code\": \"$(json_text code)\", \"manage\": true}" ||
+    until_true 60 has_joined >/dev/null || return # only the answer may be lost
   # targetNode means the node until the master has listed the worker.
   if until_true 60 reports_to_master >/dev/null; then
     good "$host has joined the master. Its services.yml there may now say  targetNode: $host"
@@ -50,6 +52,7 @@ join_steps() {
   fi
 }
 
+has_joined() { ask_aion "$namespace" GET /api/trust && [ "$answer" != '[]' ]; }
 reports_to_master() { ask_aion "$namespace" GET /api/trust && [[ $answer == *'"masterFault":""'* ]]; }
 
 # give_name NAMESPACE NAME: an AION without a services.yml gets one that only names the device.
@@ -82,7 +85,8 @@ end_forwards() { [ ${#join_forwards[@]} -eq 0 ] || kill "${join_forwards[@]}" 2>
 
 # ask_aion NAMESPACE METHOD PATH [CONTENT_TYPE BODY]: sets `answer`. Prints why it fails. The token is in no process's arguments.
 ask_aion() {
-  answer=$(http_ask "$2" "${port_of[$1]}" "$3" "Authorization: Bearer ${token_of[$1]}${4:+$'\r\n'Content-Type: $4}" "${5:-}") && return
+  # The first call to a service on a busy node can take a minute.
+  answer=$(http_limit=120 http_ask "$2" "${port_of[$1]}" "$3" "Authorization: Bearer ${token_of[$1]}${4:+$'\r\n'Content-Type: $4}" "${5:-}") && return
   local detail
   detail=$(json_text detail)
   echo "${detail:-$2 $3 has failed in namespace $1}"

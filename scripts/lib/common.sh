@@ -148,7 +148,7 @@ http_ask() (
   content=${5:-}
   printf '%s %s HTTP/1.0\r\nHost: 127.0.0.1:%s\r\nContent-Length: %s\r\n%s\r\n%s' "$1" "$3" "$2" "${#content}" "${4:+$4$'\r\n'}" "$content" >&3 || exit 1
   body=no status=''
-  while IFS= read -r -t 10 line <&3 || [ -n "$line" ]; do
+  while IFS= read -r -t "${http_limit:-10}" line <&3 || [ -n "$line" ]; do
     line=${line%$'\r'}
     if [ -z "$status" ]; then status=${line#* } && status=${status%% *}; fi
     if [ "$body" = yes ]; then printf '%s\n' "$line"; elif [ -z "$line" ]; then body=yes; fi

@@ -119,6 +119,27 @@ apply single --namespace prj --load "
   has "$output" "sh k8s/aion-start.sh"
 }
 
+# join_with TRUST: the answer to the call that joins is lost. From then on the worker lists TRUST.
+# shellcheck disable=SC2034,SC2329 # for what is sourced
+join_with() (
+  # shellcheck source=/dev/null
+  . "$here/kubernetes/join.sh"
+  kubectl='echo' namespace=edge host=edge trust='[]' later=$1
+  reach() { :; }
+  until_true() { "${@:2}"; }
+  ask_aion() {
+    answer=$trust
+    [ "$2 $3" != "POST /api/trust" ] || { trust=$later && return 1; }
+  }
+  join_master 2>&1
+)
+
+test_k8s_looks_again_before_it_reports_a_failed_join() {
+  has "$(join_with '[{"masterFault":""}]')" "edge has joined the master."
+  refused join_with '[]'
+  has "$output" "edge has not joined"
+}
+
 test_k8s_lets_in_an_ingress_controller_on_the_host_network() {
   has_kubectl || return 0
   images_as_built
