@@ -26,12 +26,21 @@ defrosting is no alarm:
   expect:
     staff: []
 
-a silent fridge is an alarm, also one without limits:
+a silent fridge is an alarm:
   given:
+    - *limit
     - {from: sensors, metadata: {mqtt: *temp, body: 2}}
     - {wait: 16m}
   expect:
-    staff: [{key: raised, metadata: {alarm: {text: Unknown fridge sends no values}}}]
+    staff: [{key: raised, metadata: {alarm: {text: Meat 1 sends no values}}}]
+
+a fridge without a limit is an alarm, until it has one:
+  given:
+    - {from: sensors, metadata: {mqtt: *temp, body: 7}, every: 30s, for: 2m}
+    - *limit
+    - {from: sensors, metadata: {mqtt: *temp, body: 2}}
+  expect:
+    staff: [{key: raised, metadata: {alarm: {text: f07 has no limit in limits.csv}}}, {key: cleared}]
 
 only changes are stored, and the day ends at local midnight:
   start: 2026-07-01T23:55:00+02:00

@@ -2,7 +2,7 @@
 timeZone: Europe/Berlin                # for each cron, and for times in mails
 microservices:
   sensors:                             # shop/f07/temp, shop/f07/door, shop/f07/defrost
-    readyMade: {mqtt: {url: "mqtt://127.0.0.1:1884", subscribe: ["shop/{fridge}/{what}"]}}
+    readyMade: {mqtt: {url: "mqtt://$(AION_HOST_SIMULATOR):1884", subscribe: ["shop/{fridge}/{what}"]}}
     nextService: {default: [{name: with-door}]}
   with-door:
     readyMade:
@@ -20,7 +20,7 @@ microservices:
     nextService: {default: [{name: fridge}]}
   fridge:
     readyMade: {compute: {by: fridge, keep: {label: Unknown fridge, most: null}, where: $exists(body), set: {temp: body}}}
-    nextService: {default: [{name: warm}, {name: silent}, {name: changed}, {name: day}]}
+    nextService: {default: [{name: warm}, {name: silent}, {name: no-limit}, {name: changed}, {name: day}]}
 
   warm:
     readyMade:
@@ -34,9 +34,12 @@ microservices:
   silent:
     readyMade: {alarm: {by: fridge, silence: 15m, priority: low, text: "{label} sends no values"}}
     nextService: {default: [{name: journal}, {name: staff}], seen: [{name: journal}]}
+  no-limit:                            # 'warm' can't judge such a fridge
+    readyMade: {alarm: {by: fridge, when: $type(most) != 'number', for: 1m, text: "{fridge} has no limit in limits.csv"}}
+    nextService: {default: [{name: journal}, {name: staff}], seen: [{name: journal}]}
   staff:
     readyMade:
-      mail: &mail {host: 127.0.0.1, port: 2525, security: none, from: aion@example.com, to: [staff@example.com], subject: "{alarm.state}: {alarm.text}", text: "Since {alarm.since}"}
+      mail: &mail {host: $(AION_HOST_SIMULATOR), port: 2525, security: none, from: aion@example.com, to: [staff@example.com], subject: "{alarm.state}: {alarm.text}", text: "Since {alarm.since}"}
   manager:
     readyMade: {mail: {<<: *mail, to: [manager@example.com]}}
   journal:
@@ -56,11 +59,18 @@ microservices:
       sql: {url: *db, table: days, key: [day, fridge], columns: {day: "{window.day}", fridge: "{fridge}", least: "{temp.min}", mean: "{temp.mean}", most: "{temp.max}"}}
 
   # Stands in for the sensors, their broker and the mail server. Remove it for real ones.
-  simulator: {startup: yes, always: yes, withoutKanban: yes, command: [python3, -uB, $(AION_SERVICES_DIR)/simulator/main.py]}
+  simulator:
+    command: [python3, -uB, $(AION_SERVICES_DIR)/simulator/main.py]
+    startup: yes
+    always: yes
+    withoutKanban: yes
+    fromFolder: yes                    # on Kubernetes, it needs no image
+    ports: [{port: 1884}, {port: 2525}]
 
 pages:
   fridges:
     port: 8100
+    nodePort: 30811                    # on Kubernetes, for all who reach a node
     access: open                       # with 'viewer', people sign in, and the journal has their names
     title: Fridges
     show:
@@ -71,4 +81,4 @@ pages:
           - {value: fridge.most, label: Limit, unit: °C}
           - {value: with-door.door, label: Door open}
           - {value: with-door.defrost, label: Defrost}
-          - {alarms: [warm, silent]}   # each with its own Seen
+          - {alarms: [warm, silent, no-limit]}   # each with its own Seen

@@ -4,7 +4,7 @@ microservices:
   m1:
     readyMade:
       modbus: &packer
-        host: 127.0.0.1
+        host: $(AION_HOST_SIMULATOR)
         port: 5021
         read: {code: 40001 UINT, good: 40002 UINT, bad: 40003 UINT, grams: 40004 UINT * 0.1}
     nextService: &next {default: [{name: reading}], offline: [{name: reading}]}
@@ -20,8 +20,8 @@ microservices:
   recipes:                             # product,least,most,perMinute
     readyMade: {folder: {path: $(AION_SERVICES_DIR), pattern: recipes.csv, format: csv}}
     nextService: {default: [{name: with-recipe}]}
-  scanner:                             # {"packer": "m1", "order": "004711", "product": "oats-500"}
-    readyMade: {webhook: {listen: 8101}}
+  scanner:                             # a barcode reader, which sends lines such as m1;004711;oats-500
+    readyMade: {lines: {host: $(AION_HOST_SIMULATOR), port: 5030, pattern: "(?<packer>.+);(?<order>.+);(?<product>.+)"}}
     nextService: {default: [{name: with-recipe}]}
   with-recipe:
     readyMade:
@@ -72,15 +72,22 @@ microservices:
     nextService: {default: [{name: report}]}
   report:
     readyMade:
-      mail: {host: 127.0.0.1, port: 2525, security: none, from: aion@example.com, to: [plant@example.com],
+      mail: {host: $(AION_HOST_SIMULATOR), port: 2525, security: none, from: aion@example.com, to: [plant@example.com],
              subject: "Shift from {window.start}", table: row.list}   # a table in the mail, and attached as CSV
 
   # Stands in for the packers, the scanner and the mail server. Remove it for real ones.
-  simulator: {startup: yes, always: yes, withoutKanban: yes, command: [python3, -uB, $(AION_SERVICES_DIR)/simulator/main.py]}
+  simulator:
+    command: [python3, -uB, $(AION_SERVICES_DIR)/simulator/main.py]
+    startup: yes
+    always: yes
+    withoutKanban: yes
+    fromFolder: yes                    # on Kubernetes, it needs no image
+    ports: [{port: 5021}, {port: 5022}, {port: 5023}, {port: 5024}, {port: 5025}, {port: 5026}, {port: 5030}, {port: 2525}]
 
 pages:
   andon:
     port: 8100
+    nodePort: 30812                    # on Kubernetes, for all who reach a node
     access: open
     title: Packaging line
     show:

@@ -7,7 +7,7 @@ microservices:
   press:
     readyMade:
       modbus:
-        host: 127.0.0.1
+        host: $(AION_HOST_SIMULATOR)
         port: 5020
         every: 100
         read: {raw: 30005 INT, strokes: 40001 UDINT}
@@ -45,7 +45,7 @@ microservices:
     nextService: {default: [{name: foreman}]}
   foreman:
     readyMade:
-      mail: {host: 127.0.0.1, port: 2525, security: none, from: aion@example.com, to: [shift@example.com], subject: "{alarm.state}: {alarm.text}"}
+      mail: {host: $(AION_HOST_SIMULATOR), port: 2525, security: none, from: aion@example.com, to: [shift@example.com], subject: "{alarm.state}: {alarm.text}"}
 
   gauge:
     readyMade:
@@ -67,14 +67,21 @@ microservices:
     nextService: {default: [{name: report}]}
   report:
     readyMade:
-      mail: {host: 127.0.0.1, port: 2525, security: none, from: aion@example.com, to: [plant@example.com], subject: "Press 9: at most {rows.0.most} bar"}
+      mail: {host: $(AION_HOST_SIMULATOR), port: 2525, security: none, from: aion@example.com, to: [plant@example.com], subject: "Press 9: at most {rows.0.most} bar"}
 
   # Stands in for the press, the gauge and the mail server. Remove it for real ones.
-  simulator: {startup: yes, always: yes, withoutKanban: yes, command: [python3, -uB, $(AION_SERVICES_DIR)/simulator/main.py]}
+  simulator:
+    command: [python3, -uB, $(AION_SERVICES_DIR)/simulator/main.py]
+    startup: yes
+    always: yes
+    withoutKanban: yes
+    fromFolder: yes                    # on Kubernetes, it needs no image
+    ports: [{port: 5020}, {port: 2525}]
 
 pages:
   press-9:
     port: 8100
+    nodePort: 30810                    # on Kubernetes, for all who reach a node
     access: open
     title: Press 9
     show:

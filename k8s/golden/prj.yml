@@ -69,6 +69,17 @@ rules:
   - patch
   - delete
 - apiGroups:
+  - networking.k8s.io
+  resourceNames:
+  - aion-user-pages
+  resources:
+  - networkpolicies
+  verbs:
+  - get
+  - create
+  - patch
+  - delete
+- apiGroups:
   - ""
   resources:
   - pods
@@ -588,6 +599,8 @@ spec:
           value: http://aion-datasweeper:11084
         - name: AION_AVIS_BACKEND_GATEWAY_SEND_ANYTHING
           value: http://aion-sendanything:11083
+        - name: SECRETS_PLACE
+          value: the key {} of the Secret aion-avis
         - name: INFO_POD
           valueFrom:
             fieldRef:
@@ -754,6 +767,8 @@ spec:
           value: http://aion-kanban-replicator:11082
         - name: AION_DATA_SWEEPER_ERASE_AVIS_BACKEND
           value: http://aion-avis:11085
+        - name: SECRETS_PLACE
+          value: the key {} of the Secret aion-datasweeper
         - name: INFO_POD
           valueFrom:
             fieldRef:
@@ -1041,6 +1056,8 @@ spec:
           value: http://aion-servicebroker:11080
         - name: AION_SEND_ANYTHING_API_URL
           value: http://aion-avis:11085
+        - name: SECRETS_PLACE
+          value: the key {} of the Secret aion-sendanything
         - name: INFO_POD
           valueFrom:
             fieldRef:
@@ -1118,6 +1135,9 @@ spec:
         - mountPath: /var/lib/aion/devices
           name: home
           subPath: devices
+        - mountPath: /var/lib/aion/programs
+          name: home
+          subPath: programs
         - mountPath: /var/lib/aion/notices
           name: home
           subPath: notices
@@ -1215,6 +1235,10 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: spec.nodeName
+        - name: AION_SERVICE_BROKER_KUBERNETES_NODE_ADDRESS
+          valueFrom:
+            fieldRef:
+              fieldPath: status.hostIP
         - name: AION_SERVICE_BROKER_LEADER_ELECTION_ENABLED
           value: "true"
         - name: AION_SERVICE_BROKER_LEADER_ELECTION_NAME
@@ -1223,6 +1247,15 @@ spec:
               fieldPath: metadata.name
         - name: REGISTRY_SECRET
           value: dockerhub
+        - name: SECRETS_MOUNT
+          value: /etc/aion-secrets
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: SECRETS_PLACE
+          value: the key {} of the Secret aion-secrets, or to /var/lib/aion/$(POD_NAMESPACE)/secrets/{}
+            on the node (owner 10010, mode 0600)
         - name: INFO_POD
           valueFrom:
             fieldRef:
@@ -1283,6 +1316,9 @@ spec:
         volumeMounts:
         - mountPath: /var/lib/aion
           name: home
+        - mountPath: /etc/aion-secrets
+          name: secrets
+          readOnly: true
         - mountPath: /tmp
           name: tmp
       enableServiceLinks: false
@@ -1309,6 +1345,10 @@ spec:
           path: /var/lib/aion/prj
           type: Directory
         name: home
+      - name: secrets
+        secret:
+          optional: true
+          secretName: aion-secrets
       - emptyDir:
           sizeLimit: 64Mi
         name: tmp

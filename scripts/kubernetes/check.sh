@@ -106,8 +106,8 @@ spec:
         - -c
         - |
           cd /home/aion
-          mkdir -p -m 700 audit avis devices notices web 2>/dev/null
-          for d in . config Data audit avis devices notices web volumes/*; do [ -w \$d ] && [ -x \$d ] || echo \$d; done
+          mkdir -p -m 700 audit avis devices notices programs web 2>/dev/null
+          for d in . config Data audit avis devices notices programs web volumes/*; do [ -w \$d ] && [ -x \$d ] || echo \$d; done
           for d in config Data $volumes; do [ -d \$d ] || echo \$d; done
           [ -r token ] || echo token
           grep -qE '$mongo_needs' /proc/cpuinfo || echo old-processor

@@ -80,7 +80,7 @@ ready() {
   until_true "$ready_limit" settled || true
   [ -n "$unready" ] || {
     good "AION is ready in namespace $namespace on node $node"
-    say "  Ready-made microservices need an image of their own. To build it in a clone:  make images READY_MADE=all"
+    say "  To run an example:  scripts/aionctl -n $namespace apply -f examples/press/services.yml"
     return 0
   }
   local workload
@@ -120,7 +120,7 @@ delete() {
   "$kubectl" -n "$namespace" delete "$kinds" -l "$aion" --ignore-not-found >&2
   "$kubectl" -n "$namespace" wait --for=delete pod -l "$aion" --timeout="${ready_limit}s" >/dev/null 2>&1 ||
     fail "Pods in namespace $namespace still exist after $ready_limit s." "  To list them:  kubectl -n $namespace get pods -l $aion"
-  end_microservices deployments,jobs,services,secrets
+  end_microservices deployments,jobs,services,networkpolicies,secrets
   end_cluster_wide
   end_master_name
   good "Deleted AION from namespace $namespace"

@@ -4,7 +4,7 @@ export interface AlarmAlarm { by: Record<string, unknown>; number: number; prior
 export interface AlarmAlarmRequest { by?: Record<string, unknown> | null; duration?: string | null; number?: number | null; reason?: string | null; service?: string | null; since?: string | null; user?: string | null; value?: string | null }
 export interface AlarmKeptEntry { by: Record<string, unknown>; changed: string; fields: Record<string, unknown>; number: number }
 export interface AlarmQueuedAction { ids: string[] }
-export interface Applied { changed: boolean; changes: Change[]; endsEverything: boolean; faults: Fault[]; pipelineAfter: PipelineEntry[]; pipelineBefore: PipelineEntry[]; servicesDir: ServicesDirUse; workers: AppliedWorkerChanges[] }
+export interface Applied { addresses: string[]; changed: boolean; changes: Change[]; endsEverything: boolean; faults: Fault[]; pipelineAfter: PipelineEntry[]; pipelineBefore: PipelineEntry[]; servicesDir: ServicesDirUse; workers: AppliedWorkerChanges[] }
 export interface AppliedWorkerChanges { changes: Change[]; endsEverything: boolean; name: string }
 export interface AuditEntry { action: string; at: string; person: string; result: string; source: string; subject: string }
 export interface Author { name: string; via: string }
@@ -125,6 +125,7 @@ export interface TrustInvited { code: string }
 export interface TrustJoin { allow?: string[] | null; code?: string | null; manage?: boolean | null }
 export interface TrustTrusted { allowed: string[]; connected: boolean; manages: boolean; masterFault: string; name: string; seen: string | null }
 export interface UpgradeFailure { id: string; reason: string }
+export interface UploadWantedFiles { folder: string; paths: string[] }
 export interface UserPagesState { name: string; port: number; problem: string }
 export interface UsersNewUser { password?: string; role?: string }
 export interface UsersUserView { name: string; role: string }

@@ -6,12 +6,12 @@ import itertools
 import json
 import math
 import random
-from pathlib import Path
 
 import mail_server
 from mqtt_broker import Broker
+from surroundings import SERVICES_DIR
 
-LIMITS = Path(__file__).parents[1] / "limits.csv"
+LIMITS = SERVICES_DIR / "limits.csv"
 PORT = 1884
 EVERY = 5  # seconds
 

@@ -3,6 +3,8 @@
 import asyncio
 import contextlib
 
+from surroundings import ADDRESS
+
 CONNECT, SUBSCRIBE, PING = 0x10, 0x82, 0xC0
 CONNACK, SUBACK, PONG, PUBLISH = 0x20, 0x90, 0xD0, 0x30
 NO_PROPERTIES = b"\0"
@@ -13,7 +15,7 @@ class Broker:
         self._subscribers: set[asyncio.StreamWriter] = set()
 
     async def start(self, port: int) -> None:
-        await asyncio.start_server(self._serve, "127.0.0.1", port)
+        await asyncio.start_server(self._serve, ADDRESS, port)
 
     def publish(self, topic: str, text: str) -> None:
         name = topic.encode()

@@ -2,16 +2,15 @@
 
 import asyncio
 import contextlib
-import http.client
 import itertools
-import json
 import random
 from dataclasses import dataclass
 
 import mail_server
 import modbus_server
+from surroundings import ADDRESS
 
-FIRST_PORT, SCANNER_PORT = 5021, 8101
+FIRST_PORT, SCANNER_PORT = 5021, 5030
 ROUND = 300  # seconds
 RUNNING, FAULT = 1, 2
 PRODUCTS = {"oats-500": (502, 60), "muesli-750": (753, 40)}  # grams, and packs a minute
@@ -55,22 +54,24 @@ PACKERS = [
 ]
 
 
-def scan(packer: Packer) -> None:
-    body = json.dumps({"packer": packer.name, "order": packer.order, "product": packer.product})
-    # AION may not listen yet. Each order is scanned again and again.
-    with contextlib.suppress(OSError), contextlib.closing(http.client.HTTPConnection("127.0.0.1", SCANNER_PORT, timeout=1)) as scanner:
-        scanner.request("POST", "/", body, {"Content-Type": "application/json"})
-        scanner.getresponse().read()
+async def scan(_: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    """AION may not have the recipes yet, so each order is scanned again and again."""
+    with contextlib.closing(writer), contextlib.suppress(ConnectionError):
+        for packer in itertools.cycle(PACKERS):
+            writer.write(f"{packer.name};{packer.order};{packer.product}\r\n".encode())
+            await writer.drain()
+            await asyncio.sleep(1)
 
 
 async def main() -> None:
     await mail_server.start()
+    await asyncio.start_server(scan, ADDRESS, SCANNER_PORT)
     for port, packer in enumerate(PACKERS, FIRST_PORT):
         await modbus_server.start(port, packer.registers)
     for second in itertools.count():
         for packer in PACKERS:
             packer.work(second % ROUND)
-        await asyncio.gather(asyncio.sleep(1), asyncio.to_thread(scan, PACKERS[second % len(PACKERS)]))
+        await asyncio.sleep(1)
 
 
 if __name__ == "__main__":

@@ -5,11 +5,13 @@ import contextlib
 import email
 import email.policy
 
+from surroundings import ADDRESS
+
 PORT = 2525
 
 
 async def start() -> None:
-    await asyncio.start_server(_serve, "127.0.0.1", PORT, limit=1 << 20)
+    await asyncio.start_server(_serve, ADDRESS, PORT, limit=1 << 20)
 
 
 async def _serve(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:

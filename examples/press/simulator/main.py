@@ -4,12 +4,12 @@ import asyncio
 import math
 import random
 import time
-from pathlib import Path
 
 import mail_server
 import modbus_server
+from surroundings import SERVICES_DIR
 
-INBOX = Path(__file__).parents[1] / "inbox"
+INBOX = SERVICES_DIR / "inbox"
 BEGAN = time.monotonic()
 
 

@@ -5,6 +5,8 @@ import contextlib
 import struct
 from collections.abc import Callable
 
+from surroundings import ADDRESS
+
 HEADER = struct.Struct(">4sHB")  # transaction and protocol, length, unit
 READS, WRITES = (3, 4), (5, 6, 15, 16)
 ILLEGAL_FUNCTION, ILLEGAL_ADDRESS = 1, 2
@@ -20,7 +22,7 @@ async def start(port: int, registers: Callable[[], list[int]]) -> None:
                 answer = _answer(await reader.readexactly(length - 1), registers())
                 writer.write(HEADER.pack(transaction, len(answer) + 1, unit) + answer)
 
-    await asyncio.start_server(serve, "127.0.0.1", port)
+    await asyncio.start_server(serve, ADDRESS, port)
 
 
 def _answer(request: bytes, registers: list[int]) -> bytes:

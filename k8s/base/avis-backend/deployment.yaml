@@ -20,6 +20,7 @@ spec:
             - {name: AION_AVIS_BACKEND_GATEWAY_KANBAN_REPLICATOR, value: "http://aion-kanban-replicator:11082"}
             - {name: AION_AVIS_BACKEND_GATEWAY_DATA_SWEEPER, value: "http://aion-datasweeper:11084"}
             - {name: AION_AVIS_BACKEND_GATEWAY_SEND_ANYTHING, value: "http://aion-sendanything:11083"}
+            - {name: SECRETS_PLACE, value: "the key {} of the Secret aion-avis"}
           resources:
             requests: {cpu: 50m, memory: 160Mi}
             limits: {memory: 320Mi}

@@ -17,6 +17,7 @@ spec:
             - {name: AION_API_ALLOWED_HOSTS, value: aion-sendanything}
             - {name: AION_SEND_ANYTHING_BROKER_URL, value: "http://aion-servicebroker:11080"}
             - {name: AION_SEND_ANYTHING_API_URL, value: "http://aion-avis:11085"}
+            - {name: SECRETS_PLACE, value: "the key {} of the Secret aion-sendanything"}
           resources:
             requests: {cpu: 50m, memory: 160Mi}
             limits: {memory: 320Mi}
@@ -27,6 +28,8 @@ spec:
             - {name: home, mountPath: /var/lib/aion/Data, subPath: Data}
             # The key of this device, and whom it trusts.
             - {name: home, mountPath: /var/lib/aion/devices, subPath: devices}
+            # On a worker, the files from its master.
+            - {name: home, mountPath: /var/lib/aion/programs, subPath: programs}
             # What a person is to be told, and the URL of the heartbeat.
             - {name: home, mountPath: /var/lib/aion/notices, subPath: notices}
             - {name: secrets, mountPath: /var/lib/aion/secrets, readOnly: true}

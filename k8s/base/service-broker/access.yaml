@@ -27,6 +27,11 @@ rules:
   - apiGroups: [""]
     resources: [services]
     verbs: [get, list, watch, create, patch, delete]
+  # Who may reach the users' pages: this one policy. Server-side apply names what it creates.
+  - apiGroups: [networking.k8s.io]
+    resources: [networkpolicies]
+    resourceNames: [aion-user-pages]
+    verbs: [get, create, patch, delete]
   # How they are: up, or why not. get, patch: the label by which the Service finds the service broker that acts (the library reads what it
   # patches); names of pods are not known before, so that no rule can say which. Who may make Deployments could do as much.
   - apiGroups: [""]

@@ -25,6 +25,8 @@ spec:
             # Microservices are pinned to this node, where their files are, unless they have a targetNode.
             - name: AION_SERVICE_BROKER_KUBERNETES_NODE
               valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
+            - name: AION_SERVICE_BROKER_KUBERNETES_NODE_ADDRESS
+              valueFrom: {fieldRef: {fieldPath: status.hostIP}}
             # It acts while it has the Lease aion-servicebroker, and then has the label that the Service selects. Another one may
             # be there for a moment when this one is replaced, or for good (k8s/components/standby).
             - {name: AION_SERVICE_BROKER_LEADER_ELECTION_ENABLED, value: "true"}
@@ -33,11 +35,20 @@ spec:
             # Images of microservices are REPOSITORY_PREFIX/SERVICE:TAG, pulled with the Secret REGISTRY_SECRET, if there is one.
             - {name: REPOSITORY_PREFIX, value: latonaio}
             - {name: REGISTRY_SECRET, value: dockerhub}
+            # ${secret:name} of services.yml, and what AION says of one that is missing.
+            - {name: SECRETS_MOUNT, value: /etc/aion-secrets}
+            - name: POD_NAMESPACE
+              valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
+            - name: SECRETS_PLACE
+              value: "the key {} of the Secret aion-secrets, or to /var/lib/aion/$(POD_NAMESPACE)/secrets/{} on the node (owner 10010, mode 0600)"
           resources:
             requests: {cpu: 50m, memory: 200Mi}
             limits: {memory: 320Mi}
           volumeMounts:
             - {name: home, mountPath: /var/lib/aion}
+            - {name: secrets, mountPath: /etc/aion-secrets, readOnly: true}
       volumes:
         - name: home
           hostPath: {path: /var/lib/aion/NAMESPACE, type: Directory}
+        - name: secrets
+          secret: {secretName: aion-secrets, optional: true}

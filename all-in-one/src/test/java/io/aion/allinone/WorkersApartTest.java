@@ -2,10 +2,10 @@ package io.aion.allinone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aion.programs.ContentHash;
 import io.aion.services.ProgramPins;
 import io.aion.spring.CallerHeaders;
 import io.aion.spring.ServiceProgram;
-import io.aion.spring.programs.ContentHash;
 import io.aion.testing.FreePorts;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestBroker;

@@ -5,12 +5,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One microservice of {@code services.yml}; each component is a key of the file, with its default already applied.
  *
  * @param name its name in the file
  * @param command what to run; empty means the image's (or folder's) own
+ * @param fromFolder on Kubernetes the command runs from {@code AION_SERVICES_DIR}, in the image of the ready-mades
  * @param startup started when AION has started
  * @param always kept running
  * @param scale number of instances, from 1; each has its own queue
@@ -46,6 +48,7 @@ import java.util.Optional;
 public record Microservice(
         String name,
         List<String> command,
+        boolean fromFolder,
         boolean startup,
         boolean always,
         int scale,
@@ -104,6 +107,18 @@ public record Microservice(
     /** Started by a waiting kanban and ended by itself: neither {@code always} nor {@code interval} nor only run. */
     public boolean onDemand() {
         return !always && !startup && interval.isEmpty() && !withoutKanban;
+    }
+
+    /** Each text in which {@code $(NAME)} is filled in: of its command, its environment and its settings. */
+    public Stream<String> texts() {
+        Stream<String> settings =
+                readyMade.filter(_ -> !isRule()).stream().flatMap(chosen -> chosen.values().values().stream());
+        return Stream.concat(Stream.concat(command.stream(), env.values().stream()), settings);
+    }
+
+    /** Whether one of its {@link #texts} has {@code $(variable)}, and its own {@code env} does not set that. */
+    public boolean refersTo(String variable) {
+        return !env.containsKey(variable) && texts().anyMatch(text -> text.contains("$(" + variable + ")"));
     }
 
     /** Whether kanban can wait for it. */

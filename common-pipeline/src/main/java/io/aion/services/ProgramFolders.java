@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -12,10 +13,14 @@ import java.util.stream.Stream;
 
 /**
  * The folders in which a microservice's program may lie. {@code Runtime/press} is below {@code AION_HOME}, and {@code ./press} is
- * below {@code AION_SERVICES_DIR}.
+ * below {@code AION_SERVICES_DIR}. {@code file limits.csv} is a file or a ready-made's folder there, which a worker copies into its own.
  */
 public final class ProgramFolders {
 
+    /** Pins all that {@code aionctl apply} has brought along, so that a rollback finds it. */
+    public static final String UPLOADED = "file .";
+
+    private static final String COPY = "file ";
     private static final String BESIDE_FILE = "./";
 
     private static final Pattern REFERENCE = Pattern.compile("\\$\\(AION_SERVICES_DIR\\)/+([^\\s:;,'\"$]+)");
@@ -47,10 +52,27 @@ public final class ProgramFolders {
                 .toList();
     }
 
+    /** All that a worker may need for it: {@link #of}, and a copy of each of its {@link NamedFiles}. */
+    public static List<String> travelling(Microservice service) {
+        return Stream.concat(
+                        of(service).stream(), NamedFiles.of(service).stream().map(path -> COPY + path))
+                .toList();
+    }
+
+    /** The path below {@code AION_SERVICES_DIR}, if that name stands for a copy. The paths of its manifest begin there too. */
+    public static Optional<String> copied(String name) {
+        return name.startsWith(COPY) ? Optional.of(name.substring(COPY.length())) : Optional.empty();
+    }
+
+    /** Whether that name stands for something below {@code AION_SERVICES_DIR}. */
+    public static boolean isBesideFile(String name) {
+        return name.startsWith(BESIDE_FILE) || name.startsWith(COPY);
+    }
+
     /** Where a device has a folder of that name. */
     public static Path path(String folder, Path home, Path servicesDir) {
-        return (folder.startsWith(BESIDE_FILE) ? servicesDir : home)
-                .resolve(folder)
+        return (isBesideFile(folder) ? servicesDir : home)
+                .resolve(copied(folder).orElse(folder))
                 .normalize();
     }
 
@@ -64,7 +86,7 @@ public final class ProgramFolders {
     /** Those of the {@linkplain ProgramPins pins} that this microservice runs with. */
     public static SortedMap<String, String> pinned(Microservice service, Map<String, String> pins) {
         SortedMap<String, String> used = new TreeMap<>();
-        for (String folder : pins.isEmpty() ? List.<String>of() : of(service)) {
+        for (String folder : pins.isEmpty() ? List.<String>of() : travelling(service)) {
             if (pins.get(folder) instanceof String id && !id.equals(ProgramPins.NONE)) {
                 used.put(folder, id);
             }

@@ -9,6 +9,7 @@ import java.util.List;
  * @param folder its files, below {@code AION_SERVICES_DIR}; empty for a screen, which AION draws from {@code show}
  * @param port on which AION serves it
  * @param listen address on which AION serves it
+ * @param nodePort on Kubernetes, the port of the nodes at which other machines reach it; 0 for none
  * @param certificate name of the secret with key and certificates; empty for plain HTTP
  * @param access who may use it
  * @param sends microservices that it may send kanban to
@@ -25,6 +26,7 @@ public record UserPage(
         String folder,
         int port,
         String listen,
+        int nodePort,
         String certificate,
         Access access,
         List<String> sends,

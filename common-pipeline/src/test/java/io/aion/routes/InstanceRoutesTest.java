@@ -112,6 +112,7 @@ class InstanceRoutesTest {
                 name,
                 List.of(),
                 false,
+                false,
                 true,
                 scale,
                 false,

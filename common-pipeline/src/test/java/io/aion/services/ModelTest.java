@@ -29,6 +29,7 @@ class ModelTest {
                         List.of(),
                         false,
                         false,
+                        false,
                         1,
                         false,
                         1,
@@ -75,6 +76,7 @@ class ModelTest {
                 .isEqualTo(new Microservice(
                         "sensor",
                         List.of("python3", "-u", "main.py"),
+                        false,
                         true,
                         true,
                         2,

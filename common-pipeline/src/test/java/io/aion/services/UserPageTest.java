@@ -37,6 +37,7 @@ class UserPageTest {
                         "desk",
                         8100,
                         "127.0.0.1",
+                        0,
                         "",
                         Access.OPERATOR,
                         none,
@@ -52,7 +53,7 @@ class UserPageTest {
     @Test
     void everyKeyIsReadAndShownAsAChange() {
         ServicesFile all = file("""
-                  desk: {folder: web/desk, port: 1, listen: 0.0.0.0, certificate: a.pem, access: open, sends: [reception],
+                  desk: {folder: web/desk, port: 1, listen: 0.0.0.0, nodePort: 30810, certificate: a.pem, access: open, sends: [reception],
                     follows: [screen], reads: [a], writes: [b], maxRate: 3, maxSize: 2Ki, title: Desk, show: [{alarms: []}]}
                 """);
         assertThat(all.pages().values())
@@ -61,6 +62,7 @@ class UserPageTest {
                         "web/desk",
                         1,
                         "0.0.0.0",
+                        30_810,
                         "a.pem",
                         Access.OPEN,
                         List.of("reception"),

@@ -1,14 +1,20 @@
 package io.aion.spring;
 
 import io.aion.services.yaml.TextEncoding;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Passwords and the like that a person has written to {@code AION_HOME/secrets}, one a file. */
@@ -19,17 +25,34 @@ public final class SecretFiles {
     private static final int LARGEST = 64 * 1024;
 
     private final Path folder;
+    private final List<Path> folders;
+    private final @Nullable String place;
 
     /** @param folder of the files, which may not exist yet */
     public SecretFiles(Path folder) {
+        this(folder, System.getenv());
+    }
+
+    /**
+     * The manifests for Kubernetes set two variables. {@code SECRETS_MOUNT} is a mounted Secret, which goes before the folder.
+     * {@code SECRETS_PLACE} says where a person puts the secret {@code {}}, because a path in the pod is of no use outside it.
+     */
+    SecretFiles(Path folder, Map<String, String> environment) {
         this.folder = folder;
+        folders = environment.get("SECRETS_MOUNT") instanceof String mount
+                ? List.of(Path.of(mount), folder)
+                : List.of(folder);
+        place = environment.get("SECRETS_PLACE");
     }
 
     /** The names of all secrets; none if the folder can't be read. */
     public Set<String> names() {
-        String @Nullable [] names =
-                folder.toFile().list((_, name) -> !name.startsWith(".") && Files.isRegularFile(folder.resolve(name)));
-        return names == null ? Set.of() : Set.of(names);
+        return folders.stream()
+                .flatMap(one -> Stream.ofNullable(one.toFile().listFiles(File::isFile)))
+                .flatMap(Arrays::stream)
+                .map(File::getName)
+                .filter(name -> !name.startsWith("."))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /**
@@ -55,7 +78,15 @@ public final class SecretFiles {
      * @throws IOException if it is not there, can't be read or is no text, with what to do about it
      */
     public String read(String name) throws IOException {
-        Path file = folder.resolve(name);
+        Path file = folders.stream()
+                .map(one -> one.resolve(name))
+                .filter(Files::exists)
+                .findFirst()
+                .orElse(folder.resolve(name));
+        if (place != null && !Files.isReadable(file)) {
+            throw new IOException("the secret " + name + (Files.notExists(file) ? " does not exist" : " can't be read")
+                    + "; write it to " + place.replace("{}", name));
+        }
         if (!Files.notExists(file) && !Files.isReadable(file)) {
             String user = System.getProperty("user.name");
             throw new IOException("AION runs as the user " + user + ", who can't read the secret in " + file

@@ -27,8 +27,10 @@ import io.aion.broker.runtime.LocalRuntime;
 import io.aion.broker.runtime.LocalRuntimeSettings;
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.ServicesDir;
+import io.aion.fleet.programs.DeliveredFiles;
 import io.aion.messaging.BrokerAddress;
 import io.aion.services.Microservice;
+import io.aion.services.NamedFiles;
 import io.aion.services.ServicesFile;
 import io.aion.spring.AionHome;
 import io.aion.spring.AionProperties;
@@ -36,6 +38,8 @@ import io.aion.spring.ReadOnlyDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -86,6 +90,7 @@ class InstanceConfiguration {
             InstanceRuntime runtime,
             TopologyOwner topology,
             ServicesDir servicesDir,
+            DeliveredFiles delivered,
             ObjectProvider<KubernetesSupport> kubernetes)
             throws IOException {
         OwnRabbit own = NamedQueuesOwner.own(address);
@@ -96,7 +101,13 @@ class InstanceConfiguration {
                 Set.of(),
                 topology::microserviceUrl,
                 AddressVariables.of(aion, properties.kanbanAddr(), properties.kanbanUrl(), System.getenv()),
-                (service, number, all) -> Bridges.of(own, service, number, all).names());
+                (service, number, all) -> {
+                    Map<String, String> anew =
+                            new HashMap<>(Bridges.of(own, service, number, all).names());
+                    // A changed variable starts the instance anew, so it reads its new files.
+                    delivered.version(NamedFiles.of(service)).ifPresent(id -> anew.put("AION_FILES_VERSION", id));
+                    return anew;
+                });
         return switch (properties.runtime()) {
             case LOCAL -> new Launches(settings, Path.of(properties.readyMadeDir()));
             case KUBERNETES -> kubernetes.getObject().resolver(settings, runtime);

@@ -6,6 +6,8 @@ import io.aion.broker.runtime.InstanceRuntime;
 import io.aion.broker.runtime.LaunchResolver;
 import io.aion.broker.runtime.LaunchSettings;
 import io.aion.broker.runtime.pods.PodFinder;
+import io.aion.broker.runtime.pods.PublishedPorts;
+import io.aion.fleet.desired.Desired;
 import io.aion.fleet.desired.ServicesSource;
 import java.io.IOException;
 import java.time.Clock;
@@ -45,6 +47,9 @@ public interface KubernetesSupport extends AutoCloseable {
 
     /** Finds the pods of AION's own services. It asks the cluster nothing before its first use. */
     PodFinder ownPods();
+
+    /** Gives the pages of the file their Services, while this service broker is the active one. */
+    PublishedPorts publish(Desired file, Leadership leadership);
 
     /** Elects the active service broker by a Lease. */
     Leadership leadership();

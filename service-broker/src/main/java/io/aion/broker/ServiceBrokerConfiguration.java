@@ -31,6 +31,7 @@ import io.aion.broker.rabbit.TopologySettings;
 import io.aion.broker.reconciler.AwaitedRestart;
 import io.aion.broker.reconciler.InstanceReconciler;
 import io.aion.broker.runtime.InstanceRuntime;
+import io.aion.broker.runtime.LaunchResolver;
 import io.aion.broker.topology.Capacity;
 import io.aion.broker.topology.Stranded;
 import io.aion.fleet.desired.DesiredFile;
@@ -80,6 +81,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
     CommonConfiguration.class,
     AuditConfiguration.class,
     InstanceConfiguration.class,
+    FolderConfiguration.class,
     OriginalToolsConfiguration.class,
     ServiceController.class,
     OutputController.class,
@@ -179,6 +181,7 @@ public class ServiceBrokerConfiguration {
             ServiceBrokerProperties properties,
             DesiredSettings settings,
             FleetStore fleet,
+            LaunchResolver launches,
             TopologyOwner topology,
             Leadership leadership,
             ObjectProvider<KubernetesSupport> kubernetes,
@@ -189,7 +192,7 @@ public class ServiceBrokerConfiguration {
                 configMap.isEmpty() ? settings.file() : kubernetes.getObject().services(configMap),
                 settings,
                 fleet,
-                services -> warnings(services, properties, topology),
+                services -> warnings(services, properties, topology, launches),
                 leadership::acts,
                 clock);
         file.onChange(topology::desire);
@@ -301,14 +304,18 @@ public class ServiceBrokerConfiguration {
     }
 
     private static List<Fault> warnings(
-            ServicesFile services, ServiceBrokerProperties properties, TopologyOwner topology) {
+            ServicesFile services,
+            ServiceBrokerProperties properties,
+            TopologyOwner topology,
+            LaunchResolver launches) {
         Map<String, Long> unread = topology.queues().stream()
                 .filter(queue -> queue.consumers() == 0)
                 .collect(Collectors.toMap(QueueState::name, QueueState::messages));
         try {
             return Stream.of(
                             Capacity.warnings(services, properties.limits(), topology.diskFree()),
-                            Stranded.warnings(services, unread))
+                            Stranded.warnings(services, unread),
+                            launches.warnings(services))
                     .flatMap(List::stream)
                     .toList();
         } catch (InterruptedException e) {

@@ -143,7 +143,9 @@ public record ServiceBrokerProperties(
      *
      * @param namespace namespace for the pods. Empty: that of this process
      * @param node node for the pods, by its label {@code kubernetes.io/hostname}. Empty: Kubernetes chooses
+     * @param nodeAddress address of that node, for the addresses that {@code aionctl apply} prints
      * @param nodeHome AION's folder on the node. Empty: {@code /var/lib/aion/<namespace>}
+     * @param claim volume claim that has AION's folder. Pods then go to whichever node has the others. Empty: {@code node-home}
      * @param repositoryPrefix prefix of image names. The original's variable {@code REPOSITORY_PREFIX} sets it too
      * @param registrySecret Secret for pulling images, if it exists. The original's variable {@code REGISTRY_SECRET}
      *     sets it too
@@ -165,7 +167,9 @@ public record ServiceBrokerProperties(
     public record Kubernetes(
             @DefaultValue("") String namespace,
             @DefaultValue("") String node,
+            @DefaultValue("NODE") String nodeAddress,
             @DefaultValue("") String nodeHome,
+            @DefaultValue("") String claim,
             @DefaultValue("latonaio") String repositoryPrefix,
             @DefaultValue("dockerhub") String registrySecret,
             @DefaultValue("nvidia.com/gpu") String gpuResource,

@@ -40,6 +40,7 @@ final class ServiceFacts {
         facts.put("folder", Value.of(page.folder()));
         facts.put("port", number(page.port()));
         facts.put("listen", Value.of(page.listen()));
+        facts.put("nodePort", page.nodePort() == 0 ? Value.of("") : number(page.nodePort()));
         facts.put("certificate", Value.of(page.certificate()));
         facts.put("access", Value.of(page.access().name().toLowerCase(Locale.ROOT)));
         facts.put("sends", list(page.sends()));
@@ -86,6 +87,7 @@ final class ServiceFacts {
                         .values()
                         .forEach((path, value) ->
                                 facts.put("readyMade." + readyMade.name() + "." + path, Value.of(path, value))));
+        facts.put("fromFolder", bool(service.fromFolder()));
         facts.put("startup", bool(service.startup()));
         facts.put("always", bool(service.always()));
         facts.put("scale", number(service.scale()));

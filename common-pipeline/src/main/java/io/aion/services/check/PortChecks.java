@@ -5,6 +5,7 @@ import io.aion.services.Faults;
 import io.aion.services.Microservice;
 import io.aion.services.Microservice.Network;
 import io.aion.services.Microservice.Port;
+import io.aion.services.UserPage;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -37,16 +38,32 @@ public final class PortChecks implements ServicesCheck {
                 }
                 if (port.nodePort() != 0) {
                     At at = draft.of(service, "ports", i, "nodePort");
-                    String other = nodePorts.putIfAbsent(port.nodePort() + "/" + port.protocol(), service.name());
-                    if (other != null) {
-                        faults.error(
-                                at,
-                                "nodePort " + port.nodePort() + " is already taken by '" + other + "'",
-                                "a port of the device can be used once");
-                    }
+                    take(nodePorts, port.nodePort(), port.protocol(), service.name(), at, faults);
                     nodePort(draft, service, port, at, faults);
                 }
             }
+        }
+        for (UserPage page : draft.file().pages().values()) {
+            if (page.nodePort() != 0) {
+                take(
+                        nodePorts,
+                        page.nodePort(),
+                        "TCP",
+                        page.name(),
+                        draft.at("pages", page.name(), "nodePort"),
+                        faults);
+            }
+        }
+    }
+
+    private static void take(
+            Map<String, String> taken, int nodePort, String protocol, String user, At at, Faults faults) {
+        String other = taken.putIfAbsent(nodePort + "/" + protocol, user);
+        if (other != null) {
+            faults.error(
+                    at,
+                    "nodePort " + nodePort + " is already taken by '" + other + "'",
+                    "a port of the device can be used once");
         }
     }
 

@@ -87,6 +87,7 @@ public final class ModelBuilder {
         return new Microservice(
                 name,
                 texts(fields, "command"),
+                bool(fields, "fromFolder"),
                 bool(fields, "startup", readyMade.isPresent()),
                 bool(fields, "always", readyMade.isPresent()),
                 (int) whole(fields, "scale", 1),

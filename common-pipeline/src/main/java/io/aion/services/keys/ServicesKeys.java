@@ -3,6 +3,7 @@ package io.aion.services.keys;
 import io.aion.services.Amounts;
 import io.aion.services.Cycle;
 import io.aion.services.Device;
+import io.aion.services.TextRule;
 import io.aion.services.TimeSpans;
 import io.aion.services.shape.Key;
 import io.aion.services.shape.Shape.Bool;
@@ -130,20 +131,25 @@ public final class ServicesKeys {
                     Key.of("nodePort", PORT, "none", "the port on the device, with `network: NodePort`")));
 
     public static final Group AMOUNTS = GuessedKeys.group(
-            "requests and limits",
-            List.of(
-                    Key.of(
-                            "memory",
-                            new Text(TextRules.MEMORY),
-                            "none",
-                            "memory, written as in Kubernetes: `512Mi`, `1G`",
-                            "mem"),
-                    Key.of(
-                            "cpu",
-                            new Text(TextRules.CPU),
-                            "none",
-                            "CPU, written as in Kubernetes: `500m`, `2`",
-                            "cpus")));
+                    "requests and limits",
+                    List.of(
+                            Key.of(
+                                    "memory",
+                                    new Text(TextRules.MEMORY),
+                                    "none",
+                                    "memory, written as in Kubernetes: `512Mi`, `1G`",
+                                    "mem"),
+                            Key.of(
+                                    "cpu",
+                                    new Text(TextRules.CPU),
+                                    "none",
+                                    "CPU, written as in Kubernetes: `500m`, `2`",
+                                    "cpus")))
+            .withOthers(Key.of(
+                    "[a-z0-9][a-z0-9.-]*/[A-Za-z0-9][A-Za-z0-9._-]*",
+                    new Text(TextRule.of("[0-9]+", 9, "a whole number", "1")),
+                    "none",
+                    "how many devices of a device plugin"));
 
     public static final Group RESOURCES = GuessedKeys.group(
             "resources",
@@ -288,6 +294,11 @@ public final class ServicesKeys {
                             "serviceType"),
                     Key.of("tag", new Text(TextRules.TAG), "latest", "image tag", "image", "version"),
                     Key.of(
+                            "fromFolder",
+                            new Bool(),
+                            "no",
+                            "on Kubernetes, its `command` runs from the folder of this file, in AION's image with Python. It needs no image of its own"),
+                    Key.of(
                             "position",
                             new Choice(List.of("Runtime", "BackendService", "UI")),
                             "Runtime",
@@ -330,7 +341,7 @@ public final class ServicesKeys {
                             "resources",
                             RESOURCES,
                             "none",
-                            "requests and limits of memory and CPU on Kubernetes. Elsewhere they have no effect"),
+                            "requests and limits on Kubernetes: memory, CPU, and resources of device plugins such as `squat.ai/serial: 1`. Elsewhere they have no effect"),
                     Key.of(
                             "runtimeClass",
                             new Text(TextRules.KUBERNETES_NAME),

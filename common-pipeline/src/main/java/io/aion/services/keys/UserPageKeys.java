@@ -62,6 +62,11 @@ public final class UserPageKeys {
                             "host",
                             "bind"),
                     Key.of(
+                            "nodePort",
+                            new Whole(30_000, 32_767, "these are the node ports of Kubernetes"),
+                            "none",
+                            "on Kubernetes, lets other machines in at this port of each node, whatever `listen` says"),
+                    Key.of(
                             "certificate",
                             new Text(SECRET),
                             "none",
@@ -109,6 +114,7 @@ public final class UserPageKeys {
                 Values.text(fields, "folder").orElse(show.isEmpty() ? name : ""),
                 (int) Values.whole(fields, "port", 0),
                 Values.text(fields, "listen").orElse("127.0.0.1"),
+                (int) Values.whole(fields, "nodePort", 0),
                 Values.text(fields, "certificate").orElse(""),
                 UserPage.Access.valueOf(
                         Values.text(fields, "access").orElse("operator").toUpperCase(Locale.ROOT)),

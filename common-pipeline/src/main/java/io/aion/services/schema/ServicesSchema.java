@@ -101,6 +101,14 @@ public final class ServicesSchema {
             json.writeEndObject();
         }
         json.writeEndObject();
+        if (group.others() instanceof Key others) {
+            json.writeObjectPropertyStart("patternProperties");
+            json.writeObjectPropertyStart("^" + others.name() + "$");
+            json.writeStringProperty("description", others.meaning());
+            value(others.shape(), false, withValues);
+            json.writeEndObject();
+            json.writeEndObject();
+        }
         if (required) {
             json.writeArrayPropertyStart("required");
             group.keys().stream().filter(Key::required).forEach(key -> json.writeString(key.name()));

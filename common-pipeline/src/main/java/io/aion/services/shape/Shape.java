@@ -99,10 +99,20 @@ public sealed interface Shape {
      * Known keys.
      *
      * @param strict whether any other key is an error: where passing over one does harm
+     * @param others further keys, whose name is a regular expression; {@code null} for none
      */
-    record Group(String title, List<Key> keys, boolean strict, KeyHints hints) implements Shape {
+    record Group(
+            String title,
+            List<Key> keys,
+            boolean strict,
+            KeyHints hints,
+            @Nullable Key others) implements Shape {
         public Group {
             keys = List.copyOf(keys);
+        }
+
+        public Group(String title, List<Key> keys, boolean strict, KeyHints hints) {
+            this(title, keys, strict, hints, null);
         }
 
         public Group(String title, List<Key> keys, boolean strict) {
@@ -111,6 +121,11 @@ public sealed interface Shape {
 
         public Group(String title, List<Key> keys) {
             this(title, keys, false);
+        }
+
+        /** The same group, which also takes the keys that match the name of this one. */
+        public Group withOthers(Key pattern) {
+            return new Group(title, keys, strict, hints, pattern);
         }
 
         @Override

@@ -176,7 +176,9 @@ public final class ShapeReader {
         for (Entry entry : all) {
             Optional<Key> key = group.keys().stream()
                     .filter(k -> k.name().equals(entry.key()))
-                    .findFirst();
+                    .findFirst()
+                    .or(() -> Optional.ofNullable(group.others())
+                            .filter(k -> entry.key().matches(k.name())));
             if (key.isEmpty()) {
                 if (group.strict()) {
                     UnknownKey.refuse(entry, group, faults);

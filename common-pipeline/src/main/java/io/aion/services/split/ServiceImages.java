@@ -5,6 +5,7 @@ import io.aion.catalog.Trait;
 import io.aion.services.Faults;
 import io.aion.services.check.ForeignFile;
 import io.aion.services.shape.TextRules;
+import io.aion.services.yaml.Scalars;
 import io.aion.services.yaml.WrongYaml;
 import io.aion.services.yaml.YamlNodes;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.yaml.snakeyaml.nodes.Node;
 /** The images that the pods of a {@code services.yml} need, on all its devices. */
 public final class ServiceImages {
 
-    /** All ready-made microservices share it. {@code microservices/image} builds it. */
+    /** All ready-made microservices share it, and those with {@code fromFolder}. {@code scripts/images} builds it. */
     public static final String READY_MADE = "aion-ready-made";
 
     private ServiceImages() {}
@@ -47,11 +48,13 @@ public final class ServiceImages {
                             .map(YamlNodes::items)
                             .orElse(List.of())
                             .isEmpty();
+            boolean fromFolder =
+                    Scalars.bool(YamlNodes.textAt(service, "fromFolder")).orElse(false);
             List<String> tags = tags(root, service);
             if (tags.isEmpty() || !TextRules.SERVICE_NAME.wrong(name).isEmpty()) {
                 throw new IllegalArgumentException("the name or the tag of '" + name + "' is not valid for an image");
             }
-            tags.forEach(tag -> images.add((readyMade ? READY_MADE : name) + ":" + tag));
+            tags.forEach(tag -> images.add((readyMade || fromFolder ? READY_MADE : name) + ":" + tag));
         });
         return images;
     }

@@ -1,6 +1,8 @@
 package io.aion.spring.programs;
 
-import io.aion.spring.programs.ProgramManifest.ProgramFile;
+import io.aion.programs.ContentHash;
+import io.aion.programs.ProgramManifest;
+import io.aion.programs.ProgramManifest.ProgramFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -22,6 +22,7 @@ import java.util.Set;
  * @param pipelineAfter those of the new file; empty without changes
  * @param endsEverything whether the earlier file has microservices and the new one keeps none of them. A client should ask first
  * @param servicesDir what the new file takes from {@code AION_SERVICES_DIR}
+ * @param addresses on Kubernetes, a line for each page and port of an applied file that says where it is reached
  */
 public record Applied(
         boolean changed,
@@ -31,7 +32,8 @@ public record Applied(
         List<PipelineEntry> pipelineBefore,
         List<PipelineEntry> pipelineAfter,
         boolean endsEverything,
-        ServicesDirUse servicesDir) {
+        ServicesDirUse servicesDir,
+        List<String> addresses) {
 
     public Applied {
         faults = List.copyOf(faults);
@@ -43,7 +45,7 @@ public record Applied(
 
     /** A file that means no change. */
     public Applied(boolean changed, List<Fault> faults) {
-        this(changed, faults, List.of(), List.of(), List.of(), List.of(), false, ServicesDirUse.NONE);
+        this(changed, faults, List.of(), List.of(), List.of(), List.of(), false, ServicesDirUse.NONE, List.of());
     }
 
     /**
@@ -90,7 +92,8 @@ public record Applied(
                 PipelineEntry.of(all),
                 PipelineEntry.of(next),
                 endsEverything(all, next),
-                ServicesDirUse.NONE);
+                ServicesDirUse.NONE,
+                List.of());
     }
 
     /** A renamed microservice goes on. */
@@ -104,11 +107,23 @@ public record Applied(
 
     /** The same answer with what the file takes from {@code AION_SERVICES_DIR}. */
     public Applied with(ServicesDirUse use) {
-        return new Applied(changed, faults, changes, workers, pipelineBefore, pipelineAfter, endsEverything, use);
+        return new Applied(
+                changed, faults, changes, workers, pipelineBefore, pipelineAfter, endsEverything, use, addresses);
     }
 
     public Applied withFaults(List<Fault> all) {
-        return new Applied(changed, all, changes, workers, pipelineBefore, pipelineAfter, endsEverything, servicesDir);
+        return new Applied(
+                changed, all, changes, workers, pipelineBefore, pipelineAfter, endsEverything, servicesDir, addresses);
+    }
+
+    public Applied withChanges(List<Change> all) {
+        return new Applied(
+                changed, faults, all, workers, pipelineBefore, pipelineAfter, endsEverything, servicesDir, addresses);
+    }
+
+    public Applied withAddresses(List<String> lines) {
+        return new Applied(
+                changed, faults, changes, workers, pipelineBefore, pipelineAfter, endsEverything, servicesDir, lines);
     }
 
     /** Whether the file was refused. */

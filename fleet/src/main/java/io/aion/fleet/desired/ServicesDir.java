@@ -1,11 +1,13 @@
 package io.aion.fleet.desired;
 
 import io.aion.services.Microservice;
+import io.aion.services.NamedFiles;
 import io.aion.services.ProgramFolders;
 import io.aion.services.ProgramPins;
 import io.aion.services.ServicesFile;
 import io.aion.services.UserPage;
 import io.aion.services.parser.ServicesParser;
+import io.aion.services.split.SplitFile;
 import io.aion.spring.programs.ProgramStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param folder {@code AION_SERVICES_DIR}
  * @param home {@code AION_HOME}
- * @param local whether microservices are processes of this machine; a pod has its programs in its image
+ * @param local whether microservices are processes of this machine, and not pods
  */
 public record ServicesDir(Path folder, Path home, boolean local) {
 
@@ -44,20 +46,44 @@ public record ServicesDir(Path folder, Path home, boolean local) {
                 : new ServicesDirUse(folder.toAbsolutePath().normalize().toString(), paths, missing);
     }
 
+    /** The files and folders that this device or a worker would read beside a file; none where it has errors. */
+    public List<String> namedBy(SplitFile split) {
+        ServicesFile own = split.own().orElse(ServicesFile.empty());
+        return Stream.of(
+                        own.microservices().values().stream()
+                                .filter(service -> local || NamedFiles.neededInPod(service))
+                                .flatMap(this::namedBy),
+                        split.workers().values().stream()
+                                .flatMap(part -> part.file().microservices().values().stream())
+                                .flatMap(this::namedBy),
+                        own.pages().values().stream().map(UserPage::folder).flatMap(NamedFiles::inside))
+                .flatMap(paths -> paths)
+                .distinct()
+                .toList();
+    }
+
+    private Stream<String> namedBy(Microservice service) {
+        return Stream.concat(
+                NamedFiles.ofProgram(service).stream()
+                        .filter(name -> usedBy(service)
+                                .anyMatch(path -> Path.of(path).normalize().startsWith(name))),
+                NamedFiles.ofSettings(service).stream());
+    }
+
     private Stream<String> usedBy(Microservice service) {
         return Stream.concat(program(service), ProgramFolders.references(service));
     }
 
     /**
-     * Those of a part's programs that this worker has yet to fetch. Pods need none.
+     * Those of a part's programs that this worker has yet to fetch. Pods need only those beside the file.
      *
      * @param programs the id of each folder's version
      */
     public Map<String, String> lacking(Map<String, String> programs) {
         Map<String, String> lacking = new TreeMap<>(programs);
+        lacking.keySet().removeIf(name -> !local && !ProgramFolders.isBesideFile(name));
         lacking.values()
-                .removeIf(id -> !local
-                        || !ProgramPins.ID.matcher(String.valueOf(id)).matches()
+                .removeIf(id -> !ProgramPins.ID.matcher(String.valueOf(id)).matches()
                         || Files.isDirectory(new ProgramStore(home).version(id)));
         return lacking;
     }

@@ -3,7 +3,7 @@ package io.aion.fleet.desired;
 import java.util.List;
 
 /**
- * What a file takes from {@code AION_SERVICES_DIR}. Applying a file copies only its text, so a client can warn where these lie
+ * What a file takes from {@code AION_SERVICES_DIR}. If a client does not upload these, it can warn where they lie
  * beside the user's own file, in another folder.
  *
  * @param folder the value of that variable; empty where the file takes nothing from it

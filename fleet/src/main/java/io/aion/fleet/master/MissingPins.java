@@ -56,7 +56,7 @@ final class MissingPins {
         List<Fault> errors = Stream.concat(
                         part.file().aionFolder().stream(),
                         part.file().microservices().values().stream()
-                                .flatMap(service -> ProgramFolders.of(service).stream()))
+                                .flatMap(service -> ProgramFolders.travelling(service).stream()))
                 .map(faults::get)
                 .filter(Objects::nonNull)
                 .filter(fault -> fault.severity() == Fault.Severity.ERROR)

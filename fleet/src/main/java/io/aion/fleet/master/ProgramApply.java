@@ -13,10 +13,12 @@ import io.aion.fleet.rollout.RolloutWords;
 import io.aion.services.DevicePart;
 import io.aion.services.Fault;
 import io.aion.services.Fault.Severity;
+import io.aion.services.ProgramFolders;
 import io.aion.services.ProgramPins;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -62,9 +64,11 @@ public final class ProgramApply {
             return new PinnedText(text, Map.of());
         }
         byte[] content = ServicesText.utf8(text, settings.limit());
+        Map<String, String> uploaded = ProgramPins.of(content);
+        uploaded.keySet().retainAll(Set.of(ProgramFolders.UPLOADED));
         return store.programs()
                 .pin(
-                        unpinned == Unpinned.LEAVE ? content : ProgramPins.without(content),
+                        unpinned == Unpinned.LEAVE ? content : ProgramPins.with(content, uploaded),
                         Programs.folders(file.parseAccepted(content)),
                         "services.yml",
                         unpinned,

@@ -1,5 +1,8 @@
 package io.aion.fleet.programs;
 
+import io.aion.programs.FolderListing;
+import io.aion.programs.ProgramManifest;
+import io.aion.programs.ProgramManifest.ProgramFile;
 import io.aion.services.DevicePart;
 import io.aion.services.Fault;
 import io.aion.services.Fault.Severity;
@@ -7,13 +10,13 @@ import io.aion.services.Microservice;
 import io.aion.services.ProgramFolders;
 import io.aion.services.ProgramPins;
 import io.aion.services.split.SplitFile;
-import io.aion.spring.programs.ProgramManifest;
 import io.aion.spring.programs.ProgramStore;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +40,7 @@ public final class Programs {
     /**
      * A text with its pins.
      *
-     * @param faults by folder: an error if it can't travel, a warning if it is a single file
+     * @param faults by folder: an error if it can't travel
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record PinnedText(byte[] text, Map<String, Fault> faults) {}
@@ -50,7 +53,7 @@ public final class Programs {
     private final Path home;
     private final Path servicesDir;
     private final ProgramStore store;
-    private final FolderSnapshots snapshots;
+    private final FolderListing listing;
     private final AionArchives archives = new AionArchives();
     /** One writer at a time, and no sweep beside it. */
     private final ReentrantLock writing = new ReentrantLock();
@@ -60,7 +63,7 @@ public final class Programs {
         this.home = home;
         this.servicesDir = servicesDir;
         store = new ProgramStore(home);
-        snapshots = new FolderSnapshots(home, store);
+        listing = FolderListing.ofDevice(home);
     }
 
     /** Each folder that a worker may need, with a microservice that uses it. */
@@ -68,7 +71,7 @@ public final class Programs {
         Map<String, FolderUser> users = new TreeMap<>();
         for (DevicePart part : split.workers().values()) {
             for (Microservice service : part.file().microservices().values()) {
-                ProgramFolders.of(service)
+                ProgramFolders.travelling(service)
                         .forEach(folder -> users.putIfAbsent(folder, new FolderUser(service.name(), service.line())));
             }
             part.file().aionFolder().ifPresent(folder -> users.put(folder, FolderUser.AION));
@@ -103,10 +106,8 @@ public final class Programs {
                 if (pinnedBefore.contains(name)) {
                     pins.put(name, ProgramPins.NONE);
                 }
-                if (Files.isDirectory(folder)) {
-                    snapshot(folder, unpinned).ifPresent(id -> pins.put(name, id));
-                } else if (Files.exists(folder)) {
-                    faults.put(name, singleFile(fileName, service, folder));
+                if (travels(name, folder, folders.keySet())) {
+                    snapshot(name, folder, unpinned).ifPresent(id -> pins.put(name, id));
                 }
             } catch (IOException | InvalidPathException e) {
                 pins.remove(name);
@@ -127,18 +128,21 @@ public final class Programs {
     }
 
     /** An empty folder is no program: AION makes each working directory. */
-    private Optional<String> snapshot(Path folder, Unpinned unpinned) throws IOException {
+    private Optional<String> snapshot(String name, Path folder, Unpinned unpinned) throws IOException {
         if (unpinned == Unpinned.LEAVE) {
             return Optional.of(ProgramPins.NONE);
         }
-        ProgramManifest manifest = snapshots.list(folder);
+        Optional<String> copied = ProgramFolders.copied(name);
+        ProgramManifest manifest = copied.isPresent()
+                ? new ProgramManifest(listing.beside(servicesDir, copied.get()))
+                : listing.list(folder);
         if (manifest.files().isEmpty()) {
             return Optional.empty();
         }
         if (unpinned == Unpinned.STORE) {
             writing.lock();
             try {
-                snapshots.store(folder, manifest);
+                store(copied.isPresent() ? servicesDir : folder, manifest);
             } finally {
                 writing.unlock();
             }
@@ -146,14 +150,28 @@ public final class Programs {
         return Optional.of(manifest.id());
     }
 
-    private static Fault singleFile(String fileName, FolderUser service, Path file) {
-        return new Fault(
-                Severity.WARNING,
-                fileName,
-                service.line(),
-                1,
-                "'" + service.name() + "' names " + file + ", but only folders go to workers",
-                "move it into a folder there, or install it on each worker");
+    /** A program's folder travels as a version, so it needs no copy. */
+    private static boolean travels(String name, Path path, Set<String> all) {
+        return ProgramFolders.copied(name)
+                .map(copied -> Files.isRegularFile(path) || (Files.isDirectory(path) && !all.contains("./" + copied)))
+                .orElseGet(() -> Files.isDirectory(path));
+    }
+
+    /** Stores the files that the store lacks, or has damaged. */
+    private void store(Path folder, ProgramManifest manifest) throws IOException {
+        store.add(manifest);
+        for (ProgramFile file : manifest.files()) {
+            if (!store.has(file)) {
+                store.requireRoom(file.size());
+                Files.copy(
+                        folder.resolve(file.path()),
+                        ProgramStore.partial(store.file(file.hash())),
+                        StandardCopyOption.REPLACE_EXISTING);
+                if (!store.accept(file)) {
+                    throw new IOException(file.path() + " changed while AION read it");
+                }
+            }
+        }
     }
 
     private static Fault cannotTravel(String fileName, FolderUser service, String folder, Exception e) {

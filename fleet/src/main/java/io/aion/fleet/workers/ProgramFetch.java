@@ -1,8 +1,8 @@
 package io.aion.fleet.workers;
 
-import io.aion.spring.programs.ContentHash;
-import io.aion.spring.programs.ProgramManifest;
-import io.aion.spring.programs.ProgramManifest.ProgramFile;
+import io.aion.programs.ContentHash;
+import io.aion.programs.ProgramManifest;
+import io.aion.programs.ProgramManifest.ProgramFile;
 import io.aion.spring.programs.ProgramStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

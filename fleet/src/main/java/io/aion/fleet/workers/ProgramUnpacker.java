@@ -1,7 +1,7 @@
 package io.aion.fleet.workers;
 
-import io.aion.spring.programs.ProgramManifest;
-import io.aion.spring.programs.ProgramManifest.ProgramFile;
+import io.aion.programs.ProgramManifest;
+import io.aion.programs.ProgramManifest.ProgramFile;
 import io.aion.spring.programs.ProgramStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

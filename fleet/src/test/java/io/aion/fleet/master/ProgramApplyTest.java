@@ -7,12 +7,12 @@ import io.aion.fleet.desired.Author;
 import io.aion.fleet.desired.CannotApply;
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.DesiredSettings;
+import io.aion.programs.ProgramManifest.ProgramFile;
 import io.aion.services.DevicePart;
 import io.aion.services.Fault;
 import io.aion.services.change.Change;
 import io.aion.services.split.Worker;
 import io.aion.services.split.Worker.MasterAddress;
-import io.aion.spring.programs.ProgramManifest.ProgramFile;
 import io.aion.spring.programs.ProgramStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -178,12 +178,13 @@ class ProgramApplyTest {
     }
 
     @Test
-    void aSingleFileBesideTheFileIsNamed() throws Exception {
+    void aSingleFileBesideTheFileTravelsAlone() throws Exception {
         write("config/press.py", "x");
-        assertThat(apply(FILE.replace("./press/run", "python3, $(AION_SERVICES_DIR)/press.py"))
-                        .faults())
-                .anyMatch(fault -> fault.message().endsWith("press.py, but only folders go to workers"));
-        assertThat(programs("press-1")).isEmpty();
+
+        apply(FILE.replace("./press/run", "python3, $(AION_SERVICES_DIR)/press.py"));
+
+        assertThat(programs("press-1")).containsOnlyKeys("file press.py");
+        assertThat(paths("press-1")).containsExactly("press.py");
     }
 
     @Test

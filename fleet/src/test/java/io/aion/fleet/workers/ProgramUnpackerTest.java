@@ -3,9 +3,9 @@ package io.aion.fleet.workers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.aion.spring.programs.ContentHash;
-import io.aion.spring.programs.ProgramManifest;
-import io.aion.spring.programs.ProgramManifest.ProgramFile;
+import io.aion.programs.ContentHash;
+import io.aion.programs.ProgramManifest;
+import io.aion.programs.ProgramManifest.ProgramFile;
 import io.aion.spring.programs.ProgramStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

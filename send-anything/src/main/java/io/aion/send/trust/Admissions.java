@@ -1,8 +1,8 @@
 package io.aion.send.trust;
 
+import io.aion.programs.ContentHash;
 import io.aion.send.protocol.DeviceRefused;
 import io.aion.spring.OwnFile;
-import io.aion.spring.programs.ContentHash;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class Cluster implements AutoCloseable {
 
     /** Whose fields these are, in the words of server-side apply. */
-    private static final String MANAGER = "aion";
+    static final String MANAGER = "aion";
 
     private final KubernetesClient client;
     private final String namespace;
@@ -202,7 +202,7 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    private static boolean managed(HasMetadata object) {
+    static boolean managed(HasMetadata object) {
         Map<String, String> labels = object.getMetadata().getLabels();
         return labels != null && Labels.AION.equals(labels.get(Labels.MANAGED_BY));
     }

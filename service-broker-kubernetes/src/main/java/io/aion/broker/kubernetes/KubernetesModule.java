@@ -4,12 +4,15 @@ import io.aion.broker.KubernetesSupport;
 import io.aion.broker.ServiceBrokerProperties;
 import io.aion.broker.explain.CauseSource;
 import io.aion.broker.kubernetes.explain.PodExplainer;
+import io.aion.broker.kubernetes.objects.Entrances;
 import io.aion.broker.kubernetes.objects.PodSettings;
 import io.aion.broker.leadership.Leadership;
 import io.aion.broker.runtime.InstanceRuntime;
 import io.aion.broker.runtime.LaunchResolver;
 import io.aion.broker.runtime.LaunchSettings;
 import io.aion.broker.runtime.pods.PodFinder;
+import io.aion.broker.runtime.pods.PublishedPorts;
+import io.aion.fleet.desired.Desired;
 import io.aion.fleet.desired.ServicesSource;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,6 +37,7 @@ public final class KubernetesModule implements KubernetesSupport {
     private final KubernetesAccess access;
     private final KubernetesSettings settings;
     private final ServiceBrokerProperties.LeaderElection election;
+    private final Entrances entrances;
     private final Clock clock;
 
     private KubernetesModule(
@@ -42,6 +46,7 @@ public final class KubernetesModule implements KubernetesSupport {
         this.access =
                 KubernetesAccess.open(properties.namespace(), properties.requestTimeout(), properties.firstPause());
         this.settings = settings(properties, access.namespace());
+        this.entrances = new Entrances(access.namespace(), properties.nodeAddress());
         this.election = election;
         this.clock = clock;
     }
@@ -72,6 +77,11 @@ public final class KubernetesModule implements KubernetesSupport {
     }
 
     @Override
+    public PublishedPorts publish(Desired file, Leadership leadership) {
+        return PageServices.start(access.client(), entrances, file, leadership::acts);
+    }
+
+    @Override
     public Leadership leadership() {
         return LeaseLeadership.of(access, election.settings(), clock);
     }
@@ -93,6 +103,7 @@ public final class KubernetesModule implements KubernetesSupport {
                         namespace,
                         properties.node(),
                         properties.nodeHome().isEmpty() ? "/var/lib/aion/" + namespace : properties.nodeHome(),
+                        properties.claim(),
                         properties.repositoryPrefix(),
                         properties.registrySecret(),
                         properties.gpuResource(),

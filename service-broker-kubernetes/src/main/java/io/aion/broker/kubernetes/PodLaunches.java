@@ -1,19 +1,27 @@
 package io.aion.broker.kubernetes;
 
 import io.aion.broker.instances.Launchable;
+import io.aion.broker.kubernetes.objects.ObjectNames;
 import io.aion.broker.kubernetes.objects.PodCompiler;
 import io.aion.broker.kubernetes.objects.PodSettings;
+import io.aion.broker.kubernetes.objects.PodWarnings;
 import io.aion.broker.runtime.LaunchResolver;
 import io.aion.broker.runtime.LaunchSettings;
 import io.aion.broker.runtime.Resolved;
 import io.aion.broker.runtime.Variables;
+import io.aion.services.Fault;
 import io.aion.services.Microservice;
+import io.aion.services.NamedFiles;
+import io.aion.services.Neighbours;
 import io.aion.services.ServicesFile;
 import io.aion.spring.FirstFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -25,12 +33,15 @@ public final class PodLaunches implements LaunchResolver {
     private static final int KEY_BYTES = 32;
 
     private final LaunchSettings settings;
+    private final PodSettings pods;
     private final PodCompiler compiler;
     private final Supplier<Optional<String>> notYet;
     private final Map<String, String> given;
 
-    private PodLaunches(LaunchSettings settings, PodCompiler compiler, Supplier<Optional<String>> notYet) {
+    private PodLaunches(
+            LaunchSettings settings, PodSettings pods, PodCompiler compiler, Supplier<Optional<String>> notYet) {
         this.settings = settings;
+        this.pods = pods;
         this.compiler = compiler;
         this.notYet = notYet;
         Map<String, String> all = new LinkedHashMap<>(settings.given());
@@ -46,7 +57,7 @@ public final class PodLaunches implements LaunchResolver {
      */
     public static PodLaunches open(LaunchSettings settings, PodSettings pods, Supplier<Optional<String>> notYet)
             throws IOException {
-        return new PodLaunches(settings, new PodCompiler(pods, key(settings.home())), notYet);
+        return new PodLaunches(settings, pods, new PodCompiler(pods, key(settings.home())), notYet);
     }
 
     @Override
@@ -75,16 +86,51 @@ public final class PodLaunches implements LaunchResolver {
     /** The name {@code rabbitmq} is there in every namespace. */
     @Override
     public Variables variables(ServicesFile file, Microservice service, int number) throws IOException {
+        Map<String, String> all = new LinkedHashMap<>(given);
+        Neighbours.of(file, service)
+                .forEach(other -> all.put(Neighbours.variable(other.name()), ObjectNames.service(other.name(), 1)));
+        if (NamedFiles.neededInPod(service)
+                && earlierDatabase(settings.home(), service, number).isEmpty()) {
+            all.put(NamedFiles.VARIABLE, PodSettings.SERVICES_DIR);
+        }
         return Variables.of(
                 file,
                 service,
                 number,
                 new Variables.Surroundings(
-                        given,
+                        all,
                         settings.device(file),
                         settings.rabbitmqUrl().get().orElse(""),
                         UnaryOperator.identity(),
                         settings.home().resolve("secrets")));
+    }
+
+    @Override
+    public List<Fault> warnings(ServicesFile file) {
+        List<Fault> all = new ArrayList<>();
+        for (Microservice service : file.microservices().values()) {
+            all.addAll(PodWarnings.of(file, service, pods));
+            earlierDatabase(settings.home(), service, 1)
+                    .ifPresent(path -> all.add(PodWarnings.about(
+                            service,
+                            "goes on with " + pods.home() + "/" + path + ", which no other microservice sees",
+                            "to share it, stop AION and move the files of that folder to " + pods.home() + "/config")));
+        }
+        return all;
+    }
+
+    /**
+     * Earlier versions left {@code $(AION_SERVICES_DIR)} as it stood, so {@code sql} made its file in a folder of that name. It goes
+     * on with that file until the user moves it.
+     *
+     * @return its path below the home
+     */
+    private static Optional<String> earlierDatabase(Path home, Microservice service, int number) {
+        return service.texts()
+                .filter(text -> text.startsWith("sqlite:$(" + NamedFiles.VARIABLE + ")"))
+                .map(url -> "Data/" + service.name() + "_" + number + "/" + url.substring("sqlite:".length()))
+                .filter(path -> Files.isRegularFile(home.resolve(path)))
+                .findFirst();
     }
 
     private static byte[] key(Path home) throws IOException {

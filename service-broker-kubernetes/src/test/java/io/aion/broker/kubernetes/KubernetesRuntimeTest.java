@@ -105,7 +105,8 @@ class KubernetesRuntimeTest {
 
     private KubernetesRuntime runtime() {
         KubernetesSettings settings = new KubernetesSettings(
-                new PodSettings("prj", "", "/var/lib/aion/prj", "latonaio", "", "nvidia.com/gpu", 10, 300, Map.of()),
+                new PodSettings(
+                        "prj", "", "/var/lib/aion/prj", "", "latonaio", "", "nvidia.com/gpu", 10, 300, Map.of()),
                 Duration.ofSeconds(10),
                 Duration.ofMillis(50),
                 Duration.ofSeconds(1),

@@ -1,5 +1,6 @@
 package io.aion.broker.api;
 
+import io.aion.broker.runtime.pods.PublishedPorts;
 import io.aion.fleet.desired.Applied;
 import io.aion.fleet.desired.Author;
 import io.aion.fleet.desired.CannotApply;
@@ -9,7 +10,7 @@ import io.aion.fleet.desired.Revision;
 import io.aion.fleet.desired.RevisionChanges;
 import io.aion.fleet.desired.ServicesDir;
 import io.aion.fleet.desired.TextVersion;
-import io.aion.fleet.master.ProgramApply;
+import io.aion.fleet.master.FolderApply;
 import io.aion.services.Fault;
 import io.aion.services.ProgramPins;
 import io.aion.services.change.Change;
@@ -44,13 +45,16 @@ public final class FileController {
     private static final String BEARER = "Bearer ";
     private static final String ANY = "*";
     private final DesiredFile file;
-    private final ProgramApply programs;
+    private final FolderApply folder;
+    private final PublishedPorts ports;
     private final ApiToken token;
     private final ServicesDir servicesDir;
 
-    public FileController(DesiredFile file, ProgramApply programs, ApiToken token, ServicesDir servicesDir) {
+    public FileController(
+            DesiredFile file, FolderApply folder, ApiToken token, ServicesDir servicesDir, PublishedPorts ports) {
         this.file = file;
-        this.programs = programs;
+        this.folder = folder;
+        this.ports = ports;
         this.token = token;
         this.servicesDir = servicesDir;
     }
@@ -87,6 +91,7 @@ public final class FileController {
      * Replaces it; with {@code dryRun} only says what that would change.
      *
      * @param rollback the text is a revision: workers get the programs that it pins, and not the folders as they are now
+     * @param upload id of the files that were uploaded with it
      * @param ifMatch ETag of the text that was changed: another one than that is not replaced
      */
     @PutMapping
@@ -94,23 +99,24 @@ public final class FileController {
             @RequestBody(required = false) byte @Nullable [] content,
             @RequestParam(defaultValue = "false") boolean dryRun,
             @RequestParam(defaultValue = "false") boolean rollback,
+            @RequestParam(defaultValue = "") String upload,
             @RequestHeader(name = "If-Match", defaultValue = ANY) String ifMatch,
             HttpServletRequest request)
-            throws CannotApply {
+            throws CannotApply, IOException {
         byte[] text = orEmpty(content);
         if (dryRun) {
             AuditFilter.skip(request);
-            return answer(programs.compare(text, rollback), text);
+            return answer(folder.compare(text, checked(upload), rollback), text);
         }
         AuditFilter.describe(request, (rollback ? "back to " : "") + "services.yml", AuditEntry.DONE);
-        return answer(
-                programs.apply(
-                        text,
-                        rollback,
-                        there -> ifMatch.equals(ANY)
-                                || ifMatch.contains('"' + TextVersion.of(ProgramPins.without(there)) + '"'),
-                        Author.of(CallerHeaders.user(request), CallerHeaders.client(request))),
-                text);
+        Applied applied = folder.apply(
+                text,
+                checked(upload),
+                rollback,
+                there ->
+                        ifMatch.equals(ANY) || ifMatch.contains('"' + TextVersion.of(ProgramPins.without(there)) + '"'),
+                Author.of(CallerHeaders.user(request), CallerHeaders.client(request)));
+        return answer(applied.wrong() ? applied : applied.withAddresses(ports.addresses()), text);
     }
 
     /** What a file would change. */
@@ -118,9 +124,11 @@ public final class FileController {
     @PostMapping("/diff")
     public ResponseEntity<Applied> diff(
             @RequestBody(required = false) byte @Nullable [] content,
-            @RequestParam(defaultValue = "false") boolean rollback) {
+            @RequestParam(defaultValue = "false") boolean rollback,
+            @RequestParam(defaultValue = "") String upload)
+            throws IOException {
         byte[] text = orEmpty(content);
-        return answer(programs.compare(text, rollback), text);
+        return answer(folder.compare(text, checked(upload), rollback), text);
     }
 
     /** The revisions of the file that AION keeps. */
@@ -165,6 +173,13 @@ public final class FileController {
         } catch (IllegalArgumentException e) {
             throw Problem.conflict(e.getMessage() + ", so only callers with the token may read it");
         }
+    }
+
+    private static String checked(String upload) {
+        if (!upload.isEmpty() && !ProgramPins.ID.matcher(upload).matches()) {
+            throw Problem.badRequest("'upload' must be the SHA-256 of a list of files, in lower case");
+        }
+        return upload;
     }
 
     private static byte[] orEmpty(byte @Nullable [] content) {

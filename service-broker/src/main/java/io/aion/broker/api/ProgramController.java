@@ -2,10 +2,10 @@ package io.aion.broker.api;
 
 import io.aion.fleet.desired.ServicesDir;
 import io.aion.fleet.master.Workers;
+import io.aion.programs.ProgramManifest.ProgramFile;
 import io.aion.spring.AionHome;
 import io.aion.spring.CallerHeaders;
 import io.aion.spring.Problem;
-import io.aion.spring.programs.ProgramManifest.ProgramFile;
 import io.aion.spring.programs.ProgramStore;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.ByteArrayOutputStream;

@@ -29,6 +29,9 @@ record FetchedFolders(Map<Path, Path> versions) {
         ProgramStore store = new ProgramStore(settings.home());
         for (Map.Entry<String, String> pin :
                 ProgramFolders.pinned(service, file.programs()).entrySet()) {
+            if (ProgramFolders.copied(pin.getKey()).isPresent()) {
+                continue; // it lies at its own path
+            }
             Path version = store.version(pin.getValue());
             if (!Files.isDirectory(version)) {
                 throw new IOException("its folder " + pin.getKey() + " from the master is not at " + version

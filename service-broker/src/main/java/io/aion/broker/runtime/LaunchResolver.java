@@ -1,8 +1,10 @@
 package io.aion.broker.runtime;
 
+import io.aion.services.Fault;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import java.io.IOException;
+import java.util.List;
 
 /** From the words of the file to what an {@link InstanceRuntime} starts. */
 public interface LaunchResolver {
@@ -17,4 +19,9 @@ public interface LaunchResolver {
      * @throws IOException if a secret is not there
      */
     Variables variables(ServicesFile file, Microservice service, int number) throws IOException;
+
+    /** What a valid file says that does not work in this runtime. */
+    default List<Fault> warnings(ServicesFile file) {
+        return List.of();
+    }
 }

@@ -3,6 +3,7 @@ package io.aion.broker.runtime;
 import io.aion.broker.instances.Launchable;
 import io.aion.services.Expansion;
 import io.aion.services.Microservice;
+import io.aion.services.Neighbours;
 import io.aion.services.ServicesFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,12 +102,14 @@ public final class Launches implements LaunchResolver {
     @Override
     public Variables variables(ServicesFile file, Microservice service, int number) throws IOException {
         String url = settings.rabbitmqUrl().get().orElse("");
+        Map<String, String> all = new LinkedHashMap<>(given);
+        Neighbours.of(file, service).forEach(other -> all.put(Neighbours.variable(other.name()), "127.0.0.1"));
         return Variables.of(
                 file,
                 service,
                 number,
                 new Variables.Surroundings(
-                        given,
+                        all,
                         settings.device(file),
                         url,
                         named -> RabbitHost.local(named, url),

@@ -102,6 +102,7 @@ public final class Files {
         return new Microservice(
                 service.name(),
                 service.command(),
+                false,
                 service.startup(),
                 service.always(),
                 service.scale(),
@@ -158,6 +159,7 @@ public final class Files {
         return new Microservice(
                 name,
                 List.of(),
+                false,
                 startup,
                 always,
                 scale,

@@ -31,6 +31,7 @@ final class Chains {
                 name,
                 List.of(),
                 false,
+                false,
                 true,
                 1,
                 false,

@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "apply",
         description =
-                "Applies a services.yml, also on the workers that it names. If it has errors, AION reports all of them and changes nothing.")
+                "Applies a services.yml with the files that it names beside itself, also on its workers. If it has errors, AION reports all of them and changes nothing.")
 public final class ApplyCommand extends FileCommand {
 
     @Mixin
@@ -22,7 +22,7 @@ public final class ApplyCommand extends FileCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        replacement.run(env(), api, change(), false, "applied");
+        replacement.run(env(), api, change(api), false, "applied");
         return ExitCode.OK;
     }
 }

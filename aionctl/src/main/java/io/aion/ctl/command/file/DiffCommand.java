@@ -15,7 +15,7 @@ public final class DiffCommand extends FileCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        return change().send(api, "POST", "/api/file/diff", "no difference").different()
+        return change(api).send(api, "POST", "/api/file/diff", "no difference").different()
                 ? ExitCode.DIFFERENT
                 : ExitCode.OK;
     }

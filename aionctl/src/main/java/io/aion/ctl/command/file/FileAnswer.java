@@ -75,7 +75,7 @@ public final class FileAnswer {
                         + " with this file: make run SERVICES=FILE, or aion run FILE)"));
     }
 
-    private static boolean isSame(Path one, Path other) {
+    static boolean isSame(Path one, Path other) {
         try {
             return Files.isSameFile(one, other);
         } catch (IOException e) {
@@ -86,6 +86,14 @@ public final class FileAnswer {
     private static String listed(List<String> names) {
         return Table.printable(String.join(", ", names.subList(0, Math.min(names.size(), MOST_NAMES))))
                 + (names.size() > MOST_NAMES ? " and " + (names.size() - MOST_NAMES) + " more" : "");
+    }
+
+    /** Where the pages and ports are reached. */
+    List<String> addresses() {
+        return answer.at("addresses").items().stream()
+                .map(Json::text)
+                .map(Table::printable)
+                .toList();
     }
 
     public boolean wrong() {

@@ -25,6 +25,7 @@ public final class FileChange {
     private final String name;
     private final String text;
     private final Optional<Path> folder;
+    private Optional<Upload> upload = Optional.empty();
 
     /**
      * Sends nothing yet.
@@ -44,13 +45,26 @@ public final class FileChange {
         return name;
     }
 
+    /** The file's folder, unless its files go to AION. */
     Optional<Path> folder() {
-        return folder;
+        return folder.filter(_ -> upload.isEmpty());
+    }
+
+    /** From now on the files beside it are part of the change. A plan needs only their list. */
+    void announceFiles(AionApi api) {
+        upload = folder.flatMap(own -> Upload.announce(env, api, own, text));
+    }
+
+    void sendFiles(AionApi api) {
+        upload.ifPresent(files -> files.send(api));
     }
 
     /** Sends the file and shows nothing. */
     public FileAnswer answer(AionApi api, String method, String path) {
-        HttpAnswer raw = api.waitingFor(SLOW).exchange(ApiService.BROKER, method, path, "application/yaml", text);
+        String query = upload.map(files -> (path.contains("?") ? "&" : "?") + "upload=" + files.id())
+                .orElse("");
+        HttpAnswer raw =
+                api.waitingFor(SLOW).exchange(ApiService.BROKER, method, path + query, "application/yaml", text);
         return new FileAnswer(
                 raw.status() == UNPROCESSABLE && hasFaults(raw) ? JsonReader.read(raw.body()) : api.json(raw), name);
     }
@@ -76,7 +90,7 @@ public final class FileChange {
         } else {
             output.show(env, body, width -> changes);
         }
-        folder.flatMap(answer::otherFolder).ifPresent(env::say);
+        folder().flatMap(answer::otherFolder).ifPresent(env::say);
         UnprovenCycles.warnings(api, name, text).forEach(env::say);
         if (answer.endsEverything()) {
             env.say("\nWARNING: " + name + " ENDS EVERY MICROSERVICE THAT RUNS: " + answer.namesBefore() + "\n");

@@ -1,6 +1,7 @@
 package io.aion.ctl.command.file;
 
 import io.aion.ctl.Env;
+import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.OutputOption;
 import picocli.CommandLine.Command;
@@ -20,8 +21,10 @@ abstract class FileCommand extends AionCommand {
         super(env);
     }
 
-    /** Reads the file. */
-    FileChange change() {
-        return new FileChange(env(), output, file.name(), file.text(env()), file.folder());
+    /** Reads the file, and lists those beside it. */
+    FileChange change(AionApi api) {
+        FileChange change = new FileChange(env(), output, file.name(), file.text(env()), file.folder());
+        change.announceFiles(api);
+        return change;
     }
 }

@@ -31,10 +31,14 @@ final class FileReplacement {
         if (!dryRun && !yes && env.inIsTerminal() && env.errIsTerminal()) {
             askFirst(env, change.answer(api, "PUT", path + true), change);
         }
+        if (!dryRun) {
+            change.sendFiles(api);
+        }
         FileAnswer answer = change.send(api, "PUT", path + dryRun, "no microservice changes");
         if (answer.different() || answer.otherText()) {
             env.say(dryRun ? "nothing was changed (--dry-run)" : done);
         }
+        answer.addresses().forEach(env::say);
         if (answer.endsEverything() && !dryRun) {
             env.say("To undo it: aionctl rollback");
         }

@@ -5,6 +5,7 @@ import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.services.Expansion;
 import io.aion.services.Microservice;
+import io.aion.services.Neighbours;
 import io.aion.services.ReadyMade;
 import io.aion.services.ServicesFile;
 import io.aion.topology.Names;
@@ -100,6 +101,7 @@ record ProgramLaunch(Env env, ServicesFile file, Path servicesDir, Microservice 
         Map<String, String> all = new HashMap<>(sandbox.variables());
         all.put("AION_TRIAL", "true");
         all.put("AION_SERVICES_DIR", servicesDir.toString());
+        Neighbours.of(file, service).forEach(other -> all.put(Neighbours.variable(other.name()), "127.0.0.1"));
         all.put("DEVICE_NAME", device());
         all.put("SERVICE_NAME", service.name());
         all.put("MS_NUMBER", Integer.toString(number));

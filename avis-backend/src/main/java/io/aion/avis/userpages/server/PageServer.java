@@ -42,7 +42,8 @@ public final class PageServer implements AutoCloseable {
     public PageServer(UserPage page, String pem, Optional<SslBundle> tls, PageServlet servlet) throws IOException {
         this.page = page;
         this.pem = pem;
-        InetAddress address = InetAddress.ofLiteral(page.listen());
+        boolean behindNodePort = page.nodePort() != 0 && System.getenv("KUBERNETES_SERVICE_HOST") != null;
+        InetAddress address = InetAddress.ofLiteral(behindNodePort ? "0.0.0.0" : page.listen());
         checkPort(address);
         TomcatServletWebServerFactory factory = new TomcatServletWebServerFactory(page.port());
         factory.setAddress(address);

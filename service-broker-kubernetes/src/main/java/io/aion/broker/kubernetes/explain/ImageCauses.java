@@ -45,7 +45,9 @@ final class ImageCauses {
     private static final Pattern SECRETS = Pattern.compile("image pull secrets \\(([^)]+)\\)");
 
     private static final String READY_MADE =
-            "No public registry has the image of the ready-made microservices: `make images READY_MADE=all` builds it. ";
+            "No public registry has the image of the ready-made microservices: `make images` builds it. ";
+
+    private static final String FROM_FOLDER = " With `fromFolder: yes`, a Python program needs no image.";
 
     private ImageCauses() {}
 
@@ -54,7 +56,7 @@ final class ImageCauses {
         return ofReason(name, image, reason, message, events)
                 .map(cause -> image.contains("/aion-ready-made:")
                         ? new Cause(cause.code(), cause.what(), READY_MADE + cause.todo())
-                        : cause);
+                        : new Cause(cause.code(), cause.what(), cause.todo() + FROM_FOLDER));
     }
 
     private static Optional<Cause> ofReason(

@@ -4,6 +4,7 @@ import io.aion.broker.instances.InstanceId.Numbered;
 import io.aion.services.Microservice;
 import io.aion.services.Microservice.Network;
 import io.aion.services.Microservice.Port;
+import io.aion.services.ReadyMade;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ContainerPortBuilder;
 import io.fabric8.kubernetes.api.model.IntOrString;
@@ -11,6 +12,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -41,12 +43,36 @@ final class Fronts {
                 .build();
     }
 
+    /** Its {@code ports}, or else the {@code listen} of a ready-made that lets other machines in. */
+    static List<Port> ports(Microservice service) {
+        Map<String, Object> settings =
+                service.readyMade().map(ReadyMade::settings).orElse(Map.of());
+        if (service.ports().isEmpty()
+                && settings.get("listen") instanceof Number port
+                && settings.get("address") instanceof String address
+                && isAnyAddress(address)
+                && ObjectNames.service(service.name(), 1).matches("[a-z].{0,62}")) {
+            return List.of(new Port("", "TCP", port.intValue(), 0));
+        }
+        return service.ports();
+    }
+
+    /** Only what {@code ports} lists is opened on the nodes. */
+    static boolean onNodes(Microservice service) {
+        return service.network() == Network.NODE_PORT && !service.ports().isEmpty();
+    }
+
+    /** {@code 0.0.0.0} or {@code ::}. */
+    static boolean isAnyAddress(String address) {
+        return address.matches("[0.:]+");
+    }
+
     static Optional<Service> of(Microservice service, int number, String namespace) {
-        if (service.ports().isEmpty()) {
+        if (ports(service).isEmpty()) {
             return Optional.empty();
         }
         Map<String, String> labels = Labels.of(new Numbered(service.name(), number));
-        boolean nodePorts = service.network() == Network.NODE_PORT;
+        boolean nodePorts = onNodes(service);
         Service front = new ServiceBuilder()
                 .withNewMetadata()
                 .withName(ObjectNames.service(service.name(), number))
@@ -56,7 +82,7 @@ final class Fronts {
                 .withNewSpec()
                 .withType(nodePorts ? "NodePort" : "ClusterIP")
                 .withSelector(labels)
-                .withPorts(service.ports().stream()
+                .withPorts(ports(service).stream()
                         .map(port -> port(port, nodePorts))
                         .toList())
                 .endSpec()

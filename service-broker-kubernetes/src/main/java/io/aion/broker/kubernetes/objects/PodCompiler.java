@@ -3,7 +3,6 @@ package io.aion.broker.kubernetes.objects;
 import io.aion.broker.instances.InstanceId.Numbered;
 import io.aion.broker.runtime.Variables;
 import io.aion.services.Microservice;
-import io.aion.services.Microservice.VolumeMount;
 import io.aion.services.split.ServiceImages;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -16,9 +15,6 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Toleration;
 import io.fabric8.kubernetes.api.model.TolerationBuilder;
-import io.fabric8.kubernetes.api.model.Volume;
-import io.fabric8.kubernetes.api.model.VolumeBuilder;
-import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,12 +24,10 @@ import java.util.TreeMap;
 
 /**
  * From the words of the file to a pod. {@code position} and {@code directoryPath} say where the files of a process lie; a
- * pod has them in its image, so that they make no difference here.
+ * pod has them in its image or beside services.yml, so they make no difference here.
  */
 public final class PodCompiler {
 
-    private static final String HOSTNAME = "kubernetes.io/hostname";
-    private static final String DATA = "aion-data";
     private static final String READY_MADE_RUN = "/aion/microservices/run";
 
     private final PodSettings settings;
@@ -47,6 +41,11 @@ public final class PodCompiler {
 
     /** Why that microservice can't run on Kubernetes as it is; empty where it can. */
     public static Optional<String> fault(Microservice service) {
+        if (service.fromFolder()
+                && service.command().isEmpty()
+                && service.readyMade().isEmpty()) {
+            return Optional.of("'fromFolder' needs a command, as in: command: [./" + service.name() + "/run]");
+        }
         return ObjectNames.fault(service).or(() -> Fronts.fault(service));
     }
 
@@ -56,6 +55,7 @@ public final class PodCompiler {
         PodTemplateSpec template = new PodTemplateSpecBuilder()
                 .withNewMetadata()
                 .withLabels(Labels.of(new Numbered(service.name(), number)))
+                .addToLabels(new PodStorage(settings, service).labels())
                 .endMetadata()
                 .withSpec(pod(service, number, environment))
                 .build();
@@ -73,7 +73,7 @@ public final class PodCompiler {
     }
 
     private PodSpec pod(Microservice service, int number, PodEnvironment environment) {
-        String node = service.targetNode().isEmpty() ? settings.node() : service.targetNode();
+        PodStorage storage = new PodStorage(settings, service);
         return new PodSpecBuilder()
                 .withHostname(ObjectNames.instance(service.name(), number))
                 // Links would set AION_STATUSKANBAN_PORT=tcp://... and such.
@@ -85,7 +85,8 @@ public final class PodCompiler {
                         settings.registrySecret().isEmpty()
                                 ? List.of()
                                 : List.of(new LocalObjectReference(settings.registrySecret())))
-                .withNodeSelector(node.isEmpty() ? Map.of() : Map.of(HOSTNAME, node))
+                .withNodeSelector(storage.nodeSelector())
+                .withAffinity(storage.affinity())
                 .withTolerations(
                         // A node that is away for a while gets its pods back as they were.
                         tolerated("node.kubernetes.io/unreachable", "NoExecute"),
@@ -94,7 +95,7 @@ public final class PodCompiler {
                 .withHostAliases(hosts())
                 .withTerminationGracePeriodSeconds(settings.stopSeconds())
                 .withContainers(container(service, number, environment))
-                .withVolumes(volumes(service))
+                .withVolumes(storage.volumes())
                 .build();
     }
 
@@ -114,23 +115,22 @@ public final class PodCompiler {
     }
 
     private Container container(Microservice service, int number, PodEnvironment environment) {
-        Optional<String> readyMade = service.readyMadeProgram();
-        String image = readyMade.isPresent() ? ServiceImages.READY_MADE : service.name();
+        boolean readyMade = service.readyMadeProgram().isPresent();
+        String image = readyMade || service.fromFolder() ? ServiceImages.READY_MADE : service.name();
         ContainerBuilder container = new ContainerBuilder()
                 .withName(ObjectNames.instance(service.name(), number))
                 .withImage(settings.repositoryPrefix() + "/" + image + ":" + service.tag())
                 .withImagePullPolicy("IfNotPresent")
-                // As written: Kubernetes fills $(NAME) in, and so no secret gets into it.
-                .withCommand(
-                        readyMade.map(name -> List.of(READY_MADE_RUN, name)).orElse(service.command()))
+                .withCommand(command(service, number))
+                .withLivenessProbe(readyMade ? HeartbeatProbe.probe() : null)
                 .withEnv(environment.variables())
                 .withPorts(service.ports().stream().map(Fronts::ofContainer).toList())
-                .withVolumeMounts(mounts(service))
+                .withVolumeMounts(new PodStorage(settings, service).mounts())
                 // Its last lines come with how it ended.
                 .withTerminationMessagePolicy("FallbackToLogsOnError")
                 .withNewResources()
-                .withRequests(amounts(service.resources().requests(), 0))
-                .withLimits(amounts(service.resources().limits(), service.gpu()))
+                .withRequests(requests(service))
+                .withLimits(limits(service))
                 .endResources();
         if (service.privileged()) {
             container.withNewSecurityContext().withPrivileged(true).endSecurityContext();
@@ -138,54 +138,50 @@ public final class PodCompiler {
         return container.build();
     }
 
-    private Map<String, Quantity> amounts(Map<String, String> given, int gpu) {
+    /** As written: Kubernetes fills $(NAME) in, and so no secret gets into it. */
+    private static List<String> command(Microservice service, int number) {
+        if (service.readyMadeProgram().isPresent()) {
+            return List.of(READY_MADE_RUN, service.readyMadeProgram().get());
+        }
+        if (!service.fromFolder()) {
+            return service.command();
+        }
+        List<String> command = new ArrayList<>(service.command());
+        String program = command.getFirst();
+        if (program.contains("/") && !program.startsWith("/") && !program.startsWith("$(")) {
+            command.set(0, PodSettings.SERVICES_DIR + "/" + program);
+        }
+        // A workingDir that does not exist would be made for root.
+        String directory = PodSettings.HOME + "/Data/" + service.name() + "_" + number;
+        command.addAll(0, List.of("sh", "-c", "mkdir -p \"$0\" && cd \"$0\" && exec \"$@\"", directory));
+        return command;
+    }
+
+    private static Map<String, Quantity> requests(Microservice service) {
+        Map<String, Quantity> requests = quantities(service.resources().requests());
+        requests.keySet().removeIf(PodCompiler::isDevice);
+        return requests;
+    }
+
+    /** Kubernetes wants a limit for a device, and takes that as its request too. */
+    private Map<String, Quantity> limits(Microservice service) {
+        Map<String, Quantity> limits = quantities(service.resources().requests());
+        limits.keySet().removeIf(resource -> !isDevice(resource));
+        limits.putAll(quantities(service.resources().limits()));
+        if (service.gpu() > 0) {
+            limits.put(settings.gpuResource(), new Quantity(Integer.toString(service.gpu())));
+        }
+        return limits;
+    }
+
+    /** Whether a resource is one of a device plugin. */
+    static boolean isDevice(String resource) {
+        return resource.contains("/");
+    }
+
+    private static Map<String, Quantity> quantities(Map<String, String> given) {
         Map<String, Quantity> amounts = new LinkedHashMap<>();
         given.forEach((what, amount) -> amounts.put(what, new Quantity(amount)));
-        if (gpu > 0) {
-            amounts.put(settings.gpuResource(), new Quantity(Integer.toString(gpu)));
-        }
         return amounts;
-    }
-
-    private static List<io.fabric8.kubernetes.api.model.VolumeMount> mounts(Microservice service) {
-        List<io.fabric8.kubernetes.api.model.VolumeMount> mounts = new ArrayList<>();
-        mounts.add(new VolumeMountBuilder()
-                .withName(DATA)
-                .withMountPath(PodSettings.HOME + "/Data")
-                .build());
-        List<VolumeMount> own = service.volumeMountPathList();
-        for (int i = 0; i < own.size(); i++) {
-            String propagation = own.get(i).propagation();
-            mounts.add(new VolumeMountBuilder()
-                    .withName("data-" + i)
-                    .withMountPath(own.get(i).container())
-                    .withMountPropagation(propagation.isEmpty() ? null : propagation)
-                    .build());
-        }
-        return mounts;
-    }
-
-    private List<Volume> volumes(Microservice service) {
-        boolean elsewhere =
-                !service.targetNode().isEmpty() && !service.targetNode().equals(settings.node());
-        List<Volume> volumes = new ArrayList<>();
-        // `make directories` has made it on this node, with the right owner; on another one somebody may have to.
-        volumes.add(volume(DATA, settings.home() + "/Data", elsewhere ? "DirectoryOrCreate" : "Directory"));
-        List<VolumeMount> own = service.volumeMountPathList();
-        for (int i = 0; i < own.size(); i++) {
-            // A folder, a file or a device: the file does not say which.
-            volumes.add(volume("data-" + i, own.get(i).host(), ""));
-        }
-        return volumes;
-    }
-
-    private static Volume volume(String name, String path, String type) {
-        return new VolumeBuilder()
-                .withName(name)
-                .withNewHostPath()
-                .withPath(path)
-                .withType(type)
-                .endHostPath()
-                .build();
     }
 }

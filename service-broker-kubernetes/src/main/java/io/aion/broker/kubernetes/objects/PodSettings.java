@@ -9,6 +9,7 @@ import java.util.Map;
  * @param namespace where they are made
  * @param node this AION's node, by its label {@code kubernetes.io/hostname}; empty leaves the choice to Kubernetes
  * @param home AION's folder on the node
+ * @param claim volume claim that has AION's folder instead, so that pods are bound to no node; empty for none
  * @param repositoryPrefix what stands before the name of an image, {@code REPOSITORY_PREFIX}
  * @param registrySecret Secret by which images are pulled, {@code REGISTRY_SECRET}; empty for none
  * @param gpuResource what Kubernetes calls a graphics processor
@@ -20,6 +21,7 @@ public record PodSettings(
         String namespace,
         String node,
         String home,
+        String claim,
         String repositoryPrefix,
         String registrySecret,
         String gpuResource,
@@ -29,6 +31,9 @@ public record PodSettings(
 
     /** AION's home inside of every pod. */
     public static final String HOME = "/var/lib/aion";
+
+    /** {@code AION_SERVICES_DIR} of the pods that need it. */
+    public static final String SERVICES_DIR = HOME + "/config";
 
     public PodSettings {
         hosts = Map.copyOf(hosts);

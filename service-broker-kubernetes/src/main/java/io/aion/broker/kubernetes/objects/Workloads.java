@@ -97,7 +97,7 @@ public final class Workloads {
     private static PodTemplateSpec labelled(PodTemplateSpec template, Map<String, String> labels) {
         return new PodTemplateSpecBuilder(template)
                 .editMetadata()
-                .withLabels(labels)
+                .addToLabels(labels)
                 .endMetadata()
                 .build();
     }

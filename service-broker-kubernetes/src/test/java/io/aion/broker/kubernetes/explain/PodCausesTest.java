@@ -80,7 +80,7 @@ class PodCausesTest {
         PodFacts facts = Recorded.facts("image-missing");
         assertThat(PodCauses.of(facts).getFirst().todo()).doesNotContain("READY_MADE");
         facts.pods().getFirst().getSpec().getContainers().getFirst().setImage("latonaio/aion-ready-made:latest");
-        assertThat(PodCauses.of(facts).getFirst().todo()).contains("`make images READY_MADE=all` builds it");
+        assertThat(PodCauses.of(facts).getFirst().todo()).contains("`make images` builds it");
     }
 
     /** Kubernetes forgets events after an hour. */

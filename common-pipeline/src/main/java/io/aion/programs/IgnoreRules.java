@@ -1,4 +1,4 @@
-package io.aion.fleet.programs;
+package io.aion.programs;
 
 import java.util.ArrayList;
 import java.util.List;

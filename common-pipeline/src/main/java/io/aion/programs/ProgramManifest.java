@@ -1,4 +1,4 @@
-package io.aion.spring.programs;
+package io.aion.programs;
 
 import io.aion.services.ProgramPins;
 import java.io.IOException;
@@ -33,7 +33,13 @@ public record ProgramManifest(List<ProgramFile> files) {
      * @param hash SHA-256 of its content
      * @param size in bytes
      */
-    public record ProgramFile(String path, String hash, long size, boolean executable) {}
+    public record ProgramFile(String path, String hash, long size, boolean executable) {
+
+        /** The same file, as the list of the folder above names it. */
+        public ProgramFile below(String folder) {
+            return new ProgramFile(folder + "/" + path, hash, size, executable);
+        }
+    }
 
     public ProgramManifest {
         files = files.stream().sorted(Comparator.comparing(ProgramFile::path)).toList();

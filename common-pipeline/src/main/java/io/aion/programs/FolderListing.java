@@ -1,26 +1,25 @@
-package io.aion.fleet.programs;
+package io.aion.programs;
 
+import io.aion.programs.ProgramManifest.ProgramFile;
 import io.aion.services.yaml.TextEncoding;
-import io.aion.spring.programs.ContentHash;
-import io.aion.spring.programs.ProgramManifest;
-import io.aion.spring.programs.ProgramManifest.ProgramFile;
-import io.aion.spring.programs.ProgramStore;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Lists the files of a folder on the master, and copies them into the store. */
-final class FolderSnapshots {
+/** Lists the files of a folder that travel. */
+public final class FolderListing {
 
     /** Each device makes its own. {@code .preparing} is the lock of the scripts that {@code aionctl new} writes. */
     private static final Set<String> LOCAL = Set.of(".venv", "node_modules", "__pycache__", ".git", ".preparing");
@@ -33,17 +32,27 @@ final class FolderSnapshots {
     private static final int MOST_REMEMBERED = 1_000;
     private static final int MOST_NAMED = 5;
 
-    private final Path home;
-    private final ProgramStore store;
+    private static final byte[] SQLITE = "SQLite format 3\0".getBytes(StandardCharsets.US_ASCII);
+
+    private final @Nullable Path home;
     private final Map<Map<String, Object>, String> hashes = new ConcurrentHashMap<>();
 
-    FolderSnapshots(Path home, ProgramStore store) {
+    private FolderListing(@Nullable Path home) {
         this.home = home;
-        this.store = store;
+    }
+
+    /** For an AION with this home, whose secrets no link may lead to. */
+    public static FolderListing ofDevice(Path home) {
+        return new FolderListing(home);
+    }
+
+    /** For a user's own folder, in which a link to any file counts as a copy of it. */
+    public static FolderListing ofUser() {
+        return new FolderListing(null);
     }
 
     /** @throws IOException for a person, with each file that can't travel */
-    ProgramManifest list(Path folder) throws IOException {
+    public ProgramManifest list(Path folder) throws IOException {
         Listing listing = new Listing(folder.toRealPath());
         listing.add(listing.root, "", List.of());
         if (!listing.faults.isEmpty()) {
@@ -55,21 +64,41 @@ final class FolderSnapshots {
         return new ProgramManifest(listing.files);
     }
 
-    /** Stores the files that the store lacks, or has damaged. */
-    void store(Path folder, ProgramManifest manifest) throws IOException {
-        store.add(manifest);
-        for (ProgramFile file : manifest.files()) {
-            if (!store.has(file)) {
-                store.requireRoom(file.size());
-                Files.copy(
-                        folder.resolve(file.path()),
-                        ProgramStore.partial(store.file(file.hash())),
-                        StandardCopyOption.REPLACE_EXISTING);
-                if (!store.accept(file)) {
-                    throw new IOException(file.path() + " changed while AION read it");
+    /**
+     * A file or folder beside services.yml, with paths that begin there. It leaves out SQLite's files, which are a device's data.
+     *
+     * @throws IOException as {@link #list}
+     */
+    public List<ProgramFile> beside(Path servicesDir, String path) throws IOException {
+        Path named = servicesDir.resolve(path);
+        List<ProgramFile> files = new ArrayList<>();
+        if (Files.isDirectory(named)) {
+            for (ProgramFile file : list(named).files()) {
+                if (!isDatabase(named.resolve(file.path()))) {
+                    files.add(file.below(path));
                 }
             }
+        } else if (Files.isRegularFile(named) && !isDatabase(named)) {
+            files.add(entry(named, path));
         }
+        return files;
+    }
+
+    /** Whether it is an SQLite database, or the journal of one. */
+    private static boolean isDatabase(Path file) throws IOException {
+        Path database = Path.of(file.toString().replaceFirst("-(wal|shm|journal)$", ""));
+        try (InputStream in = Files.newInputStream(Files.isRegularFile(database) ? database : file)) {
+            return Arrays.equals(in.readNBytes(SQLITE.length), SQLITE);
+        }
+    }
+
+    private ProgramFile entry(Path file, String path) throws IOException {
+        long size = Files.size(file);
+        return new ProgramFile(
+                path,
+                hash(file, size),
+                size,
+                Files.getPosixFilePermissions(file).contains(PosixFilePermission.OWNER_EXECUTE));
     }
 
     private String hash(Path file, long size) throws IOException {
@@ -109,7 +138,7 @@ final class FolderSnapshots {
         /** @param above the real paths of the folders that lead here */
         private void add(Path folder, String prefix, List<Path> above) throws IOException {
             // AION's own folder has the token and the keys.
-            if (Files.exists(folder.resolve("pyvenv.cfg")) || Files.isSameFile(folder, home)) {
+            if (Files.exists(folder.resolve("pyvenv.cfg")) || (home != null && Files.isSameFile(folder, home))) {
                 return;
             }
             List<Path> way = Stream.concat(above.stream(), Stream.of(folder)).toList();
@@ -141,7 +170,7 @@ final class FolderSnapshots {
             }
             Path real = entry.toRealPath();
             PosixFileAttributes facts = Files.readAttributes(real, PosixFileAttributes.class);
-            if (!real.startsWith(root)) {
+            if (!real.startsWith(root) && (home != null || !facts.isRegularFile())) {
                 faults.add("the link " + path + " leads out of the folder");
             } else if (way.contains(real)) {
                 faults.add("the link " + path + " leads in a circle");
@@ -153,8 +182,7 @@ final class FolderSnapshots {
                 if (files.size() == ProgramManifest.MOST_FILES) {
                     throw new IOException("it has more than " + ProgramManifest.MOST_FILES + " files");
                 }
-                boolean executable = facts.permissions().contains(PosixFilePermission.OWNER_EXECUTE);
-                files.add(new ProgramFile(path, hash(real, facts.size()), facts.size(), executable));
+                files.add(entry(real, path));
             }
         }
     }

@@ -1,4 +1,4 @@
-package io.aion.spring.programs;
+package io.aion.programs;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,0 +1,5 @@
+/** Lists of the files that travel with a services.yml: from aionctl to AION, and from a master to its workers. */
+@NullMarked
+package io.aion.programs;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,29 @@
+package io.aion.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SecretsInPodTest {
+
+    @Test
+    void aMountedSecretGoesFirstAndAMissingOneNamesItsPlace(@TempDir Path folder, @TempDir Path mount)
+            throws IOException {
+        Files.writeString(folder.resolve("plc"), "of the node");
+        Files.writeString(folder.resolve("mail"), "of the node");
+        Files.writeString(mount.resolve("mail"), "of the Secret");
+        SecretFiles secrets =
+                new SecretFiles(folder, Map.of("SECRETS_MOUNT", mount.toString(), "SECRETS_PLACE", "the key {}"));
+
+        assertThat(secrets.names()).containsOnly("plc", "mail");
+        assertThat(secrets.read("plc")).isEqualTo("of the node");
+        assertThat(secrets.read("mail")).isEqualTo("of the Secret");
+        assertThatThrownBy(() -> secrets.read("absent")).hasMessageEndingWith("write it to the key absent");
+    }
+}

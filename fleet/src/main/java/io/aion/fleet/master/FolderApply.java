@@ -1,0 +1,153 @@
+package io.aion.fleet.master;
+
+import io.aion.fleet.desired.Applied;
+import io.aion.fleet.desired.Author;
+import io.aion.fleet.desired.CannotApply;
+import io.aion.fleet.desired.DesiredFile;
+import io.aion.fleet.desired.ServicesDir;
+import io.aion.fleet.programs.DeliveredFiles;
+import io.aion.fleet.programs.DeliveredFiles.Action;
+import io.aion.fleet.programs.DeliveredFiles.FileStep;
+import io.aion.programs.ProgramManifest;
+import io.aion.programs.ProgramManifest.ProgramFile;
+import io.aion.services.DevicePart;
+import io.aion.services.Fault;
+import io.aion.services.ProgramFolders;
+import io.aion.services.ProgramPins;
+import io.aion.services.change.Change;
+import io.aion.spring.programs.ProgramStore;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies a file together with the files beside it. They come from the store: aionctl has uploaded them, a worker has fetched them
+ * from its master, or they are those of a revision.
+ */
+public final class FolderApply {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FolderApply.class);
+    private static final int SHORT_HASH = 12;
+
+    private final DesiredFile file;
+    private final ProgramApply programs;
+    private final ServicesDir place;
+    private final DeliveredFiles delivered;
+    private final ProgramStore store;
+
+    public FolderApply(DesiredFile file, ProgramApply programs, ServicesDir place, DeliveredFiles delivered) {
+        this.file = file;
+        this.programs = programs;
+        this.place = place;
+        this.delivered = delivered;
+        store = new ProgramStore(place.home());
+    }
+
+    /**
+     * What {@link #apply} would change.
+     *
+     * @param upload id of the manifest that a client has uploaded; empty for none
+     */
+    public Applied compare(byte[] text, String upload, boolean rollback) throws IOException {
+        return with(programs.compare(pinned(text, upload), rollback), plan(text, upload, rollback));
+    }
+
+    /** As {@link ProgramApply#apply}. A file that is refused changes nothing beside it either. */
+    public synchronized Applied apply(
+            byte[] text, String upload, boolean rollback, Predicate<byte[]> expected, Author author)
+            throws CannotApply, IOException {
+        byte[] pinned = pinned(text, upload);
+        List<FileStep> steps = plan(text, upload, rollback);
+        if (!steps.isEmpty() && expected.test(file.written())) {
+            Applied plan = programs.compare(pinned, rollback);
+            if (plan.wrong()) {
+                return plan;
+            }
+            try {
+                delivered.carryOut(steps);
+            } catch (IOException e) {
+                throw new CannotApply("the files beside services.yml can't be written to " + place.folder() + ": "
+                        + (e instanceof FileSystemException ? e.toString() : e.getMessage()));
+            }
+            // On a worker, nobody reads the answer.
+            steps.stream().filter(step -> step.action() == Action.KEEP).forEach(step -> LOG.warn("{}", kept(step)));
+        }
+        return with(programs.apply(pinned, rollback, expected, author), steps);
+    }
+
+    private static byte[] pinned(byte[] text, String upload) {
+        return upload.isEmpty() ? text : ProgramPins.with(text, Map.of(ProgramFolders.UPLOADED, upload));
+    }
+
+    private List<FileStep> plan(byte[] text, String upload, boolean rollback) throws IOException {
+        List<ProgramFile> offered = new ArrayList<>();
+        Map<String, String> pins = ProgramPins.of(text);
+        if (!upload.isEmpty()) {
+            offered.addAll(store.manifest(upload)
+                    .orElseThrow(() -> new IOException("AION has no upload " + upload + "; apply the file again"))
+                    .files());
+        } else if (DevicePart.masterOf(text).isPresent()) {
+            for (Map.Entry<String, String> pin : pins.entrySet()) {
+                offered.addAll(fetched(pin.getKey(), pin.getValue()));
+            }
+        } else if (rollback && pins.get(ProgramFolders.UPLOADED) instanceof String id) {
+            offered.addAll(files(id));
+        }
+        return offered.isEmpty() ? List.of() : delivered.plan(offered, place.namedBy(file.parseAccepted(text)));
+    }
+
+    /** A process runs a program's folder where it was unpacked. A pod sees only {@code AION_SERVICES_DIR}, so it needs a copy. */
+    private List<ProgramFile> fetched(String name, String id) throws IOException {
+        if (ProgramFolders.copied(name).isPresent()) {
+            return files(id);
+        }
+        return place.local() || !ProgramFolders.isBesideFile(name)
+                ? List.of()
+                : files(id).stream()
+                        .map(one -> one.below(Path.of(name).normalize().toString()))
+                        .toList();
+    }
+
+    private List<ProgramFile> files(String id) throws IOException {
+        return store.manifest(id).map(ProgramManifest::files).orElse(List.of());
+    }
+
+    private static Applied with(Applied applied, List<FileStep> steps) {
+        List<Change> changes = new ArrayList<>(applied.changes());
+        List<Fault> faults = new ArrayList<>(applied.faults());
+        for (FileStep step : steps) {
+            String path = step.file().path();
+            switch (step.action()) {
+                case ADD -> changes.add(new Change(Change.Kind.ADDED, "file", path, "", "", ""));
+                case DELETE -> changes.add(new Change(Change.Kind.REMOVED, "file", path, "", "", ""));
+                case REPLACE ->
+                    changes.add(new Change(
+                            Change.Kind.CHANGED,
+                            "file",
+                            path,
+                            "content",
+                            step.before().substring(0, SHORT_HASH),
+                            step.file().hash().substring(0, SHORT_HASH)));
+                case KEEP -> faults.add(kept(step));
+                case SAME -> {}
+            }
+        }
+        return applied.wrong() ? applied : applied.withChanges(changes).withFaults(faults);
+    }
+
+    private static Fault kept(FileStep step) {
+        return new Fault(
+                Fault.Severity.WARNING,
+                "services.yml",
+                1,
+                1,
+                step.file().path() + " was written or changed on the device, so AION keeps that one",
+                "to replace it, delete it in the device's AION_SERVICES_DIR and apply again");
+    }
+}

@@ -1,0 +1,219 @@
+package io.aion.fleet.programs;
+
+import io.aion.programs.ContentHash;
+import io.aion.programs.ProgramManifest;
+import io.aion.programs.ProgramManifest.ProgramFile;
+import io.aion.spring.OwnFile;
+import io.aion.spring.programs.ProgramStore;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies files from the store into {@code AION_SERVICES_DIR}, and lists them there. It replaces or deletes only a file that is still
+ * as it has delivered it. Any other is data, or somebody's own.
+ */
+public final class DeliveredFiles {
+
+    /** What becomes of one file. */
+    public enum Action {
+        ADD,
+        REPLACE,
+        DELETE,
+        /** It is as wanted already. */
+        SAME,
+        /** It differs, and is not AION's to replace. */
+        KEEP
+    }
+
+    /** @param before hash of the file that is there; empty for none */
+    public record FileStep(Action action, ProgramFile file, String before) {}
+
+    private static final Logger LOG = LoggerFactory.getLogger(DeliveredFiles.class);
+
+    private final Path folder;
+    private final ProgramStore store;
+    private final OwnFile list;
+    private Map<String, ProgramFile> delivered = Map.of();
+    private Optional<Instant> readAt = Optional.empty();
+
+    /** @param folder {@code AION_SERVICES_DIR} */
+    public DeliveredFiles(Path home, Path folder) {
+        this.folder = folder;
+        store = new ProgramStore(home);
+        list = new OwnFile(folder.resolve(".delivered"));
+    }
+
+    /**
+     * Changes nothing.
+     *
+     * @param named the files and folders that services.yml names. One of which nothing is offered stays as it is
+     */
+    public List<FileStep> plan(Collection<ProgramFile> offered, List<String> named) throws IOException {
+        Map<String, ProgramFile> wanted = new TreeMap<>();
+        offered.stream().filter(file -> isBelow(file, named)).forEach(file -> wanted.put(file.path(), file));
+        List<String> renewed = named.stream()
+                .filter(path -> offered.stream().anyMatch(file -> isBelow(file, List.of(path))))
+                .toList();
+        Map<String, ProgramFile> earlier = delivered();
+        List<FileStep> steps = new ArrayList<>();
+        for (ProgramFile file : earlier.values()) {
+            if (isBelow(file, renewed)
+                    && !wanted.containsKey(file.path())
+                    && hashThere(file).equals(file.hash())) {
+                steps.add(new FileStep(Action.DELETE, file, file.hash()));
+            }
+        }
+        for (ProgramFile file : wanted.values()) {
+            String there = hashThere(file);
+            steps.add(new FileStep(action(file, earlier.get(file.path()), there), file, there));
+        }
+        return steps;
+    }
+
+    /**
+     * Copies all files before it replaces the first, so a full disk changes none. One call at a time.
+     *
+     * @throws IOException if the store lacks one, or one can't be written
+     */
+    public void carryOut(List<FileStep> steps) throws IOException {
+        List<ProgramFile> copies = steps.stream()
+                .filter(step -> step.action() == Action.ADD || step.action() == Action.REPLACE)
+                .map(FileStep::file)
+                .toList();
+        Map<String, ProgramFile> next = new TreeMap<>(delivered());
+        try {
+            for (ProgramFile file : copies) {
+                stage(file);
+            }
+            for (FileStep step : steps) {
+                commit(step, next);
+            }
+        } finally {
+            for (ProgramFile file : copies) {
+                Files.deleteIfExists(staged(file));
+            }
+            remember(next);
+        }
+    }
+
+    /** Changes when a delivery changes a file below these paths. Empty if none was delivered there. */
+    public Optional<String> version(List<String> paths) {
+        List<ProgramFile> files = paths.isEmpty()
+                ? List.of()
+                : delivered().values().stream()
+                        .filter(file -> isBelow(file, paths))
+                        .toList();
+        return files.isEmpty() ? Optional.empty() : Optional.of(new ProgramManifest(files).id());
+    }
+
+    private static Action action(ProgramFile wanted, @Nullable ProgramFile earlier, String there) {
+        if (there.isEmpty()) {
+            return Action.ADD;
+        }
+        if (earlier != null && there.equals(earlier.hash())) {
+            return wanted.equals(earlier) ? Action.SAME : Action.REPLACE;
+        }
+        return there.equals(wanted.hash()) ? Action.SAME : Action.KEEP;
+    }
+
+    /** Empty if the place is free. A link in the way counts as other content: a microservice may have laid it to AION's secrets. */
+    private String hashThere(ProgramFile file) throws IOException {
+        Path target = folder.resolve(file.path());
+        Path step = folder;
+        for (Path name : Path.of(file.path())) {
+            step = step.resolve(name);
+            if (!Files.exists(step, LinkOption.NOFOLLOW_LINKS)) {
+                return "";
+            }
+            if (!Files.isDirectory(step, LinkOption.NOFOLLOW_LINKS)) {
+                break;
+            }
+        }
+        return step.equals(target) && Files.isRegularFile(step, LinkOption.NOFOLLOW_LINKS) && Files.isReadable(step)
+                ? ContentHash.of(step)
+                : "other";
+    }
+
+    private void stage(ProgramFile file) throws IOException {
+        if (!store.has(file)) {
+            throw new IOException("AION does not have the content of " + file.path() + "; apply its folder again");
+        }
+        store.requireRoom(file.size());
+        Path staged = staged(file);
+        Files.createDirectories(Objects.requireNonNull(staged.getParent()));
+        Files.copy(store.file(file.hash()), staged, StandardCopyOption.REPLACE_EXISTING);
+        Files.setPosixFilePermissions(
+                staged, PosixFilePermissions.fromString(file.executable() ? "rwxrwxr-x" : "rw-rw-r--"));
+        ProgramStore.force(staged);
+    }
+
+    private void commit(FileStep step, Map<String, ProgramFile> next) throws IOException {
+        ProgramFile file = step.file();
+        Path target = folder.resolve(file.path());
+        switch (step.action()) {
+            case ADD, REPLACE -> {
+                Files.move(staged(file), target, StandardCopyOption.ATOMIC_MOVE);
+                ProgramStore.force(target.resolveSibling("."));
+                next.put(file.path(), file);
+            }
+            case DELETE -> {
+                Files.deleteIfExists(target);
+                next.remove(file.path());
+            }
+            case SAME -> next.put(file.path(), file);
+            case KEEP -> {}
+        }
+    }
+
+    /** Hidden, so that the ready-made {@code folder} does not read it. */
+    private Path staged(ProgramFile file) {
+        Path target = folder.resolve(file.path());
+        return target.resolveSibling("." + target.getFileName() + ".part");
+    }
+
+    private synchronized void remember(Map<String, ProgramFile> next) throws IOException {
+        if (!next.equals(delivered)) {
+            list.write(new ProgramManifest(List.copyOf(next.values())).text());
+            delivered = next;
+        }
+    }
+
+    /** Another service broker may have acted meanwhile. */
+    private synchronized Map<String, ProgramFile> delivered() {
+        Optional<Instant> date = list.date();
+        if (!date.equals(readAt)) {
+            Map<String, ProgramFile> files = new TreeMap<>();
+            try {
+                ProgramManifest.read(list.read().getBytes(StandardCharsets.UTF_8))
+                        .files()
+                        .forEach(file -> files.put(file.path(), file));
+            } catch (IOException e) {
+                LOG.warn("{} can't be read, so AION replaces none of the files that are there: {}", list, e.toString());
+            }
+            delivered = files;
+            readAt = date;
+        }
+        return delivered;
+    }
+
+    private static boolean isBelow(ProgramFile file, List<String> paths) {
+        return paths.stream()
+                .anyMatch(path -> file.path().equals(path) || file.path().startsWith(path + "/"));
+    }
+}

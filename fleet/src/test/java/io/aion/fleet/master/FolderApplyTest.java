@@ -1,0 +1,200 @@
+package io.aion.fleet.master;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.fleet.desired.Applied;
+import io.aion.fleet.desired.Author;
+import io.aion.fleet.desired.CannotApply;
+import io.aion.fleet.desired.DesiredFile;
+import io.aion.fleet.desired.DesiredSettings;
+import io.aion.fleet.desired.ServicesDir;
+import io.aion.fleet.programs.DeliveredFiles;
+import io.aion.programs.FolderListing;
+import io.aion.programs.ProgramManifest;
+import io.aion.programs.ProgramManifest.ProgramFile;
+import io.aion.services.DevicePart;
+import io.aion.services.change.Change;
+import io.aion.services.split.Worker;
+import io.aion.spring.programs.ProgramStore;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.util.FileSystemUtils;
+
+/** The files beside services.yml, from a user's folder to a device and on to its worker. */
+class FolderApplyTest {
+
+    private static final String FILE = """
+            microservices:
+              watch: {command: [./watch/run], fromFolder: yes}
+              limits: {readyMade: {folder: {path: $(AION_SERVICES_DIR), pattern: limits.csv}}}
+              gauge: {readyMade: {folder: {path: $(AION_SERVICES_DIR)/inbox}}}
+              plc: {readyMade: {modbus: {host: plc, read: tags/press.csv}}}
+              rows: {readyMade: {sql: {url: "sqlite:$(AION_SERVICES_DIR)/shop.db", table: t}}}
+            """;
+
+    @TempDir
+    private Path root;
+
+    private Node master;
+
+    @BeforeEach
+    void start() throws IOException {
+        for (String path : List.of(
+                "watch/run",
+                "watch/old.py",
+                "watch/seen.db-wal",
+                "limits.csv",
+                "tags/press.csv",
+                "inbox/a.csv",
+                "shop.db",
+                "private.txt")) {
+            write("user/" + path, "one");
+        }
+        write("user/watch/seen.db", "SQLite format 3\0");
+        master = new Node("master", false);
+    }
+
+    @AfterEach
+    void close() {
+        master.file.close();
+    }
+
+    @Test
+    void whatTheFileNamesArrivesAndNoData() throws Exception {
+        assertThat(files(master.upload(FILE)))
+                .containsExactly("limits.csv", "tags/press.csv", "watch/old.py", "watch/run");
+        assertThat(root.resolve("master/config/tags/press.csv")).hasContent("one");
+        assertThat(master.upload(FILE).changed()).isFalse();
+    }
+
+    @Test
+    void aChangeConcernsItsMicroserviceAloneAndARollbackUndoesIt() throws Exception {
+        master.upload(FILE);
+        byte[] first = master.file.text();
+        Optional<String> watch = master.delivered.version(List.of("watch"));
+        Optional<String> limits = master.delivered.version(List.of("limits.csv"));
+        master.file.close();
+        master = new Node("master", false);
+        write("user/watch/run", "two");
+        Files.delete(root.resolve("user/watch/old.py"));
+
+        master.upload(FILE);
+        assertThat(root.resolve("master/config/watch/run")).hasContent("two");
+        assertThat(root.resolve("master/config/watch/old.py")).doesNotExist();
+        assertThat(master.delivered.version(List.of("watch"))).isNotEqualTo(watch);
+        assertThat(master.delivered.version(List.of("limits.csv"))).isEqualTo(limits);
+
+        master.folder.apply(first, "", true, _ -> true, Author.UNKNOWN);
+        assertThat(root.resolve("master/config/watch/run")).hasContent("one");
+        assertThat(master.delivered.version(List.of("watch"))).isEqualTo(watch);
+    }
+
+    @Test
+    void whatWasWrittenOnTheDeviceStays() throws Exception {
+        write("master/config/limits.csv", "by hand");
+        Files.createSymbolicLink(root.resolve("master/config/tags"), Files.createDirectory(root.resolve("elsewhere")));
+        master.upload(FILE);
+        write("master/config/watch/old.py", "edited");
+        Files.delete(root.resolve("user/watch/old.py"));
+
+        assertThat(master.upload(FILE).faults())
+                .anyMatch(fault -> fault.message().startsWith("limits.csv was written or changed"));
+        assertThat(root.resolve("master/config/limits.csv")).hasContent("by hand");
+        assertThat(root.resolve("master/config/watch/old.py")).hasContent("edited");
+        assertThat(root.resolve("elsewhere")).isEmptyDirectory();
+    }
+
+    @Test
+    void aWrongFileChangesNothingBesideIt() throws Exception {
+        assertThat(master.upload(FILE + "  wrong: {scale: many}\n").wrong()).isTrue();
+        assertThat(root.resolve("master/config/limits.csv")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aWorkerGetsItsFiles(boolean processes) throws Exception {
+        Worker joined =
+                new Worker("shop", "a2V5", new Worker.MasterAddress("office", "127.0.0.1", 11_012), Set.of(), false);
+        master.fleet.workerList().write(List.of(joined), Set.of("shop"));
+        master.file.followFleet();
+        master.upload(FILE.replaceAll("(watch|limits): \\{", "$0targetNode: shop, "));
+        DevicePart part = Objects.requireNonNull(master.file.parts().get("shop"));
+        Node worker = new Node("shop", processes);
+        assertThat(worker.place.lacking(part.file().programs())).containsOnlyKeys("./watch", "file limits.csv");
+
+        FileSystemUtils.copyRecursively(root.resolve("master/programs"), root.resolve("shop/programs"));
+        Applied applied =
+                worker.folder.apply(part.text().getBytes(StandardCharsets.UTF_8), "", false, _ -> true, Author.UNKNOWN);
+        worker.file.close();
+
+        assertThat(files(applied))
+                .isEqualTo(processes ? List.of("limits.csv") : List.of("limits.csv", "watch/old.py", "watch/run"));
+        assertThat(root.resolve("shop/config/limits.csv")).hasContent("one");
+    }
+
+    private static List<String> files(Applied applied) {
+        return applied.changes().stream()
+                .filter(change ->
+                        change.subject().equals("file") && !change.name().isEmpty())
+                .map(Change::name)
+                .toList();
+    }
+
+    private void write(String path, String content) throws IOException {
+        Files.createDirectories(Objects.requireNonNull(root.resolve(path).getParent()));
+        Files.writeString(root.resolve(path), content);
+    }
+
+    private final class Node {
+        private final ServicesDir place;
+        private final FleetStore fleet;
+        private final DesiredFile file;
+        private final DeliveredFiles delivered;
+        private final FolderApply folder;
+
+        Node(String name, boolean processes) throws IOException {
+            place = new ServicesDir(root.resolve(name + "/config"), root.resolve(name), processes);
+            DesiredSettings settings = new DesiredSettings(place.folder(), 1 << 20, 3, Duration.ofHours(1));
+            fleet = new FleetStore(place.folder());
+            file = DesiredFile.open(settings.file(), settings, fleet, _ -> List.of(), () -> true, Clock.systemUTC());
+            Workers workers = new Workers(
+                    file, fleet, (_, _, _, _) -> new CompletableFuture<>(), Duration.ZERO, Clock.systemUTC(), () -> 0);
+            delivered = new DeliveredFiles(place.home(), place.folder());
+            folder = new FolderApply(file, new ProgramApply(file, settings, fleet, workers), place, delivered);
+        }
+
+        Applied upload(String text) throws IOException, CannotApply {
+            List<ProgramFile> all = new ArrayList<>();
+            for (String path : place.namedBy(file.parseAccepted(FILE.getBytes(StandardCharsets.UTF_8)))) {
+                all.addAll(FolderListing.ofUser().beside(root.resolve("user"), path));
+            }
+            ProgramManifest manifest = new ProgramManifest(all);
+            ProgramStore store = new ProgramStore(place.home());
+            store.add(manifest);
+            for (ProgramFile one : all) {
+                Files.copy(
+                        root.resolve("user/" + one.path()),
+                        store.file(one.hash()),
+                        StandardCopyOption.REPLACE_EXISTING);
+            }
+            return folder.apply(text.getBytes(StandardCharsets.UTF_8), manifest.id(), false, _ -> true, Author.UNKNOWN);
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package io.aion.broker.kubernetes;
+
+import io.aion.broker.kubernetes.objects.Entrances;
+import io.aion.broker.kubernetes.objects.PageFronts;
+import io.aion.broker.runtime.pods.PublishedPorts;
+import io.aion.fleet.desired.Desired;
+import io.aion.services.ServicesFile;
+import io.aion.services.UserPage;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps the {@link PageFronts} of the file in the cluster. */
+final class PageServices implements PublishedPorts {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PageServices.class);
+
+    /** Somebody may have deleted one, or freed a port. */
+    private static final Duration LOOK_AGAIN = Duration.ofSeconds(30);
+
+    private final KubernetesClient client;
+    private final Entrances entrances;
+    private final Desired file;
+    private final BooleanSupplier acts;
+    private final Semaphore changes = new Semaphore(0);
+    private final Thread thread = Thread.ofVirtual().name("page-services").unstarted(this::run);
+
+    private PageServices(KubernetesClient client, Entrances entrances, Desired file, BooleanSupplier acts) {
+        this.client = client;
+        this.entrances = entrances;
+        this.file = file;
+        this.acts = acts;
+    }
+
+    /** Follows the file until it is closed. */
+    static PageServices start(KubernetesClient client, Entrances entrances, Desired file, BooleanSupplier acts) {
+        PageServices pages = new PageServices(client, entrances, file, acts);
+        file.onChange(_ -> pages.changes.release());
+        pages.thread.start();
+        return pages;
+    }
+
+    @Override
+    public List<String> addresses() {
+        ServicesFile now = file.current();
+        Map<String, String> refused = now.pages().isEmpty() ? Map.of() : put();
+        Stream<String> pages = now.pages().values().stream()
+                .map(page -> refused.get(page.name()) instanceof String why
+                        ? "warning: page " + page.name() + " can't be reached. " + why
+                        : entrances.of(page));
+        return Stream.concat(pages, now.microservices().values().stream().flatMap(entrances::of))
+                .toList();
+    }
+
+    private void run() {
+        Map<String, String> before = Map.of();
+        try {
+            while (true) {
+                Map<String, String> refused = put();
+                if (!refused.equals(before)) {
+                    refused.forEach((page, why) -> LOG.warn("page {} can't be reached. {}", page, why));
+                }
+                before = refused;
+                if (changes.tryAcquire(LOOK_AGAIN.toSeconds(), TimeUnit.SECONDS)) {
+                    changes.drainPermits();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns why a page has no Service or no policy, by its name. */
+    private synchronized Map<String, String> put() {
+        Map<String, String> refused = new TreeMap<>();
+        if (!file.known() || !acts.getAsBoolean()) {
+            return refused;
+        }
+        List<UserPage> pages = PageFronts.served(file.current());
+        try {
+            deleteOthers(pages);
+            if (!pages.isEmpty()) {
+                apply(PageFronts.policy(pages));
+            }
+        } catch (KubernetesClientException | Cluster.NotOurs e) {
+            pages.forEach(page -> refused.put(page.name(), Requests.why(e)));
+            return refused;
+        }
+        for (UserPage page : pages) {
+            try {
+                apply(PageFronts.service(page));
+            } catch (KubernetesClientException | Cluster.NotOurs e) {
+                refused.put(page.name(), Requests.why(e));
+            }
+        }
+        return refused;
+    }
+
+    /** Also one whose node port changes, so that two pages can swap theirs. */
+    private void deleteOthers(List<UserPage> pages) {
+        for (Service there : client.services()
+                .inNamespace(entrances.namespace())
+                .withLabels(PageFronts.LABELS)
+                .list()
+                .getItems()) {
+            int nodePort = Objects.requireNonNullElse(
+                    there.getSpec().getPorts().getFirst().getNodePort(), 0);
+            if (pages.stream()
+                    .noneMatch(page ->
+                            PageFronts.name(page).equals(there.getMetadata().getName())
+                                    && page.nodePort() == nodePort)) {
+                client.resource(there).delete();
+            }
+        }
+        if (pages.isEmpty()) {
+            var policy = client.resource(PageFronts.policy(pages)).inNamespace(entrances.namespace());
+            if (policy.get() instanceof HasMetadata there && Cluster.managed(there)) {
+                policy.delete();
+            }
+        }
+    }
+
+    private void apply(HasMetadata wanted) {
+        var resource = client.resource(wanted).inNamespace(entrances.namespace());
+        if (resource.get() instanceof HasMetadata there && !Cluster.managed(there)) {
+            throw new Cluster.NotOurs(there);
+        }
+        resource.fieldManager(Cluster.MANAGER).forceConflicts().serverSideApply();
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}

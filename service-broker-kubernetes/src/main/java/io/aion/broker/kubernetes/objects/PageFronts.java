@@ -1,0 +1,90 @@
+package io.aion.broker.kubernetes.objects;
+
+import io.aion.services.ServicesFile;
+import io.aion.services.UserPage;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRuleBuilder;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The Services and the NetworkPolicy of the users' pages. Only {@code nodePort} opens a page beyond its namespace: one with
+ * {@code listen: 0.0.0.0} may stand behind an Ingress that does its sign-in.
+ */
+public final class PageFronts {
+
+    /** The name of the policy; the Role allows no other. */
+    public static final String POLICY = "aion-user-pages";
+
+    /** Of the policy and each Service. */
+    public static final Map<String, String> LABELS = Map.of(Labels.MANAGED_BY, Labels.AION, "aion.io/serves", "pages");
+
+    private static final Map<String, String> AVIS = Map.of("app.kubernetes.io/name", "aion-avis");
+
+    private PageFronts() {}
+
+    /** Those that get a Service. */
+    public static List<UserPage> served(ServicesFile file) {
+        return file.pages().values().stream()
+                .filter(page -> page.nodePort() != 0 || Fronts.isAnyAddress(page.listen()))
+                .toList();
+    }
+
+    /** By its port, because Kubernetes may not take the page's name. */
+    public static String name(UserPage page) {
+        return "aion-page-" + page.port();
+    }
+
+    public static Service service(UserPage page) {
+        return new ServiceBuilder()
+                .withNewMetadata()
+                .withName(name(page))
+                .withLabels(LABELS)
+                .endMetadata()
+                .withNewSpec()
+                .withType(page.nodePort() == 0 ? "ClusterIP" : "NodePort")
+                .withSelector(AVIS)
+                .addNewPort()
+                .withProtocol("TCP")
+                .withPort(page.port())
+                .withNodePort(page.nodePort() == 0 ? null : page.nodePort())
+                .endPort()
+                .endSpec()
+                .build();
+    }
+
+    public static NetworkPolicy policy(List<UserPage> pages) {
+        return new NetworkPolicyBuilder()
+                .withNewMetadata()
+                .withName(POLICY)
+                .withLabels(LABELS)
+                .endMetadata()
+                .withNewSpec()
+                .withNewPodSelector()
+                .withMatchLabels(AVIS)
+                .endPodSelector()
+                .withPolicyTypes("Ingress")
+                .withIngress(pages.stream().map(PageFronts::rule).toList())
+                .endSpec()
+                .build();
+    }
+
+    private static NetworkPolicyIngressRule rule(UserPage page) {
+        NetworkPolicyIngressRuleBuilder rule = new NetworkPolicyIngressRuleBuilder()
+                .addNewPort()
+                .withProtocol("TCP")
+                .withNewPort(page.port())
+                .endPort();
+        return page.nodePort() == 0
+                ? rule.addNewFrom()
+                        .withNewPodSelector()
+                        .endPodSelector()
+                        .endFrom()
+                        .build()
+                : rule.build();
+    }
+}

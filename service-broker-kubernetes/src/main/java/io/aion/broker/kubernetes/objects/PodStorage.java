@@ -1,0 +1,125 @@
+package io.aion.broker.kubernetes.objects;
+
+import io.aion.services.Microservice;
+import io.aion.services.NamedFiles;
+import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.AffinityBuilder;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The folders of a pod, and the node that follows from them. */
+record PodStorage(PodSettings settings, Microservice service) {
+
+    private static final String HOSTNAME = "kubernetes.io/hostname";
+    private static final String DATA = "aion-data";
+    private static final String CONFIG = "aion-config";
+
+    /** The ready-mades that create files or folders beside services.yml. */
+    private static final Set<String> WRITERS = Set.of("sql", "folder");
+
+    /** Of all pods that share the claim; k8s/components/volume-claim gives it to AION's own. */
+    private static final String CLAIM_LABEL = "aion.io/claim";
+
+    Map<String, String> labels() {
+        return onClaim() ? Map.of(CLAIM_LABEL, settings.claim()) : Map.of();
+    }
+
+    Map<String, String> nodeSelector() {
+        String node = service.targetNode().isEmpty() ? settings.node() : service.targetNode();
+        return node.isEmpty() || onClaim() ? Map.of() : Map.of(HOSTNAME, node);
+    }
+
+    /** While a node that is cut off has one of the claim's pods, no other node can get one. */
+    @Nullable
+    Affinity affinity() {
+        return !onClaim()
+                ? null
+                : new AffinityBuilder()
+                        .withNewPodAffinity()
+                        .addNewRequiredDuringSchedulingIgnoredDuringExecution()
+                        .withTopologyKey(HOSTNAME)
+                        .withNewLabelSelector()
+                        .withMatchLabels(labels())
+                        .endLabelSelector()
+                        .endRequiredDuringSchedulingIgnoredDuringExecution()
+                        .endPodAffinity()
+                        .build();
+    }
+
+    List<VolumeMount> mounts() {
+        List<VolumeMount> mounts = new ArrayList<>(List.of(ofHome(DATA, "Data").build()));
+        if (hasServicesDir()) {
+            boolean writes = service.readyMadeProgram().map(WRITERS::contains).orElse(true);
+            mounts.add(ofHome(CONFIG, "config").withReadOnly(!writes).build());
+        }
+        List<Microservice.VolumeMount> own = service.volumeMountPathList();
+        for (int i = 0; i < own.size(); i++) {
+            String propagation = own.get(i).propagation();
+            mounts.add(new VolumeMountBuilder()
+                    .withName("data-" + i)
+                    .withMountPath(own.get(i).container())
+                    .withMountPropagation(propagation.isEmpty() ? null : propagation)
+                    .build());
+        }
+        return mounts;
+    }
+
+    List<Volume> volumes() {
+        List<Volume> volumes = new ArrayList<>();
+        if (onClaim()) {
+            volumes.add(new VolumeBuilder()
+                    .withName(DATA)
+                    .withNewPersistentVolumeClaim(settings.claim(), false)
+                    .build());
+        } else {
+            // `make directories` has made it on this node, with the right owner; on another one somebody may have to.
+            String type = apart() ? "DirectoryOrCreate" : "Directory";
+            volumes.add(ofNode(DATA, settings.home() + "/Data", type));
+            if (hasServicesDir()) {
+                volumes.add(ofNode(CONFIG, settings.home() + "/config", type));
+            }
+        }
+        List<Microservice.VolumeMount> own = service.volumeMountPathList();
+        for (int i = 0; i < own.size(); i++) {
+            // A folder, a file or a device: the file does not say which.
+            volumes.add(ofNode("data-" + i, own.get(i).host(), ""));
+        }
+        return volumes;
+    }
+
+    /** Whether its {@code targetNode} gives it other folders than AION's. */
+    boolean apart() {
+        return !service.targetNode().isEmpty()
+                && (!service.targetNode().equals(settings.node())
+                        || !settings.claim().isEmpty());
+    }
+
+    private boolean onClaim() {
+        return !settings.claim().isEmpty() && !apart();
+    }
+
+    private boolean hasServicesDir() {
+        return NamedFiles.neededInPod(service)
+                && service.volumeMountPathList().stream()
+                        .noneMatch(own -> own.container().equals(PodSettings.SERVICES_DIR));
+    }
+
+    /** The kubelet can't mount a claim that a pod lists twice, so both folders come from one volume there. */
+    private VolumeMountBuilder ofHome(String volume, String folder) {
+        return new VolumeMountBuilder()
+                .withName(onClaim() ? DATA : volume)
+                .withSubPath(onClaim() ? folder : null)
+                .withMountPath(PodSettings.HOME + "/" + folder);
+    }
+
+    private static Volume ofNode(String name, String path, String type) {
+        return new VolumeBuilder().withName(name).withNewHostPath(path, type).build();
+    }
+}

@@ -1,0 +1,112 @@
+package io.aion.broker.kubernetes.objects;
+
+import io.aion.services.Fault;
+import io.aion.services.Microservice;
+import io.aion.services.NamedFiles;
+import io.aion.services.Neighbours;
+import io.aion.services.ReadyMade;
+import io.aion.services.ServicesFile;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** What works for a process, but not in a pod. These are no errors: a user's own image may have what AION can't see. */
+public final class PodWarnings {
+
+    private static final String LOOPBACK = "(?:localhost|127(?:\\.[0-9]+){3}|\\[?::1]?)";
+    private static final Pattern CALLS_LOOPBACK =
+            Pattern.compile("(?i)(?:[^/]*://(?:[^/]*@)?)?" + LOOPBACK + "(?:[:/?].*)?");
+    private static final List<String> PATH_SETTINGS = List.of("path", "folder", "read", "serial", "url");
+
+    private final Microservice service;
+    private final List<Fault> found = new ArrayList<>();
+
+    private PodWarnings(Microservice service) {
+        this.service = service;
+    }
+
+    /** None shows a value of the file, which may hold a password. */
+    public static List<Fault> of(ServicesFile file, Microservice service, PodSettings settings) {
+        PodWarnings warnings = new PodWarnings(service);
+        if (!service.isRule()) {
+            Map<String, String> values =
+                    service.readyMade().map(ReadyMade::values).orElse(Map.of());
+            PodCompiler.fault(service).ifPresent(why -> warnings.add("can't be a pod: " + why, ""));
+            warnings.addresses(file, values);
+            warnings.files(settings, values);
+        }
+        return warnings.found;
+    }
+
+    /** A warning at the line of a microservice; the text follows its name. */
+    public static Fault about(Microservice service, String text, String hint) {
+        return new Fault(
+                Fault.Severity.WARNING, "services.yml", service.line(), 1, "'" + service.name() + "' " + text, hint);
+    }
+
+    private void addresses(ServicesFile file, Map<String, String> settings) {
+        Map<String, String> called = new LinkedHashMap<>(settings);
+        called.keySet().removeIf(key -> !key.matches("(?i).*(host|url)"));
+        called.putAll(service.env());
+        service.command().stream()
+                .filter(CALLS_LOOPBACK.asMatchPredicate())
+                .forEach(word -> called.put("command", word));
+        called.forEach((key, value) -> {
+            if (CALLS_LOOPBACK.matcher(value).matches()) {
+                add(
+                        "names localhost in '" + key + "', which in a pod is only that pod",
+                        "for a microservice NAME with 'ports', write $(AION_HOST_NAME); for the node, write its address");
+            }
+        });
+        if (settings.containsKey("listen") && !Fronts.isAnyAddress(settings.getOrDefault("address", ""))) {
+            add("listens on an address that nobody outside its pod reaches", "set 'address: 0.0.0.0'");
+        }
+        for (Microservice other : Neighbours.of(file, service)) {
+            if (Fronts.ports(other).isEmpty()) {
+                add(
+                        "calls '" + other.name() + "', which has no Service",
+                        "give that one its ports, as in: ports: [{port: 8080}]");
+            }
+        }
+    }
+
+    private void files(PodSettings pods, Map<String, String> settings) {
+        for (String key : service.readyMadeProgram().isPresent() ? PATH_SETTINGS : List.<String>of()) {
+            String path = settings.getOrDefault(key, "").replaceFirst("^sqlite:", "");
+            if (path.startsWith("/") && !inPod(pods, path)) {
+                add(
+                        "names a path in '" + key + "' that its pod does not share with the node",
+                        path.startsWith("/dev/")
+                                ? "ask a device plugin for it in 'resources'"
+                                : "write $(AION_SERVICES_DIR)/..., or add it to 'volumeMountPathList'");
+            }
+        }
+        if (NamedFiles.neededInPod(service) && new PodStorage(pods, service).apart()) {
+            add(
+                    "needs files beside services.yml, but its targetNode has folders of its own",
+                    "remove 'targetNode', or make that node a worker");
+        }
+        if (!service.fromFolder()
+                && service.command().stream().anyMatch(word -> word.matches("\\$\\(AION_SERVICES_DIR\\).*\\.py"))) {
+            add("needs an image of its own", "with 'fromFolder: yes' it runs in AION's image with Python");
+        }
+    }
+
+    private boolean inPod(PodSettings pods, String path) {
+        boolean hasDevices = service.privileged()
+                || Stream.of(service.resources().requests(), service.resources().limits())
+                        .flatMap(amounts -> amounts.keySet().stream())
+                        .anyMatch(PodCompiler::isDevice);
+        return (hasDevices && path.startsWith("/dev/"))
+                || new PodStorage(pods, service)
+                        .mounts().stream().anyMatch(mount -> Path.of(path).startsWith(mount.getMountPath()));
+    }
+
+    private void add(String text, String hint) {
+        found.add(about(service, text, hint));
+    }
+}

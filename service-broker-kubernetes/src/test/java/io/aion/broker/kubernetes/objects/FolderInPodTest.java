@@ -1,0 +1,121 @@
+package io.aion.broker.kubernetes.objects;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.services.Fault;
+import io.aion.services.ServicesFile;
+import io.aion.services.UserPage;
+import io.aion.services.parser.ServicesParser;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** What a file that was written for processes becomes on a cluster. */
+class FolderInPodTest {
+
+    private static final String PLC = "readyMade: {modbus: {host: plc, read: tags.csv}}";
+
+    @Test
+    void onlyAPodThatNeedsTheFolderHasIt() {
+        assertThat(readOnly("command: [./camera/run]")).isEmpty();
+        assertThat(readOnly("env: {AION_SERVICES_DIR: /app}, command: [$(AION_SERVICES_DIR)/run]"))
+                .isEmpty();
+        assertThat(readOnly("readyMade: {sql: {url: 'sqlite:a.db', table: t}}")).isEmpty();
+        assertThat(readOnly("readyMade: {sql: {url: 'sqlite:$(AION_SERVICES_DIR)/a.db', table: t}}"))
+                .contains(false);
+        assertThat(readOnly(PLC)).contains(true);
+    }
+
+    @Test
+    void aProgramKeepsItsImageUnlessItRunsFromItsFolder() {
+        assertThat(Compiled.container("command: [./camera/run]").getImage()).isEqualTo("latonaio/camera:latest");
+        Container container = Compiled.container("command: [./camera/run, -v], fromFolder: yes");
+        assertThat(container.getImage()).isEqualTo("latonaio/aion-ready-made:latest");
+        assertThat(container.getCommand()).endsWith("/var/lib/aion/config/./camera/run", "-v");
+        assertThat(container.getLivenessProbe()).isNull();
+    }
+
+    @Test
+    void aDeviceOfAPluginIsALimit() {
+        var resources = Compiled.container(
+                        "resources: {requests: {squat.ai/serial: 1, cpu: 1}, limits: {a.b/video_0: 2}}")
+                .getResources();
+        assertThat(resources.getRequests()).containsOnlyKeys("cpu");
+        assertThat(resources.getLimits())
+                .isEqualTo(Map.of("squat.ai/serial", new Quantity("1"), "a.b/video_0", new Quantity("2")));
+    }
+
+    @Test
+    void whatCannotWorkInAPodIsNamed() {
+        assertThat(warnings(PLC)).isEmpty();
+        assertThat(warnings(PLC.replace("plc", "127.0.0.1"))).contains("localhost in 'host'");
+        assertThat(warnings("env: {DB: 'mysql://me:hush@localhost:3306/a'}"))
+                .contains("localhost in 'DB'")
+                .doesNotContain("hush");
+        assertThat(warnings("env: {PEER: $(AION_HOST_CAMERA)}")).contains("has no Service");
+        assertThat(warnings("readyMade: {webhook: {listen: 8101}}")).contains("address: 0.0.0.0");
+        assertThat(warnings("readyMade: {folder: {path: /srv/in}}")).contains("volumeMountPathList");
+        assertThat(warnings("readyMade: {folder: {path: /srv/in}}, volumeMountPathList: ['/srv:/srv']"))
+                .isEmpty();
+        assertThat(warnings("readyMade: {lines: {serial: /dev/ttyUSB0}}")).contains("device plugin");
+    }
+
+    @Test
+    void onlyANodePortOpensTheNodes() {
+        List<UserPage> pages = PageFronts.served(ServicesParser.parse("""
+                microservices: {}
+                pages: {own: {port: 8100}, inside: {port: 8101, listen: 0.0.0.0}, hall: {port: 8102, nodePort: 30810}}
+                """.getBytes(StandardCharsets.UTF_8), "")
+                .file()
+                .orElseThrow());
+        assertThat(pages)
+                .map(page -> PageFronts.service(page).getSpec().getType())
+                .containsExactly("ClusterIP", "NodePort");
+        assertThat(PageFronts.policy(pages).getSpec().getIngress())
+                .map(rule -> rule.getFrom().size())
+                .containsExactly(1, 0);
+        assertThat(new Entrances("prj", "fd00::7").of(pages.getLast())).isEqualTo("page hall: http://[fd00::7]:30810");
+        assertThat(Compiled.launch(
+                                "network: NodePort, readyMade: {webhook: {listen: 8101, address: 0.0.0.0, token: 0123456789abcdefgh}}")
+                        .front())
+                .map(front -> front.getSpec().getType())
+                .contains("ClusterIP");
+    }
+
+    @Test
+    void aPodOnAClaimIsTheSameOnEachNode() {
+        PodLaunch launch = onClaim("one");
+        assertThat(launch.fingerprint()).isEqualTo(onClaim("two").fingerprint());
+        var pod = Compiled.deployment(launch).getSpec().getTemplate();
+        assertThat(pod.getSpec().getVolumes()).singleElement().matches(volume -> volume.getHostPath() == null);
+        var together = pod.getSpec().getAffinity().getPodAffinity().getRequiredDuringSchedulingIgnoredDuringExecution();
+        assertThat(pod.getMetadata().getLabels())
+                .containsAllEntriesOf(together.getFirst().getLabelSelector().getMatchLabels());
+    }
+
+    private static PodLaunch onClaim(String node) {
+        return Compiled.launch(
+                Compiled.file("camera", PLC),
+                1,
+                new PodSettings("prj", node, "/var/lib/aion/prj", "aion", "latonaio", "", "", 10, 300, Map.of()));
+    }
+
+    private static Optional<Boolean> readOnly(String keys) {
+        return Compiled.container(keys).getVolumeMounts().stream()
+                .filter(mount -> mount.getMountPath().equals(PodSettings.SERVICES_DIR))
+                .map(mount -> mount.getReadOnly())
+                .findFirst();
+    }
+
+    private static String warnings(String keys) {
+        ServicesFile file = Compiled.file("camera", keys);
+        return PodWarnings.of(file, file.microservice("camera").orElseThrow(), Compiled.SETTINGS).stream()
+                .map(Fault::toString)
+                .collect(Collectors.joining("\n"));
+    }
+}

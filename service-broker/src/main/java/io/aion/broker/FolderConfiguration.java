@@ -1,0 +1,41 @@
+package io.aion.broker;
+
+import io.aion.broker.api.UploadController;
+import io.aion.broker.leadership.Leadership;
+import io.aion.broker.runtime.pods.PublishedPorts;
+import io.aion.fleet.desired.DesiredFile;
+import io.aion.fleet.desired.ServicesDir;
+import io.aion.fleet.master.FolderApply;
+import io.aion.fleet.programs.DeliveredFiles;
+import io.aion.spring.AionHome;
+import java.io.IOException;
+import java.nio.file.Files;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+
+/** What comes with {@code services.yml}: the files beside it, and on Kubernetes the Services of its pages. */
+@Configuration(proxyBeanMethods = false)
+@Import(FolderApply.class)
+class FolderConfiguration {
+
+    @Bean
+    DeliveredFiles deliveredFiles(ServicesDir place) {
+        return new DeliveredFiles(place.home(), place.folder());
+    }
+
+    @Bean
+    UploadController uploadController(
+            ServiceBrokerProperties properties, DesiredFile file, ServicesDir place, AionHome home) throws IOException {
+        boolean own = Files.exists(place.folder()) && Files.isSameFile(place.folder(), home.config());
+        return new UploadController(
+                file, place, own && properties.servicesConfigMap().isEmpty());
+    }
+
+    @Bean
+    PublishedPorts publishedPorts(
+            ServicesDir place, DesiredFile file, Leadership leadership, ObjectProvider<KubernetesSupport> kubernetes) {
+        return place.local() ? PublishedPorts.NONE : kubernetes.getObject().publish(file, leadership);
+    }
+}

@@ -1,0 +1,124 @@
+package io.aion.broker.api;
+
+import io.aion.fleet.desired.DesiredFile;
+import io.aion.fleet.desired.ServicesDir;
+import io.aion.programs.ProgramManifest;
+import io.aion.programs.ProgramManifest.ProgramFile;
+import io.aion.services.ProgramPins;
+import io.aion.spring.Problem;
+import io.aion.spring.audit.AuditFilter;
+import io.aion.spring.programs.ProgramStore;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Base64;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Takes the files beside a {@code services.yml} into the store. They have no effect until that file is applied with them. */
+@RestController
+@RequestMapping("/api/file")
+public final class UploadController {
+
+    /**
+     * What a client should upload with a file.
+     *
+     * @param folder {@code AION_SERVICES_DIR}
+     * @param paths files and folders beside the file. None if AION runs from a user's own folder, or from a ConfigMap
+     */
+    public record WantedFiles(String folder, List<String> paths) {}
+
+    private final DesiredFile file;
+    private final ServicesDir place;
+    private final boolean takesFiles;
+    private final ProgramStore store;
+
+    /** @param takesFiles whether services.yml and its folder are AION's to write */
+    public UploadController(DesiredFile file, ServicesDir place, boolean takesFiles) {
+        this.file = file;
+        this.place = place;
+        this.takesFiles = takesFiles;
+        store = new ProgramStore(place.home());
+    }
+
+    /** Which files beside this services.yml AION wants. */
+    @AlsoStandingBy
+    @PostMapping("/wanted")
+    public WantedFiles wanted(@RequestBody byte[] content, HttpServletRequest request) {
+        AuditFilter.skip(request);
+        return new WantedFiles(
+                place.folder().toAbsolutePath().toString(),
+                takesFiles ? place.namedBy(file.parseAccepted(content)) : List.of());
+    }
+
+    /**
+     * Begins an upload, and answers the hashes of the contents that AION lacks. The body has a line {@code SHA256 SIZE MODE PATH} for
+     * each file, sorted by path; the mode is {@code x} or {@code -}. The SHA-256 of the body is the upload's id.
+     */
+    @PostMapping("/uploads")
+    public synchronized List<String> begin(@RequestBody byte[] list, HttpServletRequest request) throws IOException {
+        AuditFilter.skip(request);
+        ProgramManifest manifest;
+        try {
+            manifest = ProgramManifest.read(list);
+        } catch (IOException e) {
+            throw Problem.badRequest(String.valueOf(e.getMessage()));
+        }
+        store.add(manifest);
+        Set<String> lacking = new LinkedHashSet<>();
+        for (ProgramFile one : manifest.files()) {
+            if (!store.has(one)) {
+                lacking.add(one.hash());
+            }
+        }
+        return List.copyOf(lacking);
+    }
+
+    /**
+     * Takes the next piece of a content, in Base64.
+     *
+     * @param from bytes of the content before this piece
+     * @param size bytes of the whole content
+     */
+    @PutMapping("/uploads/{hash}")
+    public synchronized void append(
+            @PathVariable String hash,
+            @RequestParam long from,
+            @RequestParam long size,
+            @RequestBody(required = false) byte @Nullable [] piece,
+            HttpServletRequest request)
+            throws IOException {
+        AuditFilter.skip(request);
+        if (!ProgramPins.ID.matcher(hash).matches()) {
+            throw Problem.badRequest("a content is named by its SHA-256, in lower case");
+        }
+        store.requireRoom(size - from);
+        Path partial = ProgramStore.partial(store.file(hash));
+        if (from == 0) {
+            Files.deleteIfExists(partial);
+        }
+        Files.write(partial, decoded(piece), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        if (Files.size(partial) >= size && !store.accept(new ProgramFile("", hash, size, false))) {
+            throw Problem.conflict("a file changed while it was uploaded; nothing was applied, so apply it again");
+        }
+    }
+
+    private static byte[] decoded(byte @Nullable [] piece) {
+        try {
+            return piece == null ? new byte[0] : Base64.getDecoder().decode(piece);
+        } catch (IllegalArgumentException e) {
+            throw Problem.badRequest("the body is not Base64");
+        }
+    }
+}
