@@ -56,6 +56,11 @@
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
     </dependency>
+    <!-- Copies an SQLite file that is in use, for a backup. A pod has no other SQLite. -->
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+    </dependency>
     <!-- Encrypts a backup of any size as a stream. Only Tink's key files need protobuf. -->
     <dependency>
       <groupId>com.google.crypto.tink</groupId>
@@ -97,6 +102,9 @@
               <mainClass>io.aion.ctl.main.Aionctl</mainClass>
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
+            <manifestEntries>
+              <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+            </manifestEntries>
           </archive>
         </configuration>
       </plugin>
@@ -120,6 +128,12 @@
                     <include>io/aion/messaging/message/*.class</include>
                     <include>io/aion/topology/*.class</include>
                   </includes>
+                </filter>
+                <filter>
+                  <artifact>org.xerial:sqlite-jdbc</artifact>
+                  <excludes>
+                    <exclude>%regex[org/sqlite/native/(?!Linux/(x86_64|aarch64)/).*]</exclude>
+                  </excludes>
                 </filter>
                 <filter>
                   <artifact>*:*</artifact>

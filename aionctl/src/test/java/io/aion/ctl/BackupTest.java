@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.StreamEntryID;
 
 /** From the service's folders and a real Redis to another machine. */
 @Tag("more")
@@ -58,6 +61,7 @@ class BackupTest extends CommandTest {
         Files.createSymbolicLink(program.resolveSibling("model"), Path.of("/mnt/model"));
         write("Data/rows_1/.state/journal", "sum");
         write("Data/rows_1/picture.jpg", "large");
+        Files.setPosixFilePermissions(home.resolve("Data/rows_1"), PosixFilePermissions.fromString("rwx--x---"));
         // Its row is only in the write-ahead log.
         python(
                 home,
@@ -90,28 +94,100 @@ class BackupTest extends CommandTest {
         assertThat(restored.resolve("Data/rows_1/picture.jpg")).doesNotExist();
         assertThat(restored.resolve("audit/2026-11.jsonl")).content().contains("\"restore\"");
         python(restored, "assert db.execute('SELECT a FROM t').fetchall() == [(7,)]");
-        aNewRedisHasTheStates();
-    }
-
-    private void aNewRedisHasTheStates() throws IOException {
-        assumeTrue(Files.exists(Path.of("/usr/bin/redis-server")), "redis-server is not installed");
-        int port = FreePorts.next();
-        Process server = new ProcessBuilder(
-                        "redis-server", "--appendonly", "yes", "--bind", "127.0.0.1", "--port", "" + port)
-                .directory(other.resolve("state/redis").toFile())
-                .start();
-        try (Jedis jedis = new Jedis("127.0.0.1", port)) {
-            assertThat(server.inputReader().lines().anyMatch(line -> line.contains("Ready to accept")))
-                    .isTrue();
+        assertThat(mode(restored.resolve("Data/rows_1"))).isEqualTo("rwx--x---");
+        assertThat(mode(other.resolve("state/redis"))).isEqualTo("rwx------");
+        inANewRedis("state/redis", jedis -> {
             assertThat(jedis.keys("*")).containsExactly("own");
             assertThat(jedis.lrange("own", 0, -1)).containsExactly("a", "b");
             jedis.select(1);
             assertThat(jedis.hget("alarm", "圧力")).isEqualTo("raised\r\n\0");
             assertThat(jedis.zscore("due", "timer")).isEqualTo(0.1);
             assertThat(jedis.ttl("due")).isBetween(1L, 1000L);
+        });
+    }
+
+    @Test
+    void aClusterGetsTheStatesUnderItsOwnNamespace() throws IOException {
+        write("Data/rows_1/.state/journal", "sum");
+        write("volumes/rabbitmq/queue", "kanban");
+        try (Jedis jedis = new Jedis(URI.create(redis.url()))) {
+            jedis.select(1);
+            for (int i = 0; i < 700; i++) {
+                jedis.hset("aion:{rules:prj}:prj.001", "entry:" + i, "raised");
+                jedis.hset("aion:history:prj", "" + i, "");
+                jedis.xadd("aion:{static:prj}:topic:注文", StreamEntryID.NEW_ENTRY, Map.of("k", "" + i));
+                jedis.set("key " + i, "");
+            }
+        }
+        variables.putAll(Map.of("AION_POD_NAMESPACE", "prj", "AION_REDIS_URL", redis.url()));
+        String file = typed(PASSPHRASE, "backup", other.toString()).out().strip();
+        Path cluster = other.resolve("edge");
+        variables.putAll(Map.of("AION_POD_NAMESPACE", "edge", "AION_HOME", cluster.toString()));
+
+        assertThat(typed(PASSPHRASE, "restore", file).code()).isZero();
+        variables.remove("AION_POD_NAMESPACE");
+        assertThat(restore(PASSPHRASE, Path.of(file)).code()).isZero();
+
+        assertThat(cluster.resolve("web")).isDirectory();
+        assertThat(cluster.resolve("volumes/rabbitmq")).doesNotExist();
+        assertThat(mode(cluster.resolve("Data/rows_1/.state/journal"))).startsWith("rw-rw-");
+        for (var place :
+                Map.of("edge", "edge/volumes/redis", "default", "state/redis").entrySet()) {
+            inANewRedis(place.getValue(), jedis -> {
+                jedis.select(1);
+                assertThat(jedis.hlen("aion:{rules:" + place.getKey() + "}:prj.001"))
+                        .isEqualTo(700);
+                assertThat(jedis.hlen("aion:history:" + place.getKey())).isEqualTo(700);
+                assertThat(jedis.xlen("aion:{static:" + place.getKey() + "}:topic:注文"))
+                        .isEqualTo(700);
+                assertThat(jedis.dbSize()).isEqualTo(703);
+            });
+        }
+    }
+
+    @Test
+    void revisionsNameTheDatabasesOfAWrongFileAndTheArchivesOfAion() throws IOException {
+        String id = "a".repeat(64);
+        write("config/revisions/1.yml", "aionArchives: v2\nmicroservices: {}\n# program " + id + " ./v2\n");
+        Files.move(home.resolve("config/services.yml"), home.resolve("config/revisions/2.yml"));
+        write("config/services.yml", "microservices: [");
+        write("Data/rows_1/plant.db", "");
+        write("programs/manifests/" + id, "b7 4 - aion.tar.gz\n");
+        write("programs/files/c8", "a program");
+        List<String> archives =
+                List.of("config/v2/aion.tar.gz", "programs/files/b7", "programs/versions/" + id + "/aion.tar.gz");
+        for (String archive : archives) {
+            write(archive, "AION");
+        }
+
+        CommandResult backup = typed(PASSPHRASE, "backup", other.toString());
+        restore(PASSPHRASE, Path.of(backup.out().strip()));
+
+        Path restored = other.resolve("state/home");
+        assertThat(backup.err()).contains("aionArchives");
+        assertThat(restored.resolve("Data/rows_1/plant.db")).exists();
+        assertThat(restored.resolve("programs/files/c8")).exists();
+        assertThat(archives).noneMatch(archive -> Files.exists(restored.resolve(archive)));
+    }
+
+    private void inANewRedis(String folder, Consumer<Jedis> check) throws IOException {
+        assumeTrue(Files.exists(Path.of("/usr/bin/redis-server")), "redis-server is not installed");
+        int port = FreePorts.next();
+        Process server = new ProcessBuilder(
+                        "redis-server", "--appendonly", "yes", "--bind", "127.0.0.1", "--port", "" + port)
+                .directory(other.resolve(folder).toFile())
+                .start();
+        try (Jedis jedis = new Jedis("127.0.0.1", port)) {
+            assertThat(server.inputReader().lines().anyMatch(line -> line.contains("Ready to accept")))
+                    .isTrue();
+            check.accept(jedis);
         } finally {
             server.destroyForcibly().onExit().join();
         }
+    }
+
+    private static String mode(Path path) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
     }
 
     @Test

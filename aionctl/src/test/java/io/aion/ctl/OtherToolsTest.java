@@ -99,7 +99,7 @@ class OtherToolsTest extends CommandTest {
     void whatAionLacksGetsAdvice() {
         assertThat(typed("kill reader").err()).contains("aionctl restart NAME");
         assertThat(typed("rm reader").err()).contains("remove it in services.yml");
-        assertThat(typed("get pods -n default").err()).contains("no namespaces");
+        assertThat(typed("get pods --context edge").err()).contains("current context");
         assertThat(typed("logs -n 20 reader").err()).contains("--tail is the number of lines");
         aion.on("GET /api/file/revisions", 200, "[{\"id\":\"new\"},{\"id\":\"old\"}]");
         assertThat(typed("rollout undo deployment/reader").err()).contains("the whole services.yml");

@@ -89,6 +89,11 @@ public final class AionApi {
         return json(call(service, "GET", path, null, ""));
     }
 
+    /** Where the service broker and the web page answer. */
+    public String url() {
+        return addresses.broker();
+    }
+
     /** Reads a text, with what only the holder of the token may see if asked for. */
     public String text(ApiService service, String path, boolean withToken) {
         try {

@@ -3,6 +3,8 @@ package io.aion.ctl.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.json.JsonWriter;
 import java.io.ByteArrayInputStream;
@@ -14,17 +16,17 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
@@ -34,54 +36,51 @@ import java.util.zip.ZipOutputStream;
 public final class Backup {
 
     static final String REDIS = "servers/redis";
-    private static final String STORE = "servers/store";
-    private static final int ATTEMPTS = 3;
+    static final String STORE = "servers/store";
 
     private final DeviceFolders device;
     private final ZipOutputStream zip;
     private final Map<String, Json> attributes = new LinkedHashMap<>();
-    private final List<String> leftOut = new ArrayList<>(List.of(
-            "kanban that wait or are dead",
-            "the files of kanban in Data, and the cache",
-            "what was installed or set up outside AION's folders, such as /etc/aion/environment"));
+    private final List<String> leftOut =
+            new ArrayList<>(List.of("kanban that wait or are dead", "the files of kanban in Data, and the cache"));
 
-    private Backup(DeviceFolders device, ZipOutputStream zip) {
+    private final Set<Path> archives;
+
+    private Backup(DeviceFolders device, ZipOutputStream zip) throws IOException {
         this.device = device;
         this.zip = zip;
+        archives = new AppliedFiles(device).aionArchives();
+        leftOut.add(
+                device.cluster().isPresent()
+                        ? "Secrets, ConfigMaps, images, and the data of MariaDB and Fluentd"
+                        : "what was installed or set up outside AION's folders, such as /etc/aion/environment");
+        if (!archives.isEmpty()) {
+            leftOut.add("the archives of AION that aionArchives names");
+        }
     }
 
     /**
-     * The file appears only when it is complete and on the disk, readable by its owner alone.
+     * Writes a backup, and closes {@code out}.
      *
      * @return what it leaves out, for a person
+     * @throws Failure as {@link ExitCode#REFUSED} after an apply in between: file, programs and states might not belong together
      */
-    public static List<String> write(DeviceFolders device, Path file, String passphrase, boolean withLog, Instant now)
+    public static List<String> write(
+            DeviceFolders device, OutputStream out, String passphrase, boolean withLog, Instant now)
             throws IOException {
-        Path folder = file.resolve("..").normalize();
-        Path services = device.home().resolve("config/services.yml");
-        Path partial = Files.createTempFile(folder, "." + file.getFileName(), BackupFolder.PARTIAL);
-        partial.toFile().deleteOnExit();
-        try {
-            for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-                FileTime applied = Files.getLastModifiedTime(services);
-                Backup backup;
-                try (OutputStream out = Files.newOutputStream(partial, NOFOLLOW_LINKS);
-                        ZipOutputStream zip = new ZipOutputStream(BackupFormat.encrypting(out, passphrase))) {
-                    zip.setLevel(Deflater.BEST_SPEED);
-                    backup = new Backup(device, zip);
-                    backup.addAll(withLog, now);
-                }
-                // After an apply in between, file, programs and states might not belong together.
-                if (applied.equals(Files.getLastModifiedTime(services))) {
-                    BackupFormat.sync(partial);
-                    Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
-                    BackupFormat.sync(folder);
-                    return backup.leftOut;
-                }
+        // aionctl has no logger, about which the drivers' SLF4J would warn.
+        System.setProperty("slf4j.internal.verbosity", "ERROR");
+        AppliedFiles applied = new AppliedFiles(device);
+        List<Path> before = applied.newestFirst();
+        try (ZipOutputStream zip = new ZipOutputStream(BackupFormat.encrypting(out, passphrase))) {
+            zip.setLevel(Deflater.BEST_SPEED);
+            Backup backup = new Backup(device, zip);
+            backup.addAll(withLog, now);
+            if (!before.equals(applied.newestFirst())) {
+                throw new Failure(ExitCode.REFUSED, "services.yml has changed during the backup; try again later");
             }
-            throw new IOException("services.yml keeps changing; try again later");
-        } finally {
-            Files.deleteIfExists(partial);
+            backup.addJson(BackupFormat.ATTRIBUTES, backup.attributes);
+            return backup.leftOut;
         }
     }
 
@@ -91,9 +90,10 @@ public final class Backup {
         Map<String, Path> parts = new LinkedHashMap<>();
         // The home last: the service keeps both in one folder, and the services.yml in effect must win.
         DeviceParts.of(device, leftOut::add).stream()
+                .filter(this::isTaken)
                 .sorted(Comparator.comparing(part -> part.startsWith(device.home())))
                 .forEach(part -> parts.put(device.name(part), part));
-        if (Files.exists(device.settings())) {
+        if (device.cluster().isEmpty() && Files.exists(device.settings()) && isTaken(device.settings())) {
             parts.put(DeviceFolders.SETTINGS, device.settings());
         }
         List<String> names = new ArrayList<>(parts.keySet());
@@ -102,15 +102,24 @@ public final class Backup {
                 () -> leftOut.add("static kanban and the states of rules: back up your own Redis"));
         store.ifPresentOrElse(
                 _ -> names.add(STORE),
-                () -> leftOut.add(withLog ? "the log: back up your own MongoDB" : "the log (--with-log takes it)"));
+                () -> leftOut.add(
+                        device.cluster().isPresent()
+                                ? "the log (`make backup` takes it)"
+                                : withLog ? "the log: back up your own MongoDB" : "the log (--with-log takes it)"));
         addJson(
                 BackupFormat.HEADER,
                 Map.of(
-                        "version", Json.of(BackupFormat.ownVersion()),
-                        "at", Json.of(now.toString()),
-                        "parts", new Json.Arr(names.stream().map(Json::of).toList())));
+                        "version",
+                        Json.of(BackupFormat.ownVersion()),
+                        "at",
+                        Json.of(now.toString()),
+                        "folders",
+                        foldersAbove(parts.values()),
+                        "parts",
+                        new Json.Arr(names.stream().map(Json::of).toList())));
         if (redis.isPresent()) {
-            add(REDIS + "/appendonly.aof", new ByteArrayInputStream(RedisExport.of(redis.get())));
+            zip.putNextEntry(new ZipEntry(REDIS + "/appendonly.aof"));
+            RedisExport.write(redis.get(), device.namespace(), zip);
         }
         for (var part : parts.entrySet()) {
             addTree(
@@ -122,7 +131,32 @@ public final class Backup {
                 add(STORE + "/store.mv", Files.newInputStream(device.path(STORE + "/store.mv")));
             }
         }
-        addJson(BackupFormat.ATTRIBUTES, attributes);
+    }
+
+    /** The mode of each folder that is no part, but has one in it. */
+    private Json foldersAbove(Collection<Path> parts) throws IOException {
+        Map<String, Json> modes = new LinkedHashMap<>();
+        for (Path part : parts) {
+            for (Path folder = DeviceFolders.parent(part);
+                    !device.name(folder).endsWith("/");
+                    folder = DeviceFolders.parent(folder)) {
+                modes.put(
+                        device.name(folder),
+                        Json.of(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder))));
+            }
+        }
+        return new Json.Obj(modes);
+    }
+
+    /** A stray file that AION can't read either must not cost the backup. In Data it is the state of a microservice. */
+    private boolean isTaken(Path path) {
+        if (Files.exists(path)
+                && !Files.isReadable(path)
+                && !path.startsWith(device.home().resolve("Data"))) {
+            leftOut.add(path + ", which AION's user may not read");
+            return false;
+        }
+        return !archives.contains(path) && !DeviceParts.isNeverTaken(path);
     }
 
     private void addTree(String name, Path path) throws IOException {
@@ -138,12 +172,16 @@ public final class Backup {
             if (file.isDirectory()) {
                 add(name + "/", InputStream.nullInputStream());
                 for (Path entry : DeviceFolders.entries(path)) {
-                    if (!DeviceParts.isNeverTaken(entry)) {
+                    if (isTaken(entry)) {
                         addTree(name + "/" + entry.getFileName(), entry);
                     }
                 }
             } else {
-                add(name, SqliteCopy.isDatabase(path) ? SqliteCopy.open(path) : Files.newInputStream(path));
+                add(
+                        name,
+                        SqliteCopy.isDatabase(path)
+                                ? SqliteCopy.open(path, device.home())
+                                : Files.newInputStream(path));
             }
             attributes.put(
                     name,

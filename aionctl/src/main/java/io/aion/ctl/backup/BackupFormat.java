@@ -29,7 +29,7 @@ final class BackupFormat {
     /** Raise its number when an older AION could not use what a backup holds. */
     private static final byte[] FIRST_LINE = "AION backup 1\n".getBytes(UTF_8);
 
-    /** The first entry: AION's {@code version}, the time {@code at}, and the {@code parts}. */
+    /** The first entry: AION's {@code version}, the time {@code at}, the {@code parts}, and the modes of the {@code folders} above them. */
     static final String HEADER = "backup.json";
 
     /** The last entry: {@code mode} and {@code modified}, or {@code link}, by name. Java's ZIP streams lack these. */

@@ -14,16 +14,45 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Where a device keeps things. A backup names each file below one of these folders, so it fits both the service and {@code aion run}.
+ * Where a device keeps things. A backup names each file below one of these folders, so it fits the service, {@code aion run} and pods.
  *
  * @param home {@code AION_HOME}
  * @param servers the state of {@code scripts/servers}: in the service's home, or around that of {@code aion run}
  * @param services {@code AION_SERVICES_DIR}
  * @param settings the service's {@code aion.properties}; it need not exist
+ * @param cluster present in a pod
  */
-public record DeviceFolders(Path home, Path servers, Path services, Path settings) {
+public record DeviceFolders(Path home, Path servers, Path services, Path settings, Optional<Cluster> cluster) {
 
     static final String SETTINGS = "settings/aion.properties";
+
+    /** The namespace in AION's keys outside Kubernetes, and in each backup. */
+    static final String DEFAULT_NAMESPACE = "default";
+
+    /** In a cluster's home: what a backup has, and pods have no place for. */
+    public static final String UNUSED = "restored-unused";
+
+    /** What a pod learns from its environment. */
+    public record Cluster(String namespace, URI redis) {}
+
+    private DeviceFolders(Path home, Path servers, Path services, Path settings) {
+        this(home, servers, services, settings, Optional.empty());
+    }
+
+    /** Of an AION on Kubernetes, in a pod that has its whole home. */
+    public static DeviceFolders ofCluster(Path home, Cluster cluster) {
+        return new DeviceFolders(
+                home,
+                home.resolve("volumes"),
+                home.resolve("config"),
+                home.resolve(UNUSED, SETTINGS),
+                Optional.of(cluster));
+    }
+
+    /** As in AION's keys in Redis. */
+    public String namespace() {
+        return cluster.map(Cluster::namespace).orElse(DEFAULT_NAMESPACE);
+    }
 
     /** Of the device that has run in this home. */
     public static DeviceFolders existing(Path home, Path settings) throws IOException {
@@ -36,7 +65,7 @@ public record DeviceFolders(Path home, Path servers, Path services, Path setting
         Path servers = home.resolve("servers");
         if (!Files.isReadable(servers.resolve("aion.properties"))) {
             throw new IOException("this user can read no device in " + home + ". Use sudo on the device itself, or set"
-                    + " AION_HOME. On Kubernetes, use `make backup`");
+                    + " AION_HOME. On Kubernetes, name the namespace: aionctl -n prj backup");
         }
         String named = property(settings, "aion.service-broker.services-dir");
         return new DeviceFolders(
@@ -78,14 +107,22 @@ public record DeviceFolders(Path home, Path servers, Path services, Path setting
                 || Stream.of(name.split("/", -1)).anyMatch(Set.of("", ".", "..")::contains)) {
             throw new IOException("'" + name + "' is no name of a file in a backup");
         }
-        return root.resolve(steps[1]);
+        boolean unused = cluster.isPresent() && (name.startsWith("elsewhere/") || name.startsWith(Backup.STORE));
+        return unused ? home.resolve(UNUSED, name) : root.resolve(steps[1]);
     }
 
     /** The address of {@code redis} or {@code mongodb}; empty if there is none, or if the server belongs to somebody else. */
     Optional<URI> ownServer(String server) throws IOException {
+        if (cluster.isPresent()) {
+            return cluster.map(Cluster::redis).filter(_ -> server.equals("redis"));
+        }
         String url = property(servers.resolve("aion.properties"), "aion." + server + ".url");
         String provider = property(servers.resolve("provider"), server.equals("redis") ? "servers" : server);
         return url.isEmpty() || provider.equals("environment") ? Optional.empty() : Optional.of(URI.create(url));
+    }
+
+    static Path parent(Path path) {
+        return path.resolve("..").normalize();
     }
 
     /** What is in a folder, by name; nothing if it is no folder. */

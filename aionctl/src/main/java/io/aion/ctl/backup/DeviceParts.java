@@ -3,7 +3,6 @@ package io.aion.ctl.backup;
 import io.aion.services.Expansion;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
-import io.aion.services.parser.ServicesParser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +21,18 @@ final class DeviceParts {
     static final String REPLACED = ".before-restore-";
 
     /** All else in the home is taken, so that a new folder of AION can't be forgotten. */
-    private static final Set<String> NOT_WHOLE =
-            Set.of("Data", "servers", "run", "lock", "notices", "ready-made", "backups", "upgrades", "lost+found");
+    private static final Set<String> NOT_WHOLE = Set.of(
+            "Data",
+            "servers",
+            "volumes",
+            DeviceFolders.UNUSED,
+            "run",
+            "lock",
+            "notices",
+            "ready-made",
+            "backups",
+            "upgrades",
+            "lost+found");
 
     private static final String SQLITE = "sqlite:";
 
@@ -79,11 +88,7 @@ final class DeviceParts {
 
     /** The SQLite files that the settings of ready-mades name. */
     private static List<Path> databases(DeviceFolders device, Consumer<String> leftOut) throws IOException {
-        Path text = device.home().resolve("config/services.yml");
-        ServicesFile file = ServicesParser.parse(Files.readAllBytes(text), "")
-                .file()
-                .orElseThrow(() -> new IOException(
-                        text + " has errors, so a new device could not run it. `aionctl check` names them"));
+        ServicesFile file = new AppliedFiles(device).inEffect();
         List<Path> found = new ArrayList<>();
         for (Microservice service : file.microservices().values()) {
             String url = service.readyMade().map(own -> own.values().get("url")).orElse("");

@@ -1,70 +1,163 @@
 package io.aion.ctl.backup;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Redis's content of one moment, as the commands that make it. Each Redis loads them as its {@code appendonly.aof}, whereas an older
- * one refuses the dump of a newer one.
+ * Redis's content, as the commands that make it. Each Redis loads them as its {@code appendonly.aof}, whereas an older one refuses the
+ * dump of a newer one. It reads page by page, because Redis serves nobody else during a command.
  */
 final class RedisExport {
 
     private static final int TIMEOUT_MILLIS = 120_000;
+    private static final String PAGE = "32";
 
-    /** Database 1 is AION's own. In database 0, what expires is the cache. */
-    private static final String SCRIPT = """
-            local out = {}
-            local function add(...)
-              local words = {'*' .. select('#', ...)}
-              for _, word in ipairs({...}) do words[#words + 1] = '$' .. #word .. '\\r\\n' .. word end
-              out[#out + 1] = table.concat(words, '\\r\\n') .. '\\r\\n'
-            end
-            local export = {
-              string = function(key) add('SET', key, redis.call('GET', key)) end,
-              list = function(key) for _, one in ipairs(redis.call('LRANGE', key, 0, -1)) do add('RPUSH', key, one) end end,
-              set = function(key) for _, one in ipairs(redis.call('SMEMBERS', key)) do add('SADD', key, one) end end,
-              hash = function(key)
-                local all = redis.call('HGETALL', key)
-                for i = 1, #all, 2 do add('HSET', key, all[i], all[i + 1]) end
-              end,
-              zset = function(key)
-                local all = redis.call('ZRANGE', key, 0, -1, 'WITHSCORES')
-                for i = 1, #all, 2 do add('ZADD', key, all[i + 1], all[i]) end
-              end,
-              stream = function(key)
-                for _, one in ipairs(redis.call('XRANGE', key, '-', '+')) do add('XADD', key, one[1], unpack(one[2])) end
-              end,
-            }
-            local now = redis.call('TIME')[1] * 1000
-            for _, database in ipairs({'0', '1'}) do
-              redis.call('SELECT', database)
-              add('SELECT', database)
-              for _, key in ipairs(redis.call('KEYS', '*')) do
-                local left = redis.call('PTTL', key)
-                if left == -1 or database == '1' then
-                  export[redis.call('TYPE', key).ok](key)
-                  if left >= 0 then add('PEXPIREAT', key, string.format('%.0f', now + left)) end
-                end
-              end
-            end
-            return table.concat(out)
-            """;
+    private final Jedis redis;
+    private final RedisCommands out;
 
-    private RedisExport() {}
+    private interface Page {
+        void take(List<String> words) throws IOException;
+    }
 
-    static byte[] of(URI redis) throws IOException {
-        // aionctl has no logger, about which SLF4J would warn.
-        System.setProperty("slf4j.internal.verbosity", "ERROR");
+    private RedisExport(Jedis redis, RedisCommands out) {
+        this.redis = redis;
+        this.out = out;
+    }
+
+    static void write(URI redis, String namespace, OutputStream file) throws IOException {
+        OutputStream buffered = new BufferedOutputStream(file);
         try (Jedis jedis = new Jedis(redis, TIMEOUT_MILLIS)) {
-            return (byte[]) jedis.eval(SCRIPT.getBytes(UTF_8));
+            RedisExport export =
+                    new RedisExport(jedis, new RedisCommands(buffered, namespace, DeviceFolders.DEFAULT_NAMESPACE));
+            export.keysOfMicroservices();
+            export.keysOfAion();
         } catch (JedisException e) {
             throw new IOException(
                     "Redis does not give the states of rules and the static kanban. Does AION run? " + e.getMessage(),
                     e);
         }
+        buffered.flush();
+    }
+
+    /** What expires is the cache. */
+    private void keysOfMicroservices() throws IOException {
+        select("0");
+        scan(List.of("SCAN"), keys -> {
+            for (String key : keys) {
+                if (!key.startsWith("aion:{") && (long) ask("PTTL", key) == -1) {
+                    addKey(key);
+                }
+            }
+        });
+    }
+
+    private void keysOfAion() throws IOException {
+        select("1");
+        List<String> rules = new ArrayList<>();
+        scan(List.of("SCAN"), keys -> {
+            for (String key : keys) {
+                if (key.startsWith("aion:{rules:") && type(key).equals("hash")) {
+                    rules.add(key);
+                } else {
+                    addKey(key);
+                }
+            }
+        });
+        // Rules that follow one another store their states together, so these must be of one moment.
+        ask("MULTI");
+        rules.forEach(key -> ask("HGETALL", key));
+        List<?> states = (List<?>) ask("EXEC");
+        for (int i = 0; i < rules.size(); i++) {
+            add("HSET", rules.get(i), words(states.get(i)));
+            addExpiry(rules.get(i));
+        }
+    }
+
+    private void addKey(String key) throws IOException {
+        // A scan may name a key twice.
+        out.add("DEL", key, List.of());
+        switch (type(key)) {
+            case "none" -> {}
+            case "string" -> add("SET", key, words(ask("MGET", key)));
+            // Not in pages: each push or pop shifts them.
+            case "list" -> add("RPUSH", key, words(ask("LRANGE", key, "0", "-1")));
+            case "set" -> scan(List.of("SSCAN", key), members -> add("SADD", key, members));
+            case "hash" -> scan(List.of("HSCAN", key), fields -> add("HSET", key, fields));
+            case "zset" -> scan(List.of("ZSCAN", key), scores -> add("ZADD", key, scores.reversed()));
+            case "stream" -> addStream(key);
+            case String other ->
+                throw new IOException(
+                        "Redis's key " + key + " is a " + other + ", which a backup can't hold; give it an expiry");
+        }
+        addExpiry(key);
+    }
+
+    private void addStream(String key) throws IOException {
+        String from = "-";
+        while (ask("XRANGE", key, from, "+", "COUNT", PAGE) instanceof List<?> entries && !entries.isEmpty()) {
+            for (Object entry : entries) {
+                List<String> idAndFields = words(entry);
+                add("XADD", key, idAndFields);
+                from = "(" + idAndFields.getFirst();
+            }
+        }
+    }
+
+    private void addExpiry(String key) throws IOException {
+        long left = (long) ask("PTTL", key);
+        if (left >= 0) {
+            add("PEXPIREAT", key, List.of(Long.toString(System.currentTimeMillis() + left)));
+        }
+    }
+
+    /** A page may be empty, and a key gone by now. */
+    private void add(String command, String key, List<String> values) throws IOException {
+        if (!values.isEmpty()) {
+            out.add(command, key, values);
+        }
+    }
+
+    private void select(String database) throws IOException {
+        ask("SELECT", database);
+        out.add("SELECT", database, List.of());
+    }
+
+    private void scan(List<String> command, Page page) throws IOException {
+        String cursor = "0";
+        do {
+            List<String> answer = words(ask(Stream.concat(command.stream(), Stream.of(cursor, "COUNT", PAGE))
+                    .toArray(String[]::new)));
+            cursor = answer.getFirst();
+            page.take(answer.subList(1, answer.size()));
+        } while (!cursor.equals("0"));
+    }
+
+    private String type(String key) {
+        return words(ask("TYPE", key)).getFirst();
+    }
+
+    private Object ask(String... words) {
+        return redis.sendCommand(
+                () -> words[0].getBytes(ISO_8859_1),
+                Stream.of(words).skip(1).map(word -> word.getBytes(ISO_8859_1)).toArray(byte[][]::new));
+    }
+
+    /** All strings of an answer, however they are nested. */
+    private static List<String> words(Object answer) {
+        return switch (answer) {
+            case byte[] word -> List.of(new String(word, ISO_8859_1));
+            case List<?> all -> all.stream().flatMap(one -> words(one).stream()).toList();
+            case null -> List.of();
+            default -> throw new JedisException("It answers " + answer);
+        };
     }
 }

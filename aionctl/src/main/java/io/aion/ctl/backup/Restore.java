@@ -14,12 +14,14 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -27,6 +29,9 @@ import java.util.zip.ZipInputStream;
 
 /** Puts a backup in place. It reads the whole file once before it changes anything, and it renames what it replaces. */
 public final class Restore {
+
+    static final FileAttribute<?> PRIVATE_FOLDER =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
     private final Path file;
     private final String passphrase;
@@ -80,17 +85,19 @@ public final class Restore {
      */
     public List<Path> apply(Instant now) throws IOException {
         refuseObstacles();
-        Files.createDirectories(
-                device.servers(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Files.createDirectories(device.servers(), PRIVATE_FOLDER);
         Path unfinished = Files.writeString(device.servers().resolve("restore-unfinished"), "");
         BackupFormat.sync(device.servers());
         List<Path> replaced = setAside(DeviceParts.REPLACED + BackupFormat.stamp(now));
+        makeFoldersAbove();
         readAll(this::extract);
         // Links come last, so that no file is written through one. A folder comes after its content.
         for (var entry : attributes.fields().entrySet()) {
             setAttributes(placeOf(entry.getKey()), entry.getValue());
         }
-        if (parts.contains(device.path(Backup.REDIS))) {
+        if (device.cluster().isPresent()) {
+            ClusterHome.complete(device.home(), parts);
+        } else if (parts.contains(device.path(Backup.REDIS))) {
             // A Redis in a container would not read that folder.
             Path provider = device.servers().resolve("provider");
             String others =
@@ -206,20 +213,37 @@ public final class Restore {
         return renamed;
     }
 
+    /** Those that are missing get the mode that they had, whatever the umask. */
+    private void makeFoldersAbove() throws IOException {
+        for (var entry : new TreeMap<>(header.at("folders").fields()).entrySet()) {
+            Path folder = device.path(entry.getKey());
+            if (!Files.exists(folder) && parts.stream().anyMatch(part -> part.startsWith(folder))) {
+                // The owner may be another one now, who must be able to fill it.
+                String mode = "rwx" + entry.getValue().text().substring(3);
+                Files.setPosixFilePermissions(
+                        Files.createDirectories(folder, PRIVATE_FOLDER), PosixFilePermissions.fromString(mode));
+            }
+        }
+    }
+
     private void extract(String name, InputStream content) throws IOException {
         if (name.equals(BackupFormat.HEADER) || name.equals(BackupFormat.ATTRIBUTES)) {
             return;
         }
         Path path = placeOf(name);
         if (name.endsWith("/")) {
-            Files.createDirectories(path);
+            Files.createDirectories(path, PRIVATE_FOLDER);
             return;
         }
-        Files.createDirectories(path.resolve("..").normalize());
+        Files.createDirectories(DeviceFolders.parent(path), PRIVATE_FOLDER);
         Files.deleteIfExists(path);
         Files.createFile(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(path))) {
-            content.transferTo(out);
+            if (name.startsWith(Backup.REDIS + "/")) {
+                new RedisCommands(out, DeviceFolders.DEFAULT_NAMESPACE, device.namespace()).addAll(content);
+            } else {
+                content.transferTo(out);
+            }
         }
     }
 

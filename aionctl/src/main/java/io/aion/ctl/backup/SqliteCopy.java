@@ -6,10 +6,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Properties;
+import org.sqlite.JDBC;
+import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteErrorCode;
 
-/** Copies a database that is in use. Python does it: each device with ready-mades has it, and a driver would bring native code. */
+/** Copies a database that is in use. */
 final class SqliteCopy {
 
     /** Endings of the files beside a database. A copy includes what they hold. */
@@ -17,16 +23,7 @@ final class SqliteCopy {
 
     private static final byte[] MAGIC = "SQLite format 3\0".getBytes(UTF_8);
 
-    /** The read takes the lock with a time limit. {@code backup} itself would wait for ever. */
-    private static final String PROGRAM = """
-            import sqlite3, sys
-            sys.tracebacklimit = 0
-            source, copy = sqlite3.connect(sys.argv[1], timeout=60), sqlite3.connect(sys.argv[2])
-            source.execute("BEGIN").execute("SELECT count(*) FROM sqlite_master").fetchall()
-            source.backup(copy)
-            copy.close()
-            source.close()
-            """;
+    private static final int LOCK_MILLIS = 60_000;
 
     private SqliteCopy() {}
 
@@ -48,18 +45,27 @@ final class SqliteCopy {
     }
 
     /** The database as of one moment. */
-    static InputStream open(Path database) throws IOException {
+    static InputStream open(Path database, Path home) throws IOException {
+        // The driver unpacks its library here. /tmp may forbid programs.
+        System.setProperty(
+                "org.sqlite.tmpdir",
+                Files.createDirectories(home.resolve(".sqlite"), Restore.PRIVATE_FOLDER)
+                        .toString());
         // Not /tmp, which may be in memory.
         Path copy = Files.createTempFile(Path.of("/var/tmp"), "aion-", ".db");
-        try {
-            Process python = new ProcessBuilder("python3", "-I", "-c", PROGRAM, database.toString(), copy.toString())
-                    .redirectErrorStream(true)
-                    .start();
-            String said = new String(python.getInputStream().readAllBytes(), UTF_8).strip();
-            if (python.onExit().join().exitValue() != 0) {
-                throw new IOException("the database " + database + " can't be copied to /var/tmp: " + said);
+        try (SQLiteConnection source = JDBC.createConnection(JDBC.PREFIX + database.toUri(), new Properties());
+                Statement statement = source.createStatement()) {
+            source.setBusyTimeout(LOCK_MILLIS);
+            // Outside a transaction that has read, the copy would begin again after each write.
+            source.setAutoCommit(false);
+            statement.execute("SELECT count(*) FROM sqlite_master");
+            int result = source.getDatabase().backup("main", copy.toString(), null);
+            if (result != 0) {
+                throw new SQLException(SQLiteErrorCode.getErrorCode(result).message);
             }
             return Files.newInputStream(copy);
+        } catch (SQLException e) {
+            throw new IOException("the database " + database + " can't be copied to /var/tmp: " + e.getMessage(), e);
         } finally {
             Files.delete(copy);
         }

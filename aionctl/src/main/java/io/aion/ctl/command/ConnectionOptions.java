@@ -4,12 +4,14 @@ import io.aion.ctl.Env;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.api.ApiAddresses;
+import io.aion.ctl.cluster.Kubectl;
 import io.aion.services.yaml.TextEncoding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -58,15 +60,31 @@ public final class ConnectionOptions {
                     "Longest wait for an answer. Default: 10s, but a change may take up to 30m while AION is alive.")
     private @Nullable Duration timeout;
 
+    private @Nullable String clusterToken;
+
     AionApi api(Env env) {
-        String broker = first(url, env.variable("AION_URL"), DEFAULT_URL);
-        ApiAddresses addresses = new ApiAddresses(
-                broker,
-                first(statusUrl, env.variable("AION_STATUS_URL"), broker),
-                first(logUrl, env.variable("AION_LOG_URL"), broker));
+        Optional<Kubectl> cluster = Kubectl.of(env).filter(_ -> url == null);
+        String broker =
+                cluster.map(Kubectl::forward).orElseGet(() -> first(url, env.variable("AION_URL"), DEFAULT_URL));
+        ApiAddresses addresses = cluster.isPresent()
+                ? new ApiAddresses(broker, broker, broker)
+                : new ApiAddresses(
+                        broker,
+                        first(statusUrl, env.variable("AION_STATUS_URL"), broker),
+                        first(logUrl, env.variable("AION_LOG_URL"), broker));
         long millis = Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT).toMillis();
-        AionApi api = new AionApi(addresses, () -> token(env), Math.clamp(millis, 1, Integer.MAX_VALUE));
+        AionApi api = new AionApi(
+                addresses,
+                () -> cluster.filter(_ -> tokenFile == null).map(this::token).orElseGet(() -> token(env)),
+                Math.clamp(millis, 1, Integer.MAX_VALUE));
         return timeout == null ? api.patient(env::say) : api;
+    }
+
+    private synchronized String token(Kubectl cluster) {
+        if (clusterToken == null) {
+            clusterToken = cluster.token();
+        }
+        return clusterToken;
     }
 
     private String token(Env env) {

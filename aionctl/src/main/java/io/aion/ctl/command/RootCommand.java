@@ -13,7 +13,10 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         versionProvider = RootCommand.Version.class,
         synopsisSubcommandLabel = "COMMAND",
-        footer = {"", "Data goes to standard output, messages to standard error. Exit codes: docs/reference/aionctl.md."
+        footer = {
+            "",
+            "On Kubernetes, add -n NAMESPACE, or set AIONCTL_NAMESPACE: aionctl then goes through kubectl.",
+            "Data goes to standard output, messages to standard error. Exit codes: docs/reference/aionctl.md."
         })
 public final class RootCommand implements Runnable {
 

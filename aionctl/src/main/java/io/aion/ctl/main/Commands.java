@@ -164,8 +164,9 @@ public final class Commands {
                 return ExitCode.USAGE.code();
             }
         }
-        String[] args = CommandAliases.known(typed);
-        CommandLine line = line(env, args);
+        NamespaceOption namespace = NamespaceOption.take(env, typed);
+        String[] args = CommandAliases.known(namespace.rest().toArray(String[]::new));
+        CommandLine line = line(namespace.env(), args);
         return line.execute(CommandAliases.withFilesAsValues(line, args));
     }
 

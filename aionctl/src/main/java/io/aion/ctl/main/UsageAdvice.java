@@ -83,7 +83,7 @@ final class UsageAdvice {
             entry("get logs", "use: aionctl logs NAME"));
 
     private static final String TIMES = "the page Logs (aionctl web) shows the time of each line";
-    private static final String NAMESPACE = "aionctl has no namespaces; --url chooses the AION";
+    private static final String NAMESPACE = "write a namespace behind it, such as prj";
 
     /** Their options, alone or after the command that they belong to. */
     private static final Map<String, String> OPTIONS = Map.of(
@@ -93,7 +93,7 @@ final class UsageAdvice {
             "rollback --to-revision", "write the revision without it, as 'aionctl get revisions' lists it",
             "-n", NAMESPACE,
             "--namespace", NAMESPACE,
-            "--context", NAMESPACE);
+            "--context", "-n NAMESPACE uses kubectl's current context");
 
     private UsageAdvice() {}
 

@@ -3,19 +3,15 @@ package io.aion.ctl.command.backup;
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
-import io.aion.ctl.backup.Backup;
 import io.aion.ctl.backup.BackupFolder;
-import io.aion.ctl.backup.DeviceFolders;
+import io.aion.ctl.cluster.Kubectl;
 import io.aion.ctl.command.RootCommand;
-import io.aion.ctl.command.StandardInput;
 import io.aion.ctl.output.Sizes;
-import io.aion.services.yaml.TextEncoding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,7 +34,7 @@ public final class BackupCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "PLACE",
             arity = "0..1",
-            description = "A new file, or a folder. Default: the current folder.")
+            description = "A new file, a folder, or - for standard output. Default: the current folder.")
     private Path place = Path.of("");
 
     @Option(names = "--with-log", description = "Also the log of kanban, log lines and picks.")
@@ -60,21 +56,32 @@ public final class BackupCommand implements Callable<Integer> {
         if (keep != null && keep < 1) {
             throw new Failure(ExitCode.USAGE, "--keep takes 1 or more, not " + keep);
         }
-        LocalHome home = LocalHome.of(env);
+        BackupSource source = new BackupSource(env, withLog);
+        Instant now = env.clock().instant().truncatedTo(ChronoUnit.SECONDS);
         try {
-            write(home.root(), place.toAbsolutePath().normalize());
-            home.removeNotice(NOTICE);
+            if (place.toString().equals("-")) {
+                stream(source, now);
+            } else {
+                write(source, place.toAbsolutePath().normalize(), now);
+            }
             return ExitCode.OK.code();
         } catch (IOException e) {
-            throw reported(home, new Failure(ExitCode.FAILED, LocalHome.reason(e)));
+            throw reported(new Failure(ExitCode.FAILED, LocalHome.reason(e)));
         } catch (RuntimeException e) {
-            throw reported(home, e);
+            throw reported(e);
         }
     }
 
-    private void write(Path home, Path target) throws IOException {
-        Path settings = Path.of(env.variables().getOrDefault("AION_SETTINGS", "/etc/aion/aion.properties"));
-        DeviceFolders device = DeviceFolders.existing(home, settings);
+    private void stream(BackupSource source, Instant now) throws IOException {
+        String note = source.content(now, true).writeTo(env.out());
+        if (env.out().checkError()) {
+            throw new IOException("standard output did not take the whole backup");
+        }
+        env.say(note);
+    }
+
+    private void write(BackupSource source, Path target, Instant now) throws IOException {
+        String device = source.deviceName();
         boolean intoFolder = keep != null || Files.isDirectory(target);
         Path parent = intoFolder ? target : target.resolve("..").normalize();
         // It is not made, because it may be on a disk that is not mounted.
@@ -82,37 +89,32 @@ public final class BackupCommand implements Callable<Integer> {
             throw new IOException("there is no folder " + parent);
         }
         BackupFolder folder = new BackupFolder(parent, device);
-        Instant now = env.clock().instant().truncatedTo(ChronoUnit.SECONDS);
         Path file = intoFolder ? folder.file(now) : target;
         if (!intoFolder && Files.exists(file)) {
             throw new Failure(ExitCode.REFUSED, file + " exists; name a new file, or a folder");
         }
-        List<String> leftOut = Backup.write(device, file, passphrase(home), withLog, now);
+        if (isLocal()) {
+            LocalHome.of(env).requireMounted(parent);
+        }
+        String note = folder.write(file, source.content(now, false));
         if (keep != null) {
             folder.keep(keep, file);
         }
         env.out().println(file);
-        env.say(Sizes.of((double) Files.size(file)) + ". It leaves out:\n  " + String.join("\n  ", leftOut));
-    }
-
-    private String passphrase(Path home) throws IOException {
-        Path file = home.resolve("secrets/backup-passphrase");
-        String passphrase = Files.exists(file)
-                ? TextEncoding.text(Files.readAllBytes(file))
-                        .lines()
-                        .findFirst()
-                        .orElse("")
-                : StandardInput.secret(env, "Passphrase", true);
-        if (passphrase.isEmpty()) {
-            throw new Failure(ExitCode.USAGE, "a backup needs a passphrase; type it, or write it into " + file);
+        env.say(Sizes.of((double) Files.size(file)) + ". " + note);
+        if (isLocal()) {
+            LocalHome.of(env).removeNotice(NOTICE);
         }
-        return passphrase;
     }
 
-    private RuntimeException reported(LocalHome home, RuntimeException failure) {
+    private boolean isLocal() {
+        return Kubectl.of(env).isEmpty();
+    }
+
+    private RuntimeException reported(RuntimeException failure) {
         try {
-            if (keep != null) {
-                home.leaveNotice(NOTICE, "The backup failed: " + failure.getMessage());
+            if (keep != null && isLocal()) {
+                LocalHome.of(env).leaveNotice(NOTICE, "The backup failed: " + failure.getMessage());
             }
         } catch (IOException e) {
             env.say("aionctl: AION can't be told of the failure: " + LocalHome.reason(e));

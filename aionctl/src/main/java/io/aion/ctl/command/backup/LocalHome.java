@@ -3,19 +3,27 @@ package io.aion.ctl.command.backup;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.aion.ctl.Env;
+import io.aion.ctl.backup.DeviceFolders;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.json.JsonWriter;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** AION's home on this machine, and the files by which a command tells AION what has happened, also while AION is down. */
 record LocalHome(Path root) {
@@ -26,15 +34,60 @@ record LocalHome(Path root) {
                 .normalize());
     }
 
-    /** AION makes a kanban of it. Under sudo, the files must still belong to AION's user. */
+    /** Present in a pod that backs up or restores. */
+    static Optional<DeviceFolders> ofPod(Env env) {
+        return Optional.of(env.variable("AION_POD_NAMESPACE"))
+                .filter(namespace -> !namespace.isEmpty())
+                .map(namespace -> new DeviceFolders.Cluster(namespace, URI.create(env.variable("AION_REDIS_URL"))))
+                .map(cluster -> DeviceFolders.ofCluster(of(env).root(), cluster));
+    }
+
+    /**
+     * Remembers that a folder is on another disk than the system and AION.
+     *
+     * @throws IOException if it was, and no longer is
+     */
+    void requireMounted(Path folder) throws IOException {
+        Path list = root.resolve(".backup-disks");
+        String known = Files.isRegularFile(list, NOFOLLOW_LINKS) ? read(list) : "";
+        boolean wasOther = known.lines().anyMatch(folder.toString()::equals);
+        boolean isOther = !List.of(disk(root), disk(Path.of("/"))).contains(disk(folder));
+        if (wasOther && !isOther) {
+            throw new IOException(
+                    folder + " was on another disk, and is now on the device's own. Mount that disk, or delete " + list
+                            + " if this is meant");
+        }
+        // A disk that has turned read-only needs its backup most.
+        if (isOther && !wasOther && Files.isWritable(root)) {
+            replace(list, known + folder + "\n");
+        }
+    }
+
+    /** The dot makes an automounter mount it. */
+    private static Object disk(Path folder) throws IOException {
+        return Files.getAttribute(folder.resolve("."), "unix:dev");
+    }
+
+    private static String read(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file, NOFOLLOW_LINKS)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    /** AION makes a kanban of it. */
     void leaveNotice(String name, String text) throws IOException {
         Path folder = root.resolve("notices");
         if (!Files.isDirectory(folder, NOFOLLOW_LINKS)) {
-            handOver(Files.createDirectory(folder));
+            handOver(Files.createDirectory(folder, mode("rwxr-x---")));
         }
-        Path written = Files.writeString(Files.createTempFile(folder, ".", ""), text, NOFOLLOW_LINKS);
+        replace(folder.resolve(name), text);
+    }
+
+    /** Under sudo, the file must still belong to AION's user. */
+    private void replace(Path file, String text) throws IOException {
+        Path written = Files.writeString(Files.createTempFile(file.resolveSibling("."), ".", ""), text, NOFOLLOW_LINKS);
         handOver(written);
-        Files.move(written, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     void removeNotice(String name) throws IOException {
@@ -50,9 +103,12 @@ record LocalHome(Path root) {
                 "source", Json.of("aion restore"),
                 "subject", Json.of(backup.getFileName().toString()),
                 "result", Json.of("done")));
-        Path month = Files.createDirectories(root.resolve("audit"))
+        Path month = Files.createDirectories(root.resolve("audit"), mode("rwx------"))
                 .resolve(YearMonth.from(now.atOffset(ZoneOffset.UTC)) + ".jsonl");
-        Files.writeString(month, JsonWriter.line(entry) + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        if (!Files.exists(month)) {
+            Files.createFile(month, mode("rw-------"));
+        }
+        Files.writeString(month, JsonWriter.line(entry) + "\n", StandardOpenOption.APPEND);
     }
 
     /** Java's message for these two is only the path. */
@@ -63,6 +119,10 @@ record LocalHome(Path root) {
             case NoSuchFileException missing -> "there is no " + missing.getFile();
             default -> String.valueOf(e.getMessage());
         };
+    }
+
+    private static FileAttribute<?> mode(String mode) {
+        return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode));
     }
 
     private void handOver(Path path) throws IOException {

@@ -5,11 +5,14 @@ import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.backup.DeviceFolders;
 import io.aion.ctl.backup.Restore;
+import io.aion.ctl.cluster.BackupPod;
+import io.aion.ctl.cluster.Kubectl;
 import io.aion.ctl.command.RootCommand;
 import io.aion.ctl.command.StandardInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -50,8 +53,16 @@ public final class RestoreCommand implements Callable<Integer> {
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
             throw new Failure(ExitCode.USAGE, "there is no file " + file + " that this user can read");
         }
-        DeviceFolders device = target();
-        if (!check && Files.exists(device.home())) {
+        Optional<Kubectl> cluster = Kubectl.of(env).filter(_ -> !check && state == null);
+        if (cluster.isPresent()) {
+            env.say(new BackupPod(cluster.get())
+                    .restore(StandardInput.secret(env, "Passphrase", false), file, env.out()));
+            env.say("To start it: k8s/aion-start.sh --namespace "
+                    + cluster.get().namespace());
+            return ExitCode.OK.code();
+        }
+        DeviceFolders device = LocalHome.ofPod(env).orElseGet(this::target);
+        if (!check && device.cluster().isEmpty() && Files.exists(device.home())) {
             String owner = Files.getOwner(device.home()).getName();
             if (!owner.equals(System.getProperty("user.name"))) {
                 throw new Failure(
@@ -92,6 +103,11 @@ public final class RestoreCommand implements Callable<Integer> {
                     "the restore has stopped: " + LocalHome.reason(e) + ". Mend that, and restore again");
         }
         env.out().println(done);
+        if (Files.exists(device.home().resolve(DeviceFolders.UNUSED))) {
+            env.say(
+                    "Pods don't use the package's settings, its log, or files outside its home. These are in AION's folder, in "
+                            + DeviceFolders.UNUSED);
+        }
         if (device.home().startsWith(device.servers())) {
             Path services = Files.exists(device.services())
                     ? device.services()

@@ -5,12 +5,9 @@ import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.api.ApiService;
+import io.aion.ctl.cluster.Kubectl;
 import io.aion.ctl.command.AionCommand;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** The address of the web page, with a code that signs in. */
 @Command(
@@ -18,13 +15,6 @@ import picocli.CommandLine.Spec;
         description =
                 "Prints an address of AION's web page that allows changes there. It works once, within 10 minutes.")
 public final class WebCommand extends AionCommand {
-
-    /** The default of --url, as a person would type it. */
-    private static final String DEFAULT_URL = "http://localhost:11080";
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // set by picocli
-    private CommandSpec spec;
 
     public WebCommand(Env env) {
         super(env);
@@ -38,15 +28,18 @@ public final class WebCommand extends AionCommand {
         if (code.isEmpty()) {
             throw new Failure(ExitCode.FAILED, "AION's answer has no code");
         }
-        env().out().println(page() + "/#code=" + code);
+        // By the name that people know.
+        String page = api.url().replaceFirst("^http://127\\.0\\.0\\.1(?=[:/]|$)", "http://localhost");
+        env().out().println(page + "/#code=" + code);
+        if (Kubectl.of(env()).isPresent()) {
+            env().out().flush();
+            env().say("The address works until you end this command with Ctrl-C.");
+            env().err().flush();
+            // The only child is kubectl, which forwards the port.
+            ProcessHandle.current()
+                    .children()
+                    .forEach(kubectl -> kubectl.onExit().join());
+        }
         return ExitCode.OK;
-    }
-
-    /** Where this command has just found it, by the name that people know. */
-    private String page() {
-        @Nullable String given = spec.findOption("--url").getValue();
-        String known = env().variable("AION_URL");
-        String url = Objects.requireNonNullElse(given, known.isEmpty() ? DEFAULT_URL : known);
-        return url.strip().replaceFirst("/$", "").replaceFirst("^http://127\\.0\\.0\\.1(?=[:/]|$)", "http://localhost");
     }
 }

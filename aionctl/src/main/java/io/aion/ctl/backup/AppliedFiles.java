@@ -1,0 +1,74 @@
+package io.aion.ctl.backup;
+
+import io.aion.services.ProgramPins;
+import io.aion.services.ServicesFile;
+import io.aion.services.parser.ServicesParser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** What a backup learns from {@code services.yml} and its revisions. */
+record AppliedFiles(DeviceFolders device) {
+
+    private static final String ARCHIVE = ".tar.gz";
+
+    /** Changes with each apply. */
+    List<Path> newestFirst() throws IOException {
+        List<Path> files = new ArrayList<>(DeviceFolders.entries(device.home().resolve("config/revisions")));
+        files.add(device.home().resolve("config/services.yml"));
+        files.removeIf(file -> !file.toString().endsWith(".yml") || !Files.isReadable(file));
+        return files.reversed();
+    }
+
+    /** AION goes on with the last valid file while {@code services.yml} has an error. */
+    ServicesFile inEffect() throws IOException {
+        for (Path text : newestFirst()) {
+            Optional<ServicesFile> file =
+                    ServicesParser.parse(Files.readAllBytes(text), "").file();
+            if (file.isPresent()) {
+                return file.get();
+            }
+        }
+        return ServicesFile.empty();
+    }
+
+    /** The real path of each copy of an AION that a master sends to workers. One is larger than most backups. */
+    Set<Path> aionArchives() throws IOException {
+        List<Path> copies = new ArrayList<>();
+        for (Path revision : newestFirst()) {
+            byte[] text = Files.readAllBytes(revision);
+            Optional<String> folder = ServicesParser.parse(text, "").file().flatMap(ServicesFile::aionFolder);
+            if (folder.isPresent()) {
+                DeviceFolders.entries(device.services().resolve(folder.get())).stream()
+                        .filter(file -> file.toString().endsWith(ARCHIVE))
+                        .forEach(copies::add);
+                copies.addAll(stored(ProgramPins.of(text).getOrDefault(folder.get(), ProgramPins.NONE)));
+            }
+        }
+        Set<Path> real = new HashSet<>();
+        for (Path copy : copies) {
+            if (Files.exists(copy)) {
+                real.add(copy.toRealPath());
+            }
+        }
+        return real;
+    }
+
+    /** A line of a manifest begins with a file's hash, and ends with its name. */
+    private List<Path> stored(String id) throws IOException {
+        Path programs = device.home().resolve("programs");
+        Path manifest = programs.resolve("manifests", id);
+        List<Path> copies = new ArrayList<>(List.of(manifest, programs.resolve("versions", id)));
+        if (Files.exists(manifest)) {
+            Files.readAllLines(manifest).stream()
+                    .filter(line -> line.endsWith(ARCHIVE))
+                    .forEach(line -> copies.add(programs.resolve("files", line.split(" ", 2)[0])));
+        }
+        return copies;
+    }
+}

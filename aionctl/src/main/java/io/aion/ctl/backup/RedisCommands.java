@@ -1,0 +1,68 @@
+package io.aion.ctl.backup;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Writes Redis's append-only file. AION's keys contain its namespace, which changes on the way. A word has one character for each of
+ * its bytes.
+ */
+final class RedisCommands {
+
+    private final OutputStream out;
+    private final Pattern from;
+    private final String to;
+
+    RedisCommands(OutputStream out, String fromNamespace, String toNamespace) {
+        this.out = out;
+        from = Pattern.compile("^(aion:\\{?\\w+:)" + Pattern.quote(fromNamespace) + "(?=}|$)");
+        to = toNamespace;
+    }
+
+    void add(String command, String key, List<String> arguments) throws IOException {
+        write("*" + (2 + arguments.size()));
+        word(command);
+        word(from.matcher(key).replaceFirst(found -> found.group(1) + to));
+        for (String argument : arguments) {
+            word(argument);
+        }
+    }
+
+    /** Adds the commands of another such file. */
+    void addAll(InputStream file) throws IOException {
+        InputStream in = new BufferedInputStream(file);
+        for (int count = length(in); count > 0; count = length(in)) {
+            List<String> words = new ArrayList<>();
+            while (words.size() < count) {
+                words.add(new String(in.readNBytes(length(in)), ISO_8859_1));
+                in.skipNBytes(2);
+            }
+            add(words.get(0), words.get(1), words.subList(2, count));
+        }
+    }
+
+    /** Of a line such as {@code *3} or {@code $12}; 0 at the end. */
+    private static int length(InputStream in) throws IOException {
+        int length = 0;
+        for (int next = in.read(); next >= 0 && next != '\n'; next = in.read()) {
+            length = Character.isDigit(next) ? length * 10 + next - '0' : length;
+        }
+        return length;
+    }
+
+    private void word(String word) throws IOException {
+        write("$" + word.length());
+        write(word);
+    }
+
+    private void write(String line) throws IOException {
+        out.write((line + "\r\n").getBytes(ISO_8859_1));
+    }
+}

@@ -1,0 +1,121 @@
+package io.aion.ctl.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.Subprocess;
+import io.aion.ctl.json.Json;
+import io.aion.ctl.json.JsonReader;
+import io.aion.ctl.json.JsonWriter;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.SequenceInputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Backs up and restores an AION on Kubernetes, by the aionctl in the service broker's image. That runs in a pod of its own, with the
+ * broker's node, user and volume: the broker has no memory to spare, and does not run during a restore.
+ */
+public record BackupPod(Kubectl kubectl) {
+
+    private static final String AIONCTL = "java -XX:+UseSerialGC -Xmx256m -jar /app/aionctl/aionctl.jar";
+    private static final Set<String> INHERITED =
+            Set.of("nodeSelector", "affinity", "tolerations", "hostAliases", "securityContext", "imagePullSecrets");
+
+    /** It ends by itself if this aionctl is killed. */
+    private static final String SPEC = """
+            {"restartPolicy": "Never", "automountServiceAccountToken": false, "enableServiceLinks": false,
+             "terminationGracePeriodSeconds": 0,
+             "volumes": [%s, {"name": "tmp", "emptyDir": {}}],
+             "containers": [{
+               "name": "aionctl", "image": %s, "imagePullPolicy": "IfNotPresent", "securityContext": %s,
+               "command": ["sleep", "6h"],
+               "env": [{"name": "AION_POD_NAMESPACE", "valueFrom": {"fieldRef": {"fieldPath": "metadata.namespace"}}},
+                       {"name": "AION_REDIS_URL", "valueFrom": {"secretKeyRef": {"name": "aion-redis", "key": "url"}}}],
+               "resources": {"requests": {"cpu": "20m", "memory": "96Mi"}, "limits": {"memory": "384Mi"}},
+               "volumeMounts": [{"name": "home", "mountPath": "/var/lib/aion"}, {"name": "tmp", "mountPath": "/var/tmp"}]}]}
+            """;
+
+    /** Runs {@code aionctl backup} with these arguments, and returns what it said. Throws its {@link Failure}. */
+    public String backup(String passphrase, List<String> arguments, OutputStream file) throws IOException {
+        return run("exec " + AIONCTL + " \"$@\"", arguments, line(passphrase), file);
+    }
+
+    /** Returns what the restore said. Throws its {@link Failure}, and one if AION runs. */
+    public String restore(String passphrase, Path file, OutputStream out) throws IOException {
+        for (String label : List.of("part-of", "managed-by")) {
+            if (!kubectl.ask(
+                            "",
+                            "get",
+                            "pods",
+                            "-l",
+                            "app.kubernetes.io/" + label + "=aion",
+                            "-o",
+                            "name",
+                            "--field-selector=status.phase!=Succeeded,status.phase!=Failed")
+                    .isEmpty()) {
+                throw new Failure(
+                        ExitCode.REFUSED,
+                        "AION runs there, and nothing was changed. End it first: k8s/aion-stop.sh --namespace "
+                                + kubectl.namespace());
+            }
+        }
+        try (InputStream input = new SequenceInputStream(line(passphrase), Files.newInputStream(file))) {
+            String script = "IFS= read -r line && cat >\"$1\" && printf '%s\\n' \"$line\" | SUDO_USER=$2 " + AIONCTL
+                    + " restore \"$1\"";
+            return run(script, List.of("/var/tmp/" + file.getFileName(), System.getProperty("user.name")), input, out);
+        }
+    }
+
+    private String run(String script, List<String> arguments, InputStream input, OutputStream output)
+            throws IOException {
+        Json broker = JsonReader.read(
+                kubectl.ask("", "get", "deployment/aion-servicebroker", "-o", "jsonpath={.spec.template.spec}"));
+        String pod = kubectl.ask(manifest(broker), "create", "-f", "-", "-o", "name");
+        // Also after Ctrl-C.
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(pod)));
+        kubectl.ask("", "wait", "--for=condition=Ready", "--timeout=5m", pod);
+        ProcessBuilder exec = kubectl.command("exec", "-i", pod, "--", "sh", "-c", script, "sh");
+        exec.command().addAll(arguments);
+        return Subprocess.run(exec, input, output).orItsFailure();
+    }
+
+    private void delete(String pod) {
+        try {
+            kubectl.ask("", "delete", "--wait=false", "--request-timeout=20s", pod);
+        } catch (Failure e) {
+            kubectl.env().say("aionctl: please delete " + pod + ". " + e.getMessage());
+            kubectl.env().err().flush();
+        }
+    }
+
+    private static String manifest(Json broker) throws IOException {
+        Json container = broker.at("containers").items().getFirst();
+        Json home = broker.at("volumes").items().stream()
+                .filter(volume -> volume.at("name").text().equals("home"))
+                .findFirst()
+                .orElseThrow();
+        Map<String, Json> spec = new HashMap<>(broker.fields());
+        spec.keySet().retainAll(INHERITED);
+        spec.putAll(JsonReader.read(SPEC.formatted(
+                        JsonWriter.line(home),
+                        JsonWriter.line(container.at("image")),
+                        JsonWriter.line(container.at("securityContext"))))
+                .fields());
+        return """
+                {"apiVersion": "v1", "kind": "Pod", "metadata": {"generateName": "aionctl-"}, "spec": %s}
+                """.formatted(JsonWriter.line(new Json.Obj(spec)));
+    }
+
+    private static InputStream line(String text) {
+        return new ByteArrayInputStream((text + "\n").getBytes(UTF_8));
+    }
+}

@@ -1,0 +1,110 @@
+package io.aion.ctl.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
+import io.aion.ctl.Failure;
+import io.aion.ctl.Subprocess;
+import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The user's kubectl, in one namespace. It knows each way to sign in to a cluster, which a library would have to repeat. */
+public record Kubectl(Env env, String namespace) {
+
+    /** The variable for which {@code -n} stands. */
+    public static final String NAMESPACE = "AIONCTL_NAMESPACE";
+
+    private static final Pattern FORWARDING = Pattern.compile("Forwarding from (127\\.0\\.0\\.1:\\d+) .*");
+
+    /** Empty if the command names no namespace. */
+    public static Optional<Kubectl> of(Env env) {
+        return Optional.of(env.variable(NAMESPACE))
+                .filter(name -> !name.isEmpty())
+                .map(name -> new Kubectl(env, name));
+    }
+
+    /**
+     * Forwards a free port of this machine to AION until aionctl ends.
+     *
+     * @return its URL
+     * @throws Failure with kubectl's words
+     */
+    public String forward() {
+        try {
+            Process process = command(
+                            "port-forward",
+                            "--address=127.0.0.1",
+                            "--pod-running-timeout=10s",
+                            "service/aion-avis",
+                            ":11085")
+                    .redirectErrorStream(true)
+                    .start();
+            Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
+            BufferedReader lines = process.inputReader(UTF_8);
+            String last = "";
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                Matcher forwarding = FORWARDING.matcher(line);
+                if (forwarding.matches()) {
+                    // It prints a line for each connection, and would stop at a full pipe.
+                    Thread.ofPlatform()
+                            .daemon()
+                            .uncaughtExceptionHandler((_, _) -> {})
+                            .start(() -> lines.lines().forEach(_ -> {}));
+                    return "http://" + forwarding.group(1);
+                }
+                last = line;
+            }
+            throw failure(last);
+        } catch (IOException e) {
+            throw missing(e);
+        }
+    }
+
+    /** AION's token. It takes the right to {@code exec} in the namespace. */
+    public String token() {
+        return ask("", "exec", "deployment/aion-avis", "--", "cat", "/var/lib/aion/token");
+    }
+
+    /** What kubectl prints for that input. Throws {@link Failure} if it fails. */
+    String ask(String input, String... words) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try {
+            Subprocess ended = Subprocess.run(command(words), new ByteArrayInputStream(input.getBytes(UTF_8)), out);
+            if (ended.code() != 0) {
+                throw failure(ended.said());
+            }
+        } catch (IOException e) {
+            throw missing(e);
+        }
+        return out.toString(UTF_8).strip();
+    }
+
+    ProcessBuilder command(String... words) {
+        ProcessBuilder kubectl =
+                new ProcessBuilder(env.variables().getOrDefault("KUBECTL", "kubectl"), "--namespace=" + namespace);
+        kubectl.command().addAll(List.of(words));
+        // Over websockets, containerd 1.6 loses the output of short commands now and then.
+        kubectl.environment().putIfAbsent("KUBECTL_REMOTE_COMMAND_WEBSOCKETS", "false");
+        return kubectl;
+    }
+
+    private Failure failure(String said) {
+        String text = "kubectl fails in namespace " + namespace + ": " + said;
+        return said.contains("forbidden")
+                ? Failure.denied(text)
+                : new Failure(
+                        ExitCode.UNREACHABLE, text + "\n  To see what runs: kubectl -n " + namespace + " get pods");
+    }
+
+    private static Failure missing(IOException e) {
+        return new Failure(
+                ExitCode.UNREACHABLE, "-n needs kubectl; install it, or set KUBECTL to its path. " + e.getMessage());
+    }
+}

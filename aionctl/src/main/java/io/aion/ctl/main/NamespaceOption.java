@@ -1,0 +1,44 @@
+package io.aion.ctl.main;
+
+import io.aion.ctl.Env;
+import io.aion.ctl.cluster.Kubectl;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A command line whose {@code -n NAMESPACE} has become a variable. It is no option of picocli, because it may stand anywhere, as with
+ * kubectl, and because {@code -n 2} behind a command is the number of an instance.
+ */
+record NamespaceOption(Env env, List<String> rest) {
+
+    static NamespaceOption take(Env env, String... typed) {
+        Map<String, String> variables = new HashMap<>(env.variables());
+        List<String> rest = new ArrayList<>();
+        for (int i = 0; i < typed.length; i++) {
+            String[] option = typed[i].split("=", 2);
+            boolean attached = option.length == 2;
+            String value = attached ? option[1] : i + 1 < typed.length ? typed[i + 1] : "";
+            boolean named =
+                    option[0].equals("--namespace") || (option[0].equals("-n") && (i == 0 || !value.matches("\\d+")));
+            if (named && value.matches("[a-z0-9][a-z0-9-]*") && !rest.contains("--")) {
+                variables.put(Kubectl.NAMESPACE, value);
+                i += attached ? 0 : 1;
+            } else {
+                rest.add(typed[i]);
+            }
+        }
+        return new NamespaceOption(
+                new Env(
+                        env.in(),
+                        env.out(),
+                        env.err(),
+                        env.inIsTerminal(),
+                        env.outIsTerminal(),
+                        env.errIsTerminal(),
+                        variables,
+                        env.clock()),
+                rest);
+    }
+}
