@@ -199,5 +199,44 @@
         </dependency>
       </dependencies>
     </profile>
+    <!-- Backups run from this image, which every node has. -->
+    <profile>
+      <id>images</id>
+      <dependencies>
+        <!-- Only so that Maven builds it first. -->
+        <dependency>
+          <groupId>io.aion</groupId>
+          <artifactId>aionctl</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.google.cloud.tools</groupId>
+            <artifactId>jib-maven-plugin</artifactId>
+            <configuration>
+              <extraDirectories>
+                <paths combine.children="append">
+                  <path>
+                    <from>${project.basedir}/../aionctl/target</from>
+                    <into>/app/aionctl</into>
+                    <includes>aionctl.jar</includes>
+                  </path>
+                </paths>
+              </extraDirectories>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>
