@@ -15,6 +15,13 @@ replacements:
       - select: {kind: StatefulSet}
         fieldPaths: ["spec.template.spec.volumes.[name=data].hostPath.path"]
         options: {delimiter: /, index: 4}
+  - source:
+      kind: Deployment
+      name: aion-servicebroker
+      fieldPath: spec.template.spec.volumes.[name=home]
+    targets:
+      - select: {kind: CronJob}
+        fieldPaths: [spec.jobTemplate.spec.template.spec.volumes.0]
   # What is of the whole cluster (components/nodes) is called by the namespace that it is for.
   - source:
       kind: Service

@@ -8,7 +8,7 @@
 # What was made once, or by a person. aion-microservices the service broker makes again from services.yml and the folder.
 kept_objects=(secret/aion-rabbitmq secret/aion-redis secret/aion-mysql secret/aion-mongo-express secret/aion-rabbitmq-tls secret/aion-authority
   secret/dockerhub configmap/fluentd-outputs configmap/aion-settings secret/aion-settings configmap/aion-services secret/aion-avis secret/aion-datasweeper
-  secret/aion-sendanything)
+  secret/aion-sendanything secret/aion-backup)
 faults=() partial='' stopped=no
 
 fault() { faults+=("$@"); }
@@ -34,7 +34,7 @@ backup() {
   { [ -d "$folder" ] && [ -w "$folder" ]; } || fault "$folder is not a folder that you can write to (TO=)."
   if holds cluster_answers && whose && holds node_is_there; then
     if help_on_node "$image"; then
-      size=$(in_helper du -sk "/aion/$namespace" 2>/dev/null | cut -f1) || true
+      size=$(in_helper du -sk --exclude="/aion/$namespace/backups" "/aion/$namespace" 2>/dev/null | cut -f1) || true
       [[ $size =~ ^[0-9]+$ ]] || { fault "Node $node has no folder /var/lib/aion/$namespace." && size=0; }
       room=$(df -Pk "$folder" 2>/dev/null | awk 'NR == 2 {print $4}')
       [ "${room:-0}" -gt "${size:-0}" ] || fault "$folder has only $(megabytes "$room") free; the backup needs up to $(megabytes "$size")."
@@ -102,7 +102,7 @@ metadata: {name: {{.metadata.name}}}
 # take: without the key by which the data-sweeper finds people that were erased: it stays on the node.
 take() {
   tar -C "$partial" -cf - about objects.yml |
-    into_helper sh -ec "cd /tmp && tar -xf - && exec tar --numeric-owner --acls --exclude='$namespace/Data/.sweeper/erasures.key' -czf - about objects.yml -C /aion '$namespace'" >"$partial/all"
+    into_helper sh -ec "cd /tmp && tar -xf - && exec tar --numeric-owner --acls --exclude='$namespace/Data/.sweeper/erasures.key' --exclude='$namespace/backups' -czf - about objects.yml -C /aion '$namespace'" >"$partial/all"
 }
 
 started() {

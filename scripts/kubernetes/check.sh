@@ -1,6 +1,9 @@
 # shellcheck shell=bash
 # Whether the node has what the pods will need, proved by a pod that asks for the same and then goes. Sourced by scripts/k8s.
 
+# shellcheck source=SCRIPTDIR/pin.sh
+. "$project/scripts/kubernetes/pin.sh"
+
 check_limit=${AION_CHECK_LIMIT:-600}
 check_pod='' processor='' mongo=''
 # What MongoDB 8.0 needs one of, in /proc/cpuinfo: AVX, or a sign of ARMv8.2. As in k8s/base/mongo.
@@ -16,6 +19,7 @@ bring_images() {
   [ ${#tars[@]} -gt 0 ] || fail "Node $node needs images for linux/$architecture, and none are built." "  make images PLATFORM=linux/$architecture"
   mkdir -p "$project/.run/log"
   step "Import ${#tars[@]} images into node $node" "$project/.run/log/load.log" load_each "${tars[@]}" || fail "The command in LOAD= failed: $load"
+  pin_images "${tars[@]}" || say "  The images are not pinned, so Kubernetes may delete them when the disk fills: docs/kubernetes/images.md"
 }
 
 # load_each TAR...: one at a time, since `ctr images import` takes only one.

@@ -3,7 +3,7 @@
 
 kubectl=${KUBECTL:-kubectl}
 aion=app.kubernetes.io/part-of=aion
-kinds=deployments,statefulsets,services,configmaps,networkpolicies,poddisruptionbudgets,serviceaccounts,roles,rolebindings,leases
+kinds=deployments,statefulsets,cronjobs,services,configmaps,networkpolicies,poddisruptionbudgets,serviceaccounts,roles,rolebindings,leases
 # What the service broker has made.
 managed=app.kubernetes.io/managed-by=aion
 ready_limit=${AION_READY_LIMIT:-300}
@@ -42,7 +42,7 @@ apply() {
   objects Service | "$kubectl" apply -f - >/dev/null
   with_addresses >"$manifest.addressed"
   "$kubectl" apply -f "$manifest.addressed" --prune -l "$aion" --prune-allowlist=core/v1/ConfigMap --prune-allowlist=core/v1/Service \
-    --prune-allowlist=apps/v1/Deployment --prune-allowlist=apps/v1/StatefulSet \
+    --prune-allowlist=apps/v1/Deployment --prune-allowlist=apps/v1/StatefulSet --prune-allowlist=batch/v1/CronJob \
     --prune-allowlist=core/v1/ServiceAccount --prune-allowlist=rbac.authorization.k8s.io/v1/Role --prune-allowlist=rbac.authorization.k8s.io/v1/RoleBinding \
     --prune-allowlist=networking.k8s.io/v1/NetworkPolicy --prune-allowlist=policy/v1/PodDisruptionBudget >&2
   grep -q '^kind: ClusterRole$' "$manifest" || end_cluster_wide

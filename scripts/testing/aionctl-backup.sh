@@ -1,11 +1,11 @@
 # shellcheck shell=bash
 # What `aionctl backup` does with users and disks, which takes root. BackupTest has the rest. Sourced by scripts/test.
 
-# a_device: an installed aionctl and a home of the user nobody, in `device`, which that user can reach.
-a_device() {
+# a_home_of_nobody: an installed aionctl and a home of the user nobody, in `device`, which that user can reach.
+a_home_of_nobody() {
   local jdk
   jdk=$("$here/jdk")
-  { unshare -m true && as_nobody "$jdk/bin/java" -version; } 2>/dev/null || { left_out "needs root, and a JDK that all users may run"; return 1; }
+  { unshare -m true && as_owner "$jdk/bin/java" -version; } 2>/dev/null || { left_out "needs root, and a JDK that all users may run"; return 1; }
   umask 022
   device=$(mktemp -d /var/tmp/aion-test.XXXXXX)
   trap 'rm -rf "$device"' EXIT
@@ -20,13 +20,13 @@ a_device() {
   echo 'microservices: {}' >"$AION_HOME/config/services.yml"
   chown -R nobody: "$AION_HOME"
 }
-as_nobody() { setpriv --reuid nobody --regid "$(id -g nobody)" --clear-groups "$@"; }
+as_owner() { setpriv --reuid nobody --regid "$(id -g nobody)" --clear-groups "$@"; }
 device_ctl() { "$device/scripts/aionctl" "$@" <<<passphrase; }
 
 test_aionctl_backup_by_root_holds_only_what_the_user_of_aion_may_read() {
-  a_device || return 0
+  a_home_of_nobody || return 0
   (umask 077 && echo only-for-root | tee "$device/private" >"$AION_HOME/config/services.yml.bak")
-  as_nobody ln -s "$device/private" "$AION_HOME/linked"
+  as_owner ln -s "$device/private" "$AION_HOME/linked"
   device_ctl backup "$device/stick" >/dev/null 2>"$own/err" || bad "$(cat "$own/err")"
   has "$(cat "$own/err")" "services.yml.bak, which AION's user may not read"
   device_ctl restore "$device"/stick/* --state "$own/restored" >/dev/null
@@ -35,15 +35,15 @@ test_aionctl_backup_by_root_holds_only_what_the_user_of_aion_may_read() {
 }
 
 test_aionctl_backup_is_made_by_the_aion_from_the_master_but_never_as_root() {
-  a_device || return 0
+  a_home_of_nobody || return 0
   printf '#!/bin/sh\necho "the new one: $*"\n' | install -D /dev/stdin "$AION_HOME/upgrades/1f/scripts/aionctl"
   echo 1f >"$AION_HOME/upgrades/running"
-  same "$(as_nobody "$device/scripts/aionctl" backup there)" "the new one: backup there"
+  same "$(as_owner "$device/scripts/aionctl" backup there)" "the new one: backup there"
   has "$(device_ctl backup --help)" Usage
 }
 
 test_aionctl_backup_fails_while_its_disk_is_not_mounted() {
-  a_device || return 0
+  a_home_of_nobody || return 0
   # shellcheck disable=SC2016 # of that shell
   unshare -m sh -c 'mount -t tmpfs stick "$0/stick" && "$0/scripts/aionctl" backup "$0/stick" --keep 7' "$device" <<<passphrase >/dev/null
   refused device_ctl backup "$device/stick" --keep 7

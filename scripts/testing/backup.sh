@@ -174,3 +174,25 @@ kanban_that_wait_are_in_a_backup() {
   kanban receive 51 5
   no_forwards
 }
+
+# The alarm is raised in the backup, and gone with Redis's files.
+a_live_backup_brings_an_alarm_back() {
+  local ctl=("$here/aionctl" -n prj)
+  mkdir -p "$work/live" "$work/alarm"
+  "${ctl[@]}" get file >"$work/live/before.yml"
+  { grep '^deviceName:' "$work/live/before.yml" || true; } >"$work/alarm/services.yml"
+  echo 'microservices: {too-high: {readyMade: {alarm: {when: bar > 180}}}}' >>"$work/alarm/services.yml"
+  quietly "${ctl[@]}" apply -f "$work/alarm/services.yml"
+  quietly "${ctl[@]}" send too-high -m '{"bar": 200}'
+  # shellcheck disable=SC2329 # called by its name
+  is_raised() { [[ $("${ctl[@]}" get alarms 2>&1) == *too-high*raised* ]]; }
+  until_true 120 is_raised || bad "no alarm"
+  quietly "${ctl[@]}" backup "$work/live/file" <<<passphrase
+  refused "${ctl[@]}" restore "$work/live/file" <<<passphrase
+  has "$output" "AION runs there"
+  quietly "$here/k8s" stop all
+  on master rm -rf /var/lib/aion/prj/volumes/redis/appendonlydir
+  quietly "${ctl[@]}" restore "$work/live/file" <<<passphrase
+  quietly "$here/k8s" start all
+  until_true 120 is_raised || bad "the alarm is gone"
+}

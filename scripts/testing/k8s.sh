@@ -60,7 +60,7 @@ test_k8s_renders_what_was_agreed() {
   (rendered_with master --host master "ferretdb envoy servicemonitor nodes plain-text-devices rabbitmq-ports" && compare master-with-parts) || exit 1
   (rendered_with master --host master "mongo-4.4 mysql mongo-express fluentd tls devices ingress" && compare master-with-tools) || exit 1
   (rendered_with worker --host Edge_1.local "nodes" && same "$(grep -c 'name: aion-servicebroker-nodes-edge-1-local$' "$manifest")" 3) || exit 1
-  (rendered_with master --host master "standby services-config-map" && compare master-with-standby) || exit 1
+  (rendered_with master --host master "standby services-config-map backup" && compare master-with-standby) || exit 1
   (rendered_with master --host master "original-tools" && compare master-with-original-tools) || exit 1
   lacks "$(cat "$own"/generated/*.yml)" amqp://
 }
@@ -324,6 +324,21 @@ test_k8s_applies_the_mongodb_that_was_chosen() {
   lacks "$(cat "$own/old")" mongo:8.0
   lacks "$(cat "$own/old")" "name: processor"
   has "$(cat "$own/old")" 'ip: 10.0.0.1'
+}
+
+test_k8s_pins_the_imported_images_and_frees_aions_earlier_ones() {
+  # shellcheck source=/dev/null
+  . "$here/kubernetes/pin.sh"
+  echo '[{"RepoTags":["redis:8.2","latonaio/aion-avis:2"]},{"RepoTags":["plant:5000/camera:2"]}]' >"$own/manifest.json"
+  tar -C "$own" -cf "$own/images.tar" manifest.json
+  # shellcheck disable=SC2329 # called by its name
+  ctr() { if [ "$2" = list ]; then printf '%s\n' docker.io/latonaio/aion-avis:{1,2} plant:5000/camera:1; else echo "$3 ${4#*pinned}" >>"$own/labels"; fi; }
+  load="ctr images import" pin_images "$own/images.tar"
+  same "$(cat "$own/labels")" "docker.io/library/redis:8.2 =pinned
+docker.io/latonaio/aion-avis:2 =pinned
+plant:5000/camera:2 =pinned
+docker.io/latonaio/aion-avis:1 ="
+  load="docker load -i" refused pin_images "$own/images.tar"
 }
 
 # The command of Redis's container, on this machine's Redis.

@@ -23,6 +23,8 @@ spec:
               while sleep 3600; do find /fluentd/log -name '*.log.gz' -mtime +7 -delete; done &
               exec fluentd -c /etc/aion-fluentd/fluent.conf
           env:
+            # The image's jemalloc takes only pages of 4 kB, and a Raspberry Pi 5 has 16 (https://github.com/fluent/fluentd/issues/5170).
+            - {name: LD_PRELOAD, value: ""}
             - name: AION_NAMESPACE
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
           ports:

@@ -18,7 +18,7 @@ final class ClusterHome {
 
     static void complete(Path home, List<Path> restored) throws IOException {
         // Pods mount these. The kubelet would make a missing one for root.
-        for (String name : List.of("config", "audit", "avis", "devices", "notices", "web")) {
+        for (String name : List.of("config", "audit", "avis", "devices", "notices", "programs", "web")) {
             Files.createDirectories(home.resolve(name), Restore.PRIVATE_FOLDER);
         }
         for (Path part : restored) {
