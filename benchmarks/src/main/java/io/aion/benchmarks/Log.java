@@ -140,7 +140,7 @@ final class Log {
         long told = start;
         try (KanbanStore store = open(url)) {
             store.prepare();
-            List<Document> batch = new ArrayList<>(BATCH);
+            List<KanbanDocument> batch = new ArrayList<>(BATCH);
             for (int flow = 0; flow < flows; flow++) {
                 for (int hop = 0; hop < FLOW; hop++) {
                     batch.add(document(flow, hop));
@@ -160,7 +160,7 @@ final class Log {
         return flows * FLOW / ((System.nanoTime() - start) / 1e9);
     }
 
-    private static Document document(int flow, int hop) {
+    private static KanbanDocument document(int flow, int hop) {
         long sent = START + (long) (flow * FLOW + hop) * 1_000;
         Trail trail = new Trail(
                 id(flow, hop),
@@ -180,7 +180,7 @@ final class Log {
                 Names.after(trail.service()),
                 "default.1",
                 KanbanCodec.toJson(kanban));
-        return KanbanDocument.of(entry, sent).getFirst().document();
+        return KanbanDocument.of(entry, sent).getFirst();
     }
 
     /** First ids go up with time, the others are scattered, as real ones. */

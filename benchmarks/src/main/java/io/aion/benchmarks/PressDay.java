@@ -17,7 +17,6 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.bson.Document;
 
 /**
  * Writes into a log store what the press leaves there at ten readings a second: each reading, the output of {@code to-bar}, and a receipt
@@ -33,7 +32,7 @@ final class PressDay {
     /** @param begin in seconds since the epoch */
     static void write(String url, int begin, int readings) {
         try (KanbanStore store = Log.open(url)) {
-            List<Document> batch = new ArrayList<>();
+            List<KanbanDocument> batch = new ArrayList<>();
             for (int n = 0; n < readings; n++) {
                 add(Instant.ofEpochSecond(begin).plusMillis(100L * n), n, batch);
                 if (batch.size() >= BATCH || n == readings - 1) {
@@ -46,7 +45,7 @@ final class PressDay {
     }
 
     /** The pressure is too high for a while in each hour. */
-    private static void add(Instant time, int n, List<Document> batch) {
+    private static void add(Instant time, int n, List<KanbanDocument> batch) {
         long raw = 80 * Math.round(175 + 70 * Math.sin(n / 5_730.0));
         long sent = time.toEpochMilli() * 1_000;
         Trail reading = Trail.first(KanbanId.first(Clock.fixed(time, ZoneOffset.UTC)), "press", 1, sent);
@@ -66,7 +65,7 @@ final class PressDay {
         return new Trail(id, parent.flow(), List.of(parent.id()), service, 1, at + 3_000, at + 2_000, at + 2_100, "");
     }
 
-    private static Document finished(Trail trail, Map<String, Object> metadata) {
+    private static KanbanDocument finished(Trail trail, Map<String, Object> metadata) {
         return document(
                 trail,
                 TrailHeaders.write(trail, KanbanCodec.JSON),
@@ -74,8 +73,8 @@ final class PressDay {
                 KanbanCodec.toJson(Kanban.of(metadata)));
     }
 
-    private static Document document(Trail trail, BasicProperties properties, String key, byte[] body) {
+    private static KanbanDocument document(Trail trail, BasicProperties properties, String key, byte[] body) {
         LogEntry entry = new LogEntry(0, 0, properties, Names.after(trail.service()), key, body);
-        return KanbanDocument.of(entry, trail.sent()).getFirst().document();
+        return KanbanDocument.of(entry, trail.sent()).getFirst();
     }
 }

@@ -41,7 +41,10 @@ public record FinishedKey(String connectionKey, int number, String device) {
     }
 
     private static int number(String text) {
-        boolean digits = !text.isEmpty() && text.length() <= 9 && text.chars().allMatch(c -> c >= '0' && c <= '9');
+        boolean digits = !text.isEmpty() && text.length() <= 9;
+        for (int i = 0; digits && i < text.length(); i++) {
+            digits = text.charAt(i) >= '0' && text.charAt(i) <= '9';
+        }
         return digits ? Integer.parseInt(text) : 0;
     }
 }

@@ -2,6 +2,7 @@ package io.aion.topology;
 
 import java.util.HexFormat;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The names of all exchanges, queues and routing keys. Names that users gave (service, device, connection key) are
@@ -180,7 +181,19 @@ public final class Names {
      * @param service its name; empty where it is not known
      * @param number from 1; 0 where it is not known
      */
-    public record Instance(String service, int number) {}
+    public record Instance(String service, int number) {
+        // The generated methods are slow under the first compiler, and the board calls them a dozen times for each
+        // kanban.
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Instance that && number == that.number && service.equals(that.service);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * service.hashCode() + number;
+        }
+    }
 
     /** The instance whose queue has this name; one with empty name and number 0 for any other queue. */
     public static Instance instanceOf(String queue) {

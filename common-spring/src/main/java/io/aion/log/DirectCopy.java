@@ -25,8 +25,7 @@ public final class DirectCopy {
 
     /** The microservice that the kanban went to; empty if the entry is no such copy. */
     public static String receiver(LogEntry entry) {
-        Map<String, Object> headers = entry.properties().getHeaders();
-        String to = headers == null ? "" : String.valueOf(headers.get(TO));
+        String to = entry.header(TO);
         return to.startsWith(Names.BEFORE_PREFIX) ? Names.unescape(to.substring(Names.BEFORE_PREFIX.length())) : "";
     }
 }

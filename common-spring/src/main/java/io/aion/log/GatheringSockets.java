@@ -27,6 +27,11 @@ final class GatheringSockets extends SocketFactory {
 
     private static final int LONGER = 4;
 
+    /** So much may have filled the prefetch or TCP's window. With long pauses, the reader would then never catch up. */
+    private static final int MANY_BYTES = 24 << 10;
+
+    private static final long SHORT_PAUSE_NANOS = 5_000_000;
+
     /** Each follower may have so much, and a batch. With TLS or in a hurry more may come, which then waits in a file. */
     static final long MOST_WAITING_BYTES = 1 << 20;
 
@@ -110,6 +115,8 @@ final class GatheringSockets extends SocketFactory {
 
     private final class Gathering extends FilterInputStream {
 
+        private long sincePause;
+
         Gathering(InputStream in) {
             super(in);
         }
@@ -122,12 +129,16 @@ final class GatheringSockets extends SocketFactory {
                 gather(UNTIL_TAKEN_NANOS);
             }
             if (hurried.get() == 0 && in.available() < length) {
-                gather(pauseNanos);
+                long pause = sincePause < MANY_BYTES ? pauseNanos : Math.min(pauseNanos, SHORT_PAUSE_NANOS);
+                sincePause = 0;
+                gather(pause);
                 if (in.available() < FEW_BYTES) {
-                    gather(LONGER * pauseNanos);
+                    gather(LONGER * pause);
                 }
             }
-            return in.read(bytes, offset, length);
+            int read = in.read(bytes, offset, length);
+            sincePause += read;
+            return read;
         }
     }
 }

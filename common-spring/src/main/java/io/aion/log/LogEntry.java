@@ -10,23 +10,34 @@ import io.aion.messaging.message.LogBatch;
 import io.aion.messaging.message.Receipt;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.topology.Names;
+import java.lang.ref.WeakReference;
+import java.time.Clock;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One message of the stream, or one kanban of a {@link LogBatch} as if it had been logged by itself. Its body stays bytes until a
- * follower asks for its content. The followers of a {@link SharedLog} get the same entry, and so share that work.
+ * follower asks for its content. The followers of a {@link SharedLog} get the same entry, and so share the parsing of batches and receipts.
  */
 public final class LogEntry {
 
     private final long offset;
     private final long tag;
-    private final AMQP.BasicProperties properties;
+
+    /** Null for a kanban of a batch, which has only its trail. */
+    private final AMQP.@Nullable BasicProperties properties;
+
     private final String exchange;
     private final String routingKey;
     private final byte[] body;
-    private final ParsedOnce<KanbanCodec.Decoded> content = new ParsedOnce<>();
-    private final ParsedOnce<List<Trail>> receipt = new ParsedOnce<>();
+    private volatile @Nullable Trail trail;
+
+    // What the first follower has parsed, for the others. Weak, because backlogs are limited by the bytes of their
+    // bodies.
+    private volatile @Nullable WeakReference<List<Trail>> receipt;
+    private volatile @Nullable WeakReference<List<LogEntry>> batch;
 
     public LogEntry(
             long offset, long tag, AMQP.BasicProperties properties, String exchange, String routingKey, byte[] body) {
@@ -36,6 +47,16 @@ public final class LogEntry {
         this.exchange = exchange;
         this.routingKey = routingKey;
         this.body = body;
+    }
+
+    private LogEntry(LogEntry batch, LogBatch.Copy copy) {
+        offset = batch.offset;
+        tag = batch.tag;
+        properties = null;
+        exchange = batch.exchange;
+        routingKey = copy.routingKey();
+        body = copy.body();
+        trail = copy.trail();
     }
 
     /** Its place in the stream; the kanban of a batch share one. */
@@ -48,8 +69,32 @@ public final class LogEntry {
         return tag;
     }
 
+    /** For a kanban of a batch, each call builds them. Prefer {@link #trail}. */
     public AMQP.BasicProperties properties() {
-        return properties;
+        return properties == null ? TrailHeaders.write(trail(), KanbanCodec.JSON) : properties;
+    }
+
+    /** Its trail, with the {@link #id}. */
+    public Trail trail() {
+        Trail known = trail;
+        if (known == null) {
+            AMQP.BasicProperties own = properties();
+            Map<String, Object> headers = own.getHeaders() == null ? Map.of() : own.getHeaders();
+            // The clock is not used: the id is given, and a flow without one is that id.
+            known = TrailHeaders.read(id(), own.getCorrelationId(), own.getAppId(), headers, Clock.systemUTC());
+            trail = known;
+        }
+        return known;
+    }
+
+    /** Whether its sender gave it an id. */
+    public boolean named() {
+        return properties == null || properties.getMessageId() != null;
+    }
+
+    /** A header that is no part of the trail; empty if it has none of this name. */
+    String header(String name) {
+        return properties == null ? "" : TrailHeaders.text(properties, name);
     }
 
     /** Where it was published: {@code after.<service>}, or that behind bridges ({@link io.aion.topology.Traced}). */
@@ -73,7 +118,12 @@ public final class LogEntry {
      * @throws BadKanban if it can't be read
      */
     public KanbanCodec.Decoded content() {
-        return content.get(() -> KanbanCodec.decode(properties.getContentType(), body, KanbanLimits.GRPC));
+        return KanbanCodec.decode(contentType(), body, KanbanLimits.GRPC);
+    }
+
+    /** Null if its sender named none. */
+    public @Nullable String contentType() {
+        return properties == null ? KanbanCodec.JSON : properties.getContentType();
     }
 
     /**
@@ -82,7 +132,16 @@ public final class LogEntry {
      * @throws BadKanban if it is none
      */
     public List<Trail> receipt() {
-        return receipt.get(() -> List.copyOf(Receipt.read(properties, body)));
+        List<Trail> trails = known(receipt);
+        if (trails == null) {
+            trails = List.copyOf(Receipt.read(properties(), body));
+            receipt = new WeakReference<>(trails);
+        }
+        return trails;
+    }
+
+    private static <T> @Nullable T known(@Nullable WeakReference<T> parsed) {
+        return parsed == null ? null : parsed.get();
     }
 
     /**
@@ -90,7 +149,8 @@ public final class LogEntry {
      * place and the content.
      */
     public String id() {
-        String id = properties.getMessageId();
+        Trail known = trail;
+        String id = known == null ? properties().getMessageId() : known.id();
         if (id != null && !id.isEmpty()) {
             return id;
         }
@@ -103,15 +163,14 @@ public final class LogEntry {
             return List.of(this);
         }
         try {
-            return LogBatch.read(properties, body).stream()
-                    .map(copy -> new LogEntry(
-                            offset,
-                            tag,
-                            TrailHeaders.write(copy.trail(), KanbanCodec.JSON),
-                            exchange,
-                            copy.routingKey(),
-                            copy.body()))
-                    .toList();
+            List<LogEntry> kanban = known(batch);
+            if (kanban == null) {
+                kanban = LogBatch.read(properties(), body).stream()
+                        .map(copy -> new LogEntry(this, copy))
+                        .toList();
+                batch = new WeakReference<>(kanban);
+            }
+            return kanban;
         } catch (BadKanban e) {
             // The replicator keeps it as a foreign body, so that a person can see what the sender wrote.
             return List.of(this);

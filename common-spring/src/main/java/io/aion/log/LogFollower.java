@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -114,12 +115,12 @@ public final class LogFollower implements AutoCloseable {
             handler.opened(subscription.missed());
             log.info("{} reads the log, {}", reader.name(), words(start));
             state = new LogState.Reading(clock.instant());
-            Position last = null;
+            LogEntry last = null;
             TailListener shared = null;
             while (shared == null && closing.getCount() > 0) {
-                List<LogEntry> entries = subscription.next(LOOK_AROUND);
+                List<LogEntry> entries = subscription.nextMessages(LOOK_AROUND);
                 handle(entries);
-                last = entries.isEmpty() ? last : Position.of(entries.getLast());
+                last = entries.isEmpty() ? last : entries.getLast();
                 shared = last == null ? null : reader.joinShared(last);
             }
             return shared;
@@ -142,13 +143,22 @@ public final class LogFollower implements AutoCloseable {
         }
     }
 
-    private void handle(List<LogEntry> entries) throws IOException {
-        if (entries.isEmpty()) {
+    private void handle(List<LogEntry> messages) throws IOException {
+        if (messages.isEmpty()) {
             handler.idle();
-        } else {
-            handler.handle(entries);
-            backoff.reset();
+            return;
         }
+        // Few are unpacked at a time. A position can't point into a message, so the kanban of one stay together.
+        List<LogEntry> entries = new ArrayList<>();
+        for (LogEntry message : messages) {
+            if (entries.size() >= reader.settings().batchKanban()) {
+                handler.handle(entries);
+                entries = new ArrayList<>();
+            }
+            entries.addAll(handler.takesBatchesWhole() ? List.of(message) : message.unpacked());
+        }
+        handler.handle(entries);
+        backoff.reset();
     }
 
     private static String words(Start start) {

@@ -37,6 +37,11 @@ public interface LogHandler {
      */
     void handle(List<LogEntry> entries) throws IOException;
 
+    /** Whether it wants a {@link io.aion.messaging.message.LogBatch} as one entry, rather than its kanban. */
+    default boolean takesBatchesWhole() {
+        return false;
+    }
+
     /** An attempt has failed; another one follows after a pause. {@link LogFollower#state} says why. */
     default void interrupted() {}
 

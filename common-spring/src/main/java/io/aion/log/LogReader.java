@@ -97,8 +97,8 @@ public final class LogReader implements AutoCloseable {
 
     /** The entries after this one from the {@link SharedLog}. Null without one, or if this is not among its recent entries. */
     @Nullable
-    TailListener joinShared(Position last) {
-        return shared == null ? null : shared.join(last, settings);
+    TailListener joinShared(LogEntry last) {
+        return shared == null ? null : shared.join(Position.of(last), settings);
     }
 
     private LogSubscription resume(Position last, Start madeAnew) throws LogUnavailable, InterruptedException {

@@ -75,12 +75,19 @@ public final class LogSubscription implements AutoCloseable {
      * @throws LogUnavailable the connection or the stream is gone
      */
     public List<LogEntry> next(Duration wait) throws LogUnavailable, InterruptedException {
+        return nextMessages(wait).stream()
+                .flatMap(message -> message.unpacked().stream())
+                .toList();
+    }
+
+    /** The same, but a {@link io.aion.messaging.message.LogBatch} stays one entry. */
+    List<LogEntry> nextMessages(Duration wait) throws LogUnavailable, InterruptedException {
         List<LogEntry> batch = new ArrayList<>();
         LogEntry entry = take(wait);
         long until = System.nanoTime() + settings.linger().toNanos();
         long bytes = 0;
         while (entry != null) {
-            batch.addAll(entry.unpacked());
+            batch.add(entry);
             bytes += entry.body().length;
             acknowledge(entry);
             if (batch.size() >= settings.batchKanban() || bytes >= settings.batchBytes()) {

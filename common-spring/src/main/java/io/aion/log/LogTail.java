@@ -13,13 +13,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Copies the entries of one consumer to several listeners, and never waits for any of them. A listener gets every entry after its
  * position, in order, until it is detached. It never gets an entry after a gap.
+ *
+ * <p>A batch waits here as one entry. Its kanban would be thousands of objects, which the garbage collector would have to copy.
  */
 final class LogTail implements LogHandler {
 
     /** A follower can join if it is at most so far behind. Its own consumer lags by up to 400 ms, so this allows 5,000 a second. */
     static final int RECENT_ENTRIES = 2_048;
 
-    private static final long RECENT_BYTES = 1 << 20;
+    private static final long RECENT_BYTES = 2 << 20;
 
     /** A listener that has more waiting is detached. At 5,000 a second, it may take a second for one batch. */
     static final int BACKLOG_ENTRIES = 5_000;
@@ -32,6 +34,13 @@ final class LogTail implements LogHandler {
     /** Entries since a follower last tried to join. */
     private long sinceJoin;
 
+    private long bytesSinceJoin;
+
+    @Override
+    public boolean takesBatchesWhole() {
+        return true;
+    }
+
     @Override
     public Start start() {
         return new Start.Now();
@@ -40,10 +49,13 @@ final class LogTail implements LogHandler {
     @Override
     public synchronized void handle(List<LogEntry> entries) {
         listeners.removeIf(listener -> !listener.offer(entries));
-        entries.forEach(recent::add);
+        for (LogEntry entry : entries) {
+            recent.add(entry);
+            bytesSinceJoin += entry.body().length;
+        }
         sinceJoin += entries.size();
         // The garbage collector copies each entry that is kept. A follower that is behind tries after each batch.
-        int kept = sinceJoin > BACKLOG_ENTRIES ? 1 : RECENT_ENTRIES;
+        int kept = sinceJoin > BACKLOG_ENTRIES || bytesSinceJoin > BACKLOG_BYTES ? 1 : RECENT_ENTRIES;
         while (recent.entries.size() > 1 && recent.exceeds(kept, RECENT_BYTES)) {
             recent.remove();
         }
@@ -65,17 +77,15 @@ final class LogTail implements LogHandler {
     /** A listener for all entries after this one. Null if that is not a recent entry of this stream. */
     synchronized @Nullable TailListener join(Position last, LogReaderSettings settings) {
         sinceJoin = 0;
+        bytesSinceJoin = 0;
         List<LogEntry> from = recent.entries.stream()
                 .dropWhile(entry -> entry.offset() != last.offset())
                 .toList();
-        int read = (int) from.stream()
-                .takeWhile(entry -> entry.offset() == last.offset())
-                .count();
-        if (read == 0 || !Position.of(from.get(read - 1)).equals(last)) {
+        if (from.isEmpty() || !Position.of(from.getFirst()).equals(last)) {
             return null;
         }
         TailListener listener = new TailListener(settings);
-        listener.offer(from.subList(read, from.size()));
+        listener.offer(from.subList(1, from.size()));
         listeners.add(listener);
         return listener;
     }
@@ -109,7 +119,7 @@ final class LogTail implements LogHandler {
                 throw new LogUnavailable("the shared consumer of the log was interrupted", null);
             }
             EntryQueue batch = new EntryQueue();
-            while (!backlog.entries.isEmpty() && (!isFull(batch) || continuesMessage(batch))) {
+            while (!backlog.entries.isEmpty() && !isFull(batch)) {
                 batch.add(backlog.remove());
             }
             return detached ? null : List.copyOf(batch.entries);
@@ -141,12 +151,6 @@ final class LogTail implements LogHandler {
                 notifyAll();
             }
             return !detached;
-        }
-
-        /** A position can't point into a message, so the kanban of one stay together. */
-        private boolean continuesMessage(EntryQueue batch) {
-            return backlog.entries.getFirst().offset()
-                    == batch.entries.getLast().offset();
         }
 
         private boolean hasFullBatch() {

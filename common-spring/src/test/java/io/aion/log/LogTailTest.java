@@ -9,7 +9,6 @@ import io.aion.log.LogTail.TailListener;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LogTailTest {
@@ -28,23 +27,6 @@ class LogTailTest {
         assertThat(next(listener)).containsExactly(2L, 3L, 4L);
         assertThat(next(listener)).containsExactly(5L);
         assertThat(next(listener)).isEmpty();
-    }
-
-    @Test
-    void theKanbanOfOneMessageStayTogether() throws Exception {
-        tail.handle(Stream.of("0a", "0b", "1a", "1b", "1c", "1d", "2a")
-                .map(id -> new LogEntry(
-                        id.charAt(0) - '0',
-                        1,
-                        new AMQP.BasicProperties.Builder().messageId(id).build(),
-                        "",
-                        "",
-                        new byte[1]))
-                .toList());
-        TailListener listener = requireNonNull(tail.join(new Position(0, "0b"), SETTINGS));
-
-        assertThat(next(listener)).containsExactly(1L, 1L, 1L, 1L);
-        assertThat(next(listener)).containsExactly(2L);
     }
 
     @Test

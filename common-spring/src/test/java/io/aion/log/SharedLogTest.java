@@ -1,5 +1,8 @@
 package io.aion.log;
 
+import io.aion.kanban.Trail;
+import io.aion.messaging.message.TrailHeaders;
+import io.aion.messaging.message.LogBatch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -88,6 +91,19 @@ class SharedLogTest {
     }
 
     @Test
+    void aFollowerResumesAndJoinsBehindABatch() throws Exception {
+        publishBatch();
+        second.awaitAll();
+        second.failing = true;
+        publishBatch();
+        soon().until(() -> second.follower.state() instanceof LogState.Waiting);
+
+        second.failing = false;
+
+        awaitSharing(this::publishBatch);
+    }
+
+    @Test
     void entriesFromAnOutageAreNotSkipped() throws Exception {
         host.closeConnections();
         soon().ignoreExceptions().until(this::connect);
@@ -123,10 +139,10 @@ class SharedLogTest {
         second.awaitAll();
     }
 
-    /** Publishes until both get the same object, which only one consumer can have made. */
-    private void awaitSharing() {
-        soon().until(() -> {
-            publish(1, 1);
+    private void awaitSharing() { awaitSharing(() -> publish(1, 1)); }
+
+ /** Publishes until both get the same object, which only one consumer can have made. */
+    private void awaitSharing(Publishing more) { soon().until(() -> { more.publish();
             first.awaitAll();
             second.awaitAll();
             return first.entries.getLast() == second.entries.getLast();
@@ -156,6 +172,20 @@ class SharedLogTest {
             channel.basicPublish("", Names.LOG, named, new byte[bytes]);
         }
         channel.waitForConfirmsOrDie(SOON.toMillis());
+    }
+
+    /** With more kanban than a follower wants at a time. */
+    private void publishBatch() throws Exception {
+        List<LogBatch.Copy> copies = IntStream.range(0, SETTINGS.batchKanban() + 50)
+                .mapToObj(_ -> new LogBatch.Copy("default.1", Trail.first("k" + published++, "a", 1, 1), new byte[] {'{', '}'}))
+                .toList();
+        channel.queueBind(Names.LOG, "amq.fanout", "");
+        channel.basicPublish("amq.fanout", Names.batchKey(1), TrailHeaders.write("a", 1, 1, LogBatch.CONTENT_TYPE), LogBatch.write(copies));
+        channel.waitForConfirmsOrDie(SOON.toMillis());
+    }
+
+    private interface Publishing {
+        void publish() throws Exception;
     }
 
     private final class Collecting implements LogHandler {

@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.bson.Document;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -163,7 +162,7 @@ public final class Replicator implements AutoCloseable {
     /** Returns whether the store must be flushed. */
     private boolean write(List<LogEntry> batch) {
         long now = Micros.now(clock);
-        List<Document> documents = new ArrayList<>(batch.size());
+        List<KanbanDocument> documents = new ArrayList<>(batch.size());
         int bad = 0;
         long newest = 0;
 
@@ -173,7 +172,7 @@ public final class Replicator implements AutoCloseable {
                     bad++;
                     about(entry).log("kanban {}: stored without its body: {}", entry.id(), made.bad());
                 }
-                documents.add(made.document());
+                documents.add(made);
                 newest = Math.max(newest, made.at());
             }
         }

@@ -7,7 +7,6 @@ import io.aion.kanban.Trail;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.core.JacksonException;
@@ -83,52 +82,89 @@ public final class LogBatch {
         Map<String, Object> headers = properties.getHeaders() == null ? Map.of() : properties.getHeaders();
         String service = properties.getAppId() == null ? "" : properties.getAppId();
         int number = (int) TrailHeaders.number(headers.get(TrailHeaders.NUMBER));
-        List<Copy> copies = new ArrayList<>();
+        // The trails in a row, for one parser: making one costs as much as reading a trail.
+        ByteArrayOutputStream trails = new ByteArrayOutputStream(body.length / 3);
+        List<byte[]> bodies = new ArrayList<>();
         int start = 0;
         do {
-            expect(copies.size() < MOST);
+            expect(bodies.size() < MOST);
             int middle = lineEnd(body, start);
             int end = lineEnd(body, middle + 1);
-            Map<String, Object> line = members(body, start, middle);
-            expect(!text(line, "key").isEmpty() && !text(line, "id").isEmpty());
-            copies.add(new Copy(
-                    text(line, "key"), trail(line, service, number), Arrays.copyOfRange(body, middle + 1, end)));
+            trails.write(body, start, middle + 1 - start);
+            bodies.add(Arrays.copyOfRange(body, middle + 1, end));
             start = end + 1;
         } while (start < body.length);
-        return copies;
-    }
-
-    private static Trail trail(Map<String, Object> line, String service, int number) {
-        String parent = text(line, "parent");
-        return new Trail(
-                text(line, "id"),
-                text(line, "flow"),
-                parent.isEmpty() ? List.of() : List.of(parent),
-                service,
-                number,
-                TrailHeaders.number(line.get("sent")),
-                TrailHeaders.number(line.get("entered")),
-                TrailHeaders.number(line.get("left")),
-                text(line, "traceparent"));
-    }
-
-    private static Map<String, Object> members(byte[] body, int start, int end) {
-        Map<String, Object> members = new HashMap<>();
-        try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), body, start, end - start)) {
-            expect(in.nextToken() == JsonToken.START_OBJECT);
-            for (String name = in.nextName(); name != null; name = in.nextName()) {
-                JsonToken token = in.nextToken();
-                expect(token.isScalarValue());
-                members.put(name, token == JsonToken.VALUE_NUMBER_INT ? (Object) in.getLongValue() : in.getString());
+        List<Copy> copies = new ArrayList<>(bodies.size());
+        try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), trails.toByteArray())) {
+            for (byte[] kanban : bodies) {
+                TrailLine line = TrailLine.read(in);
+                copies.add(new Copy(line.key, line.trail(service, number), kanban));
             }
+            expect(in.nextToken() == null);
         } catch (JacksonException e) {
             throw new BadKanban("the batch is not valid JSON: " + JsonErrors.describe(e));
         }
-        return members;
+        return copies;
     }
 
-    private static String text(Map<String, Object> line, String name) {
-        return line.get(name) instanceof String text ? text : "";
+    /** The first line of a kanban. A member of the wrong type counts as absent. */
+    private static final class TrailLine {
+        String key = "";
+        String id = "";
+        String flow = "";
+        String parent = "";
+        String traceparent = "";
+        long sent;
+        long entered;
+        long left;
+
+        static TrailLine read(JsonParser in) {
+            TrailLine line = new TrailLine();
+            expect(in.nextToken() == JsonToken.START_OBJECT);
+            for (String name = in.nextName(); name != null; name = in.nextName()) {
+                expect(in.nextToken().isScalarValue());
+                line.take(name, in);
+            }
+            expect(!line.key.isEmpty() && !line.id.isEmpty());
+            return line;
+        }
+
+        Trail trail(String service, int number) {
+            return new Trail(
+                    id,
+                    flow.isEmpty() ? id : flow,
+                    TrailHeaders.parents(parent),
+                    service,
+                    number,
+                    sent,
+                    entered,
+                    entered == 0 ? 0 : left,
+                    traceparent);
+        }
+
+        private void take(String name, JsonParser in) {
+            switch (name) {
+                case "key" -> key = text(in);
+                case "id" -> id = text(in);
+                case "flow" -> flow = text(in);
+                case "parent" -> parent = text(in);
+                case "traceparent" -> traceparent = text(in);
+                case "sent" -> sent = time(in);
+                case "entered" -> entered = time(in);
+                case "left" -> left = time(in);
+                default -> in.skipChildren();
+            }
+        }
+
+        private static String text(JsonParser in) {
+            return in.currentToken() == JsonToken.VALUE_STRING ? TrailHeaders.usable(in.getString()) : "";
+        }
+
+        private static long time(JsonParser in) {
+            return in.currentToken() == JsonToken.VALUE_NUMBER_INT
+                    ? in.getLongValue()
+                    : TrailHeaders.number(in.getString());
+        }
     }
 
     private static int lineEnd(byte[] body, int from) {

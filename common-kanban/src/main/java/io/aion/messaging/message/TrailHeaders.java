@@ -179,7 +179,7 @@ public final class TrailHeaders {
         }
     }
 
-    private static List<String> parents(@Nullable Object value) {
+    static List<String> parents(@Nullable Object value) {
         String text = text(value);
         if (text.isEmpty()) {
             return List.of();
@@ -200,7 +200,7 @@ public final class TrailHeaders {
         return value == null ? "" : value.toString();
     }
 
-    private static String usable(@Nullable String text) {
+    static String usable(@Nullable String text) {
         return text == null || text.length() > MAX_TEXT ? "" : text;
     }
 }

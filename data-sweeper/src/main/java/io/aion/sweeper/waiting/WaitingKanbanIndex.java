@@ -130,6 +130,11 @@ public final class WaitingKanbanIndex {
         return (int) (millis / 1_000);
     }
 
+    /** Whether it knows a kanban that points at a file. */
+    public boolean hasFiles() {
+        return size > (any < 0 ? 0 : 1);
+    }
+
     /** The log says that the reader of this queue has handled a kanban. */
     public void handled(String id, int queue, long now) {
         handled.put(PathHash.of(id), queue);

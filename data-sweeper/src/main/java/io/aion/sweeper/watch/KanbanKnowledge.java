@@ -95,6 +95,11 @@ final class KanbanKnowledge {
         };
     }
 
+    /** If not, it does not matter which kanban are handled. */
+    synchronized boolean hasWaitingFiles() {
+        return waiting.hasFiles();
+    }
+
     /** A kanban that points at these files waits in these queues. @param files see {@link DataPaths#dated} */
     synchronized void waits(String id, Map<String, Long> files, Set<Integer> into) {
         files.forEach((file, written) -> {

@@ -1,5 +1,6 @@
 package io.aion.sweeper.watch;
 
+import io.aion.kanban.KanbanCodec;
 import io.aion.log.LogEntry;
 import io.aion.log.LogFollower;
 import io.aion.log.LogHandler;
@@ -10,6 +11,7 @@ import io.aion.log.LogUnavailable;
 import io.aion.log.Position;
 import io.aion.log.Start;
 import io.aion.messaging.message.Micros;
+import io.aion.topology.Names;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -122,17 +124,25 @@ final class KanbanLogWatch implements LogHandler, AutoCloseable {
         quiet = Math.max(0, quiet - 1);
         lastAt = KanbanKnowledge.now();
         long sent = 0;
+        boolean current = current();
+        FileMentions mentions = new FileMentions(data.pointers());
         for (LogEntry entry : entries) {
-            LogNews news = LogNews.read(entry, clock);
-            Set<Integer> into = known.entry(news, !current());
-            if (!into.isEmpty()) {
+            sent = Math.max(sent, entry.trail().sent());
+            boolean mayPoint = KanbanCodec.JSON.equals(entry.contentType())
+                    ? mentions.mayPointAtFiles(entry.body())
+                    : !Names.isReceipt(entry.routingKey());
+            if (current && !mayPoint && !known.hasWaitingFiles()) {
+                continue;
+            }
+            LogNews news = LogNews.read(entry);
+            Set<Integer> into = known.entry(news, !current);
+            if (!into.isEmpty() && mayPoint) {
                 // Looks at the disk, and so keeps nobody waiting.
                 Map<String, Long> files = LogNews.kanban(entry)
                         .map(kanban -> data.dated(kanban, news.instance()))
                         .orElse(Map.of());
                 known.waits(entry.id(), files, into);
             }
-            sent = Math.max(sent, news.sent());
         }
         known.readUntil(Position.of(entries.getLast()));
         if (Math.abs(Micros.now(clock) - sent) < RECENT) {

@@ -1,15 +1,12 @@
 package io.aion.sweeper.watch;
 
-import com.rabbitmq.client.AMQP;
 import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
 import io.aion.log.LogEntry;
-import io.aion.messaging.message.TrailHeaders;
 import io.aion.topology.FinishedKey;
 import io.aion.topology.Names;
 import io.aion.topology.Traced;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,10 +16,9 @@ import java.util.Optional;
  * @param reader the queue of the microservice that sent it; empty if it has none
  * @param handled ids of the kanban that this microservice has handled
  * @param way by which the kanban went on
- * @param sent when, in microseconds since 1970; 0 if it does not say
  * @param instance folder in {@code Data} of the instance that sent it; empty if it does not say
  */
-record LogNews(String reader, List<String> handled, Way way, long sent, String instance) {
+record LogNews(String reader, List<String> handled, Way way, String instance) {
 
     /** Where a kanban of the log is now. */
     sealed interface Way {
@@ -40,10 +36,9 @@ record LogNews(String reader, List<String> handled, Way way, long sent, String i
         record IntoOne() implements Way {}
     }
 
-    static LogNews read(LogEntry entry, Clock clock) {
-        AMQP.BasicProperties properties = entry.properties();
+    static LogNews read(LogEntry entry) {
         Optional<Traced> traced = Traced.read(entry.exchange(), entry.routingKey());
-        Trail trail = TrailHeaders.read(properties, clock);
+        Trail trail = entry.trail();
         if (traced.isPresent()) {
             // Queues of other virtual hosts can't be followed from here.
             boolean here = traced.get().virtualHost().isEmpty();
@@ -52,23 +47,22 @@ record LogNews(String reader, List<String> handled, Way way, long sent, String i
                     Names.beforeQueue(traced.get().service(), traced.get().number()),
                     trail.parents(),
                     way,
-                    trail.sent(),
                     folder(traced.get().service(), traced.get().number()));
         }
         Optional<FinishedKey> key = FinishedKey.read(entry.routingKey());
         if (!entry.exchange().startsWith(Names.AFTER_PREFIX) || key.isEmpty()) {
-            return new LogNews("", List.of(), new Way.IntoOne(), trail.sent(), folder(trail.service(), trail.number()));
+            return new LogNews("", List.of(), new Way.IntoOne(), folder(trail.service(), trail.number()));
         }
         String service = Names.unescape(entry.exchange().substring(Names.AFTER_PREFIX.length()));
         String reader = Names.beforeQueue(service, key.get().number());
         String instance = folder(service, key.get().number());
         if (Names.isProgress(entry.routingKey())) {
-            return new LogNews(reader, List.of(), new Way.Ended(), trail.sent(), instance);
+            return new LogNews(reader, List.of(), new Way.Ended(), instance);
         }
         if (Names.isReceipt(entry.routingKey())) {
-            return new LogNews(reader, receipt(entry), new Way.Ended(), trail.sent(), instance);
+            return new LogNews(reader, receipt(entry), new Way.Ended(), instance);
         }
-        return new LogNews(reader, trail.parents(), new Way.ByFile(service, key.get()), trail.sent(), instance);
+        return new LogNews(reader, trail.parents(), new Way.ByFile(service, key.get()), instance);
     }
 
     private static String folder(String service, int number) {

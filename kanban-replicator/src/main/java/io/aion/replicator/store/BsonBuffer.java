@@ -4,31 +4,47 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.bson.BsonType;
-import org.bson.Document;
 import org.bson.RawBsonDocument;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes documents that have only the types of JSON, to the same bytes as the library. The library's writer took a quarter of the
- * replicator's processor time, mostly to look up codecs and check its state. For one thread.
+ * Writes one document that has only the types of JSON, to the same bytes as the library. The library's writer took a quarter of the
+ * replicator's processor time, mostly to look up codecs and check its state. Texts become {@link StorableText}, and the keys of a map
+ * {@link MetadataKeys}.
  */
 final class BsonBuffer {
+    private byte[] bytes;
+    private int size = Integer.BYTES;
 
-    private byte[] bytes = new byte[1 << 10];
-    private int size;
-
-    RawBsonDocument encode(Document document) {
-        size = 0;
-        value(document);
-        return new RawBsonDocument(Arrays.copyOf(bytes, size));
+    BsonBuffer(int expectedBytes) {
+        bytes = new byte[expectedBytes];
     }
 
-    /** {@link MetadataKeys} has escaped the zeros in the names of users. */
-    private void element(String name, @Nullable Object value) {
+    void add(String name, @Nullable Object value) {
         int start = reserve(1);
         text(name);
         put(start, 1, value(value).getValue());
+    }
+
+    /** Leaves an empty text out. */
+    void addIfSet(String name, String text) {
+        if (!text.isEmpty()) {
+            add(name, text);
+        }
+    }
+
+    /** Leaves 0 out. */
+    void addIfSet(String name, long number) {
+        if (number != 0) {
+            add(name, number);
+        }
+    }
+
+    RawBsonDocument finish() {
+        end(BsonType.DOCUMENT, 0);
+        return new RawBsonDocument(bytes, 0, size);
     }
 
     private BsonType value(@Nullable Object value) {
@@ -44,19 +60,20 @@ final class BsonBuffer {
             case Double number -> fixed(BsonType.DOUBLE, Long.BYTES, Double.doubleToRawLongBits(number));
             case Integer number -> fixed(BsonType.INT32, Integer.BYTES, number);
             case Boolean truth -> fixed(BsonType.BOOLEAN, 1, truth ? 1 : 0);
-            case Document document -> {
+            case Map<?, ?> map -> {
                 int start = reserve(Integer.BYTES);
-                document.forEach(this::element);
+                map.forEach((key, inner) -> add(MetadataKeys.escape(String.valueOf(key)), inner));
                 yield end(BsonType.DOCUMENT, start);
             }
             case List<?> list -> {
                 int start = reserve(Integer.BYTES);
                 for (int i = 0; i < list.size(); i++) {
-                    element(Integer.toString(i), list.get(i));
+                    add(Integer.toString(i), list.get(i));
                 }
                 yield end(BsonType.ARRAY, start);
             }
-            default -> throw new IllegalArgumentException("a kanban has no " + value.getClass());
+            // A number that BSON would round keeps its digits.
+            default -> value(value.toString());
         };
     }
 
@@ -72,10 +89,20 @@ final class BsonBuffer {
     }
 
     private void text(String text) {
-        byte[] utf8 = text.getBytes(UTF_8);
-        int start = reserve(utf8.length + 1);
-        System.arraycopy(utf8, 0, bytes, start, utf8.length);
-        bytes[size - 1] = 0;
+        int start = reserve(text.length());
+        byte[] ascii = bytes;
+        int bits = 0;
+        for (int i = 0, length = text.length(); i < length; i++) {
+            char next = text.charAt(i);
+            ascii[start + i] = (byte) next;
+            bits |= next;
+        }
+        if (bits > Byte.MAX_VALUE) {
+            byte[] utf8 = StorableText.storable(text).getBytes(UTF_8);
+            reserve(utf8.length - text.length());
+            System.arraycopy(utf8, 0, bytes, start, utf8.length);
+        }
+        put(reserve(1), 1, 0);
     }
 
     /** The lowest byte first. */

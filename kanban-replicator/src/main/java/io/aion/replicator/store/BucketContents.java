@@ -72,13 +72,16 @@ final class BucketContents {
 
     /** The kanban in a row, compressed. The limits of the log count this size in every store. */
     static byte[] compress(List<RawKanban> content) {
-        ByteBuffer row =
-                ByteBuffer.allocate(content.stream().mapToInt(RawKanban::size).sum());
-        content.forEach(kanban -> row.put(kanban.bytes()));
+
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();
         byte[] piece = new byte[16 << 10];
         try (Deflater deflater = new Deflater(LEVEL)) {
-            deflater.setInput(row.array());
+            for (RawKanban kanban : content) {
+                deflater.setInput(kanban.bytes());
+                while (!deflater.needsInput()) {
+                    compressed.write(piece, 0, deflater.deflate(piece));
+                }
+            }
             deflater.finish();
             while (!deflater.finished()) {
                 compressed.write(piece, 0, deflater.deflate(piece));

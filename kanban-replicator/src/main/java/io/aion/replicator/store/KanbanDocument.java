@@ -1,40 +1,41 @@
 package io.aion.replicator.store;
 
-import com.rabbitmq.client.AMQP;
 import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.Trail;
 import io.aion.log.DirectCopy;
 import io.aion.log.LogEntry;
-import io.aion.messaging.message.TrailHeaders;
 import io.aion.topology.FinishedKey;
 import io.aion.topology.Names;
 import io.aion.topology.Traced;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.bson.Document;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What becomes of an entry of the stream: a document, whatever the entry is. One whose body can't be read, or can't be
  * stored, keeps all that its properties say and the reason.
- *
- * @param document with the fields of {@link Fields}
- * @param at when it happened, as {@link Fields#AT}
- * @param bad why its body had to be left out; empty where it is there
  */
-public record KanbanDocument(Document document, long at, String bad) {
+public final class KanbanDocument {
 
     /** Nobody sent a kanban before AION existed: such a clock was not set yet. */
     private static final long EARLIEST = Instant.parse("2020-01-01T00:00:00Z").getEpochSecond() * 1_000_000;
     /** So far a clock of another device may be ahead before it is not believed. */
     private static final long AHEAD = Duration.ofHours(1).toNanos() / 1_000;
+
+    /** What the fields of a trail usually take. */
+    private static final int TRAIL_BYTES = 280;
+
+    private final RawKanban raw;
+    private final String bad;
+
+    KanbanDocument(RawKanban raw, String bad) {
+        this.raw = raw;
+        this.bad = bad;
+    }
 
     /**
      * The documents of an entry: one, or one for each kanban of a receipt; none of a progress, which is over when it is read.
@@ -48,11 +49,44 @@ public record KanbanDocument(Document document, long at, String bad) {
         return Names.isReceipt(entry.routingKey()) ? ofReceipt(entry, now) : List.of(ofKanban(entry, now));
     }
 
+    /** The document of an entry whose body can't be stored. */
+    public static KanbanDocument bad(LogEntry entry, long now, String reason) {
+        String key = FinishedKey.read(entry.routingKey())
+                .map(FinishedKey::connectionKey)
+                .orElse("");
+        Builder document = new Builder(entry.trail(), entry, key, now, TRAIL_BYTES);
+        document.addMessage(entry);
+        return document.finish(reason);
+    }
+
+    /** Why its body had to be left out; empty where it is there. */
+    public String bad() {
+        return bad;
+    }
+
+    /** When it happened, as {@link Fields#AT}. */
+    public long at() {
+        return raw.at();
+    }
+
+    /** Decoded, with the fields of {@link Fields}. */
+    public Document document() {
+        return raw.document();
+    }
+
+    RawKanban raw() {
+        return raw;
+    }
+
     private static List<KanbanDocument> ofReceipt(LogEntry entry, long now) {
         try {
-            return entry.receipt().stream()
-                    .map(trail -> of(envelope(trail, entry, "", now).append(Fields.PRIOR_SUCCESS, true), ""))
-                    .toList();
+            List<KanbanDocument> documents = new ArrayList<>();
+            for (Trail trail : entry.receipt()) {
+                Builder document = new Builder(trail, entry, "", now, TRAIL_BYTES);
+                document.out.add(Fields.PRIOR_SUCCESS, true);
+                documents.add(document.finish(""));
+            }
+            return documents;
         } catch (BadKanban e) {
             return List.of(bad(entry, now, e.reason()));
         }
@@ -61,15 +95,18 @@ public record KanbanDocument(Document document, long at, String bad) {
     private static KanbanDocument ofKanban(LogEntry entry, long now) {
         try {
             KanbanCodec.Decoded decoded = entry.content();
-            Document document = envelope(entry, now);
-            document.append(Fields.SIZE, entry.body().length);
-            addBody(document, decoded.kanban());
-            // Its way was the queue that its microservice named, whatever its body says.
-            traced(entry).ifPresent(traced -> document.append(Fields.KEY, StorableText.storable(traced.target())));
+            Builder document = new Builder(
+                    entry.trail(),
+                    entry,
+                    decoded.kanban().routingConnectionKey(),
+                    now,
+                    TRAIL_BYTES + entry.body().length);
+            document.addMessage(entry);
+            document.addBody(decoded.kanban());
             if (decoded.foreign()) {
-                document.append(Fields.FOREIGN, true);
+                document.out.add(Fields.FOREIGN, true);
             }
-            return of(document, "");
+            return document.finish("");
         } catch (BadKanban e) {
             return bad(entry, now, e.reason());
         } catch (RuntimeException e) {
@@ -78,122 +115,77 @@ public record KanbanDocument(Document document, long at, String bad) {
         }
     }
 
-    /** The document of an entry whose body can't be stored. */
-    public static KanbanDocument bad(LogEntry entry, long now, String reason) {
-        return of(
-                envelope(entry, now)
-                        .append(Fields.SIZE, entry.body().length)
-                        .append(Fields.BAD, StorableText.storable(reason)),
-                reason);
-    }
+    /** Writes the fields straight to BSON, beginning with those of the trail. */
+    private static final class Builder {
+        private final BsonBuffer out;
+        private final Trail trail;
+        private final String service;
+        private final long at;
 
-    private static KanbanDocument of(Document document, String bad) {
-        return new KanbanDocument(document, document.get(Fields.AT, 0L), bad);
-    }
-
-    private static Document envelope(LogEntry entry, long now) {
-        AMQP.BasicProperties properties = entry.properties();
-        Map<String, Object> headers = properties.getHeaders() == null ? Map.of() : properties.getHeaders();
-        // The clock is not used: the id is given, and a flow without one is that id.
-        Trail trail = TrailHeaders.read(
-                entry.id(), properties.getCorrelationId(), properties.getAppId(), headers, Clock.systemUTC());
-        Optional<FinishedKey> finished = FinishedKey.read(entry.routingKey());
-        Document document =
-                envelope(trail, entry, finished.map(FinishedKey::connectionKey).orElse(""), now);
-        put(document, Fields.TO_DEVICE, finished.map(FinishedKey::device).orElse(""));
-        put(document, Fields.TO_SERVICE, DirectCopy.receiver(entry));
-        return document;
-    }
-
-    private static Document envelope(Trail trail, LogEntry entry, String key, long now) {
-        Document document = new Document(Fields.ID, StorableText.storable(trail.id()))
-                .append(Fields.FLOW, StorableText.storable(trail.flow()));
-        if (!trail.parents().isEmpty()) {
-            document.append(Fields.PARENTS, trail.parents());
-        }
-        if (trail.parents().size() > 1) {
-            document.append(
-                    Fields.LINKS, trail.parents().subList(1, trail.parents().size()));
-        }
-        Optional<Traced> traced = traced(entry);
-        put(
-                document,
-                Fields.SERVICE,
-                traced.map(Traced::service)
-                        .orElse(trail.service().isEmpty() ? serviceOf(entry.exchange()) : trail.service()));
-        put(document, Fields.NUMBER, traced.map(Traced::number).orElse(trail.number()));
-        put(document, Fields.KEY, traced.map(Traced::target).orElse(key));
-        document.append(Fields.AT, at(trail.sent(), now));
-        put(document, Fields.SENT, trail.sent());
-        put(document, Fields.ENTERED, trail.entered());
-        put(document, Fields.LEFT, trail.left());
-        put(document, Fields.TRACEPARENT, trail.traceparent());
-        return document;
-    }
-
-    private static long at(long sent, long now) {
-        return sent >= EARLIEST && sent <= now + AHEAD ? sent : now;
-    }
-
-    private static Optional<Traced> traced(LogEntry entry) {
-        return Traced.read(entry.exchange(), entry.routingKey());
-    }
-
-    private static String serviceOf(String exchange) {
-        return exchange.startsWith(Names.AFTER_PREFIX)
-                ? Names.unescape(exchange.substring(Names.AFTER_PREFIX.length()))
-                : "";
-    }
-
-    private static void addBody(Document document, Kanban kanban) {
-        document.append(Fields.KEY, StorableText.storable(kanban.routingConnectionKey()));
-        put(document, Fields.DEVICE, kanban.nextDeviceName());
-        put(document, Fields.PROCESS, kanban.processNumber());
-        put(document, Fields.DATA_PATH, kanban.dataPath());
-        if (!kanban.fileList().isEmpty()) {
-            document.append(Fields.FILE_LIST, values(kanban.fileList()));
-        }
-        document.append(Fields.PRIOR_SUCCESS, kanban.priorSuccess());
-        put(document, Fields.START_AT, kanban.startAt());
-        put(document, Fields.FINISH_AT, kanban.finishAt());
-        if (!kanban.metadata().isEmpty()) {
-            document.append(Fields.METADATA, value(kanban.metadata()));
-        }
-    }
-
-    private static void put(Document document, String field, String text) {
-        if (!text.isEmpty()) {
-            document.append(field, StorableText.storable(text));
-        }
-    }
-
-    private static void put(Document document, String field, long number) {
-        if (number != 0) {
-            document.append(field, number);
-        }
-    }
-
-    private static @Nullable Object value(@Nullable Object value) {
-        return switch (value) {
-            case null -> null;
-            case Map<?, ?> map -> {
-                Document document = new Document();
-                map.forEach((key, inner) ->
-                        document.append(MetadataKeys.escape(StorableText.storable(String.valueOf(key))), value(inner)));
-                yield document;
+        Builder(Trail trail, LogEntry entry, String key, long now, int expectedBytes) {
+            this.trail = trail;
+            // The way of a traced kanban was the queue that its microservice named, whatever it says itself.
+            Traced traced = Traced.read(entry.exchange(), entry.routingKey()).orElse(null);
+            service = traced == null ? serviceOf(trail, entry.exchange()) : traced.service();
+            at = trail.sent() >= EARLIEST && trail.sent() <= now + AHEAD ? trail.sent() : now;
+            out = new BsonBuffer(expectedBytes);
+            out.add(Fields.ID, trail.id());
+            out.add(Fields.FLOW, trail.flow());
+            if (!trail.parents().isEmpty()) {
+                out.add(Fields.PARENTS, trail.parents());
             }
-            case List<?> list -> values(list);
-            case String text -> StorableText.storable(text);
-            case Long number -> number;
-            case Double number -> number;
-            case Boolean truth -> truth;
-            default -> value.toString();
-        };
-    }
+            if (trail.parents().size() > 1) {
+                out.add(Fields.LINKS, trail.parents().subList(1, trail.parents().size()));
+            }
+            out.addIfSet(Fields.SERVICE, service);
+            out.addIfSet(Fields.NUMBER, traced == null ? trail.number() : traced.number());
+            out.addIfSet(Fields.KEY, traced == null ? key : traced.target());
+            out.add(Fields.AT, at);
+            out.addIfSet(Fields.SENT, trail.sent());
+            out.addIfSet(Fields.ENTERED, trail.entered());
+            out.addIfSet(Fields.LEFT, trail.left());
+            out.addIfSet(Fields.TRACEPARENT, trail.traceparent());
+        }
 
-    private static List<@Nullable Object> values(List<?> list) {
-        List<@Nullable Object> values = new ArrayList<>(list.size());
-        list.forEach(inner -> values.add(value(inner)));
-        return values;
+        void addMessage(LogEntry entry) {
+            out.addIfSet(
+                    Fields.TO_DEVICE,
+                    FinishedKey.read(entry.routingKey())
+                            .map(FinishedKey::device)
+                            .orElse(""));
+            out.addIfSet(Fields.TO_SERVICE, DirectCopy.receiver(entry));
+            out.add(Fields.SIZE, entry.body().length);
+        }
+
+        void addBody(Kanban kanban) {
+            out.addIfSet(Fields.DEVICE, kanban.nextDeviceName());
+            out.addIfSet(Fields.PROCESS, kanban.processNumber());
+            out.addIfSet(Fields.DATA_PATH, kanban.dataPath());
+            if (!kanban.fileList().isEmpty()) {
+                out.add(Fields.FILE_LIST, kanban.fileList());
+            }
+            out.add(Fields.PRIOR_SUCCESS, kanban.priorSuccess());
+            out.addIfSet(Fields.START_AT, kanban.startAt());
+            out.addIfSet(Fields.FINISH_AT, kanban.finishAt());
+            if (!kanban.metadata().isEmpty()) {
+                out.add(Fields.METADATA, kanban.metadata());
+            }
+        }
+
+        KanbanDocument finish(String bad) {
+            out.addIfSet(Fields.BAD, bad);
+            String id = StorableText.storable(trail.id());
+            String flow = StorableText.storable(trail.flow());
+            return new KanbanDocument(
+                    new RawKanban(
+                            out.finish(), id, flow, service, at, trail.parents().size() > 1),
+                    bad);
+        }
+
+        private static String serviceOf(Trail trail, String exchange) {
+            return trail.service().isEmpty() && exchange.startsWith(Names.AFTER_PREFIX)
+                    ? Names.unescape(exchange.substring(Names.AFTER_PREFIX.length()))
+                    : trail.service();
+        }
     }
 }

@@ -16,7 +16,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bson.Document;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DataAccessResourceFailureException;
@@ -90,11 +89,10 @@ public final class KanbanStore implements AutoCloseable {
     }
 
     /** Adds kanban in memory, where searches find them at once. Returns true if so many wait there that the caller must flush. */
-    public boolean write(List<Document> documents) {
-        List<RawKanban> all = RawKanban.of(documents);
+    public boolean write(List<KanbanDocument> documents) {
         return locked(() -> {
-            all.forEach(pending::add);
-            received += all.size();
+            documents.forEach(one -> pending.add(one.raw()));
+            received += documents.size();
             return pending.isFull();
         });
     }

@@ -16,20 +16,6 @@ record RawKanban(RawBsonDocument bson, String id, String flow, String service, l
 
     private static final DocumentCodec CODEC = new DocumentCodec();
 
-    /** Of {@link KanbanDocument}s. */
-    static List<RawKanban> of(List<Document> documents) {
-        BsonBuffer buffer = new BsonBuffer();
-        return documents.stream()
-                .map(one -> new RawKanban(
-                        buffer.encode(one),
-                        one.get(Fields.ID, ""),
-                        one.get(Fields.FLOW, ""),
-                        one.get(Fields.SERVICE, ""),
-                        one.get(Fields.AT, 0L),
-                        one.containsKey(Fields.LINKS)))
-                .toList();
-    }
-
     /** A document from the store, which may have any type of BSON. */
     static RawKanban of(Document stored) {
         return of(new RawBsonDocument(stored, CODEC));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.replicator.Entries;
 import io.aion.replicator.Stores;
+import io.aion.replicator.store.Documents;
 import io.aion.replicator.store.KanbanStore;
 import io.aion.replicator.store.Selection;
 import io.aion.replicator.store.StoredKanban;
@@ -88,17 +89,21 @@ class LogErasureTest {
 
     private static void write(KanbanStore store) {
         store.prepare();
-        store.write(List.of(
-                kanban("a", "a", 1, Map.of("frame", 1)),
-                kanban("b", "a", 2, Map.of("person", Map.of("id", ODD)), "a"),
-                kanban("c", "a", 3, Map.of("count", 1), "b")));
+        Documents.write(
+                store,
+                List.of(
+                        kanban("a", "a", 1, Map.of("frame", 1)),
+                        kanban("b", "a", 2, Map.of("person", Map.of("id", ODD)), "a"),
+                        kanban("c", "a", 3, Map.of("count", 1), "b")));
         // The first are in a bucket, and the rest are single.
         store.flush();
-        store.write(List.of(
-                kanban("d", "a", 3, Map.of("other", 1), "a"),
-                kanban("e", "f2", 4, Map.of("person", Map.of("id", "somebody else"))),
-                kanban("g", "f3", 5, Map.of("names", List.of("x", 4711L))),
-                kanban("h", "f2", 6, Map.of("joined", 1), "e", "c")));
+        Documents.write(
+                store,
+                List.of(
+                        kanban("d", "a", 3, Map.of("other", 1), "a"),
+                        kanban("e", "f2", 4, Map.of("person", Map.of("id", "somebody else"))),
+                        kanban("g", "f3", 5, Map.of("names", List.of("x", 4711L))),
+                        kanban("h", "f2", 6, Map.of("joined", 1), "e", "c")));
     }
 
     @Test
@@ -123,7 +128,7 @@ class LogErasureTest {
             LogErasure erasure = new LogErasure(store, AT_END);
             erasure.take(new LogCalls.Chosen("e1", found(erasure, person(ODD)), true));
             Document again = kanban("b", "a", 2, Map.of("person", Map.of("id", ODD)), "a");
-            store.write(List.of(again, kanban("late", "a", 90, Map.of("crop", 1), "c")));
+            Documents.write(store, List.of(again, kanban("late", "a", 90, Map.of("crop", 1), "c")));
             Wanted nobody = new Wanted(null, null, END, List.of(), false);
             List<Ref> late = found(erasure, nobody);
             assertThat(ids(late)).containsExactly("b", "late");
@@ -167,7 +172,7 @@ class LogErasureTest {
             for (int i = 0; i < 1_200; i++) {
                 many.add(kanban("m" + i, "m" + i, 1_000 + i, Map.of()));
             }
-            store.write(many);
+            Documents.write(store, many);
             LogErasure erasure = new LogErasure(store, AT_END);
             assertThat(ids(found(erasure, span(4, 5)))).containsExactly("e", "h");
             assertThat(ids(found(erasure, span(1_000, 3_000)))).hasSize(1_200);
@@ -185,10 +190,13 @@ class LogErasureTest {
             store.prepare();
             String text = "x".repeat(900_000);
             for (int i = 0; i < 19; i++) {
-                store.write(List.of(kanban("k" + i, "k" + i, i / 5, Map.of("names", List.of(i), "text", text))));
+                Documents.write(
+                        store, List.of(kanban("k" + i, "k" + i, i / 5, Map.of("names", List.of(i), "text", text))));
             }
             store.flush();
-            store.write(List.of(Entries.document(Entries.trail("later", "later", "door", 200_000_000_000L), Map.of())));
+            Documents.write(
+                    store,
+                    List.of(Entries.document(Entries.trail("later", "later", "door", 200_000_000_000L), Map.of())));
             LogErasure erasure = new LogErasure(store, AT_END);
             assertThat(ids(found(erasure, person("7")))).containsExactly("k7");
             assertThat(ids(found(erasure, span(0, 100)))).hasSize(19);
@@ -203,7 +211,7 @@ class LogErasureTest {
             store.prepare();
             String text = "x".repeat(900_000);
             for (int i = 0; i < 19; i++) {
-                store.write(List.of(kanban("k" + i, "f", i, Map.of("text", text), "frame")));
+                Documents.write(store, List.of(kanban("k" + i, "f", i, Map.of("text", text), "frame")));
             }
             LogErasure erasure = new LogErasure(store, AT_END);
             erasure.take(new LogCalls.Chosen("e1", List.of(new Ref("frame", "f")), true));
@@ -228,7 +236,8 @@ class LogErasureTest {
             store.prepare();
             Map.of("before", -600L, "soon after", 600L, "ahead", 9 * 3_600L).forEach((id, seconds) -> {
                 long sent = ChronoUnit.MICROS.between(at(0), END.plusSeconds(seconds));
-                store.write(List.of(Entries.document(Entries.trail(id, id, "camera", sent), Map.of("names", 4711))));
+                Documents.write(
+                        store, List.of(Entries.document(Entries.trail(id, id, "camera", sent), Map.of("names", 4711))));
             });
             LogErasure erasure = new LogErasure(store, AT_END);
             assertThat(ids(found(erasure, person("4711")))).containsExactly("ahead", "before");

@@ -8,6 +8,7 @@ import io.aion.kanban.KanbanCodec;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.replicator.Entries;
 import io.aion.replicator.Stores;
+import io.aion.replicator.store.Documents;
 import io.aion.replicator.store.KanbanDocument;
 import io.aion.replicator.store.KanbanStore;
 import io.aion.replicator.store.StoredKanban;
@@ -57,9 +58,11 @@ class FileLinksTest {
             AMQP.BasicProperties properties =
                     TrailHeaders.write(Entries.trail("k", "k", "camera.front", 1), KanbanCodec.JSON);
             byte[] body = KanbanCodec.toJson(Kanban.empty().withFiles(dataPath, files));
-            store.write(List.of(KanbanDocument.of(Entries.entry(properties, body), 0)
-                    .getFirst()
-                    .document()));
+            Documents.write(
+                    store,
+                    List.of(KanbanDocument.of(Entries.entry(properties, body), 0)
+                            .getFirst()
+                            .document()));
             StoredKanban kanban = store.byId(List.of("k")).kanban().getFirst();
             DataLinks links =
                     new DataLinks(ApiToken.of(new AionHome(home)), Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));

@@ -11,6 +11,7 @@ import io.aion.messaging.message.Micros;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.replicator.Entries;
 import io.aion.replicator.Stores;
+import io.aion.replicator.store.Documents;
 import io.aion.replicator.store.Fields;
 import io.aion.replicator.store.KanbanDocument;
 import io.aion.replicator.store.KanbanStore;
@@ -102,7 +103,8 @@ class KanbanLogTest {
         Trail again = new Trail("n", "a", List.of("a"), ByHand.SERVICE, 0, at(later), 0, 0, "");
         byte[] body = KanbanCodec.toJson(new ByHand(ByHand.SENT_AGAIN, new Names.Instance("watch", 1)).kanban());
         LogEntry entry = new LogEntry(0, 0, TrailHeaders.write(again, KanbanCodec.JSON), "", Names.LOG, body);
-        store.write(List.of(KanbanDocument.of(entry, at(later)).getFirst().document()));
+        Documents.write(
+                store, List.of(KanbanDocument.of(entry, at(later)).getFirst().document()));
 
         List<Trace.Hop> hops = log.trace("a").orElseThrow().hops();
         assertThat(hops).extracting(Trace.Hop::hopMs).containsExactly(null, null, 2.0, 360_008.0);
@@ -187,7 +189,7 @@ class KanbanLogTest {
                     i % 400 == 0 ? Map.of("found", List.of(Map.of("Label", "Größe " + i))) : Map.of();
             documents.add(Entries.document(trail("k" + i, "f", i), metadata));
         }
-        store.write(documents);
+        Documents.write(store, documents);
         assertThat(search(Map.of("text", List.of("GRÖßE"), "limit", List.of("2"))))
                 .containsExactly("k800", "k400", "k0");
         assertThat(search(Map.of("text", List.of("label")))).hasSize(3);
@@ -208,7 +210,7 @@ class KanbanLogTest {
                 }
                 documents.add(document);
             }
-            store.write(documents);
+            Documents.write(store, documents);
         }
 
         assertThat(search(Map.of("receipts", List.of("false")))).containsExactly("2-0", "600-0");
@@ -247,6 +249,6 @@ class KanbanLogTest {
         for (Trail trail : trails) {
             documents.add(Entries.document(trail, Map.of()));
         }
-        store.write(documents);
+        Documents.write(store, documents);
     }
 }

@@ -15,6 +15,7 @@ import io.aion.messaging.message.TrailHeaders;
 import io.aion.replicator.Entries;
 import io.aion.replicator.Stores;
 import io.aion.replicator.query.WaitingSearch.WaitingKanban;
+import io.aion.replicator.store.Documents;
 import io.aion.replicator.store.Fields;
 import io.aion.replicator.store.KanbanDocument;
 import io.aion.replicator.store.KanbanStore;
@@ -182,7 +183,7 @@ class WaitingKanbanTest {
     /** With a clock that stands still, so that a busy machine does not end the search. */
     private WaitingKanban ask(Map<String, List<String>> parameters) {
         store.prepare();
-        store.write(entries);
+        Documents.write(store, entries);
         return new KanbanLog(store, Clock.systemUTC(), new SteadyClock(Clock.systemUTC(), () -> 0))
                 .waiting("reader", parameters);
     }

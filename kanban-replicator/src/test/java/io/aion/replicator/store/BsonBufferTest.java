@@ -13,17 +13,18 @@ import org.junit.jupiter.api.Test;
 class BsonBufferTest {
 
     @Test
-    void itWritesTheBytesOfTheLibraryAlsoAfterALargerDocument() {
+    void itWritesTheBytesOfTheLibrary() {
         Document small = new Document("_id", "")
                 .append("圧力", "a\0ü𠮷")
                 .append("numbers", List.of(Long.MIN_VALUE, Long.MAX_VALUE, -1, 256, -0.0, 0.1, Double.NaN))
                 .append("others", Arrays.asList(true, false, null, List.of(), new Document()));
         Document large = new Document("many", Collections.nCopies(1_000, small)).append("long", "x".repeat(1 << 20));
-        BsonBuffer buffer = new BsonBuffer();
 
-        for (Document document : List.of(small, large, small)) {
+        for (Document document : List.of(small, large)) {
+            BsonBuffer buffer = new BsonBuffer(8);
+            document.forEach(buffer::add);
             RawBsonDocument expected = new RawBsonDocument(document, new DocumentCodec());
-            assertThat(buffer.encode(document).getByteBuffer().asNIO())
+            assertThat(buffer.finish().getByteBuffer().asNIO())
                     .isEqualTo(expected.getByteBuffer().asNIO());
         }
     }

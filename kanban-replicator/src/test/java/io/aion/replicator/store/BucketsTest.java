@@ -71,11 +71,11 @@ class BucketsTest {
     void everyQuestionHasTheSameAnswerAlsoAfterRemovals() {
         Seeds.once(random -> {
             List<Document> all = log(random, 900);
-            inMemory.write(all);
+            Documents.write(inMemory, all);
             for (int from = 0; from < all.size(); ) {
                 int to = Math.min(all.size(), from + 1 + random.nextInt(128));
                 // Some come twice.
-                packed.write(all.subList(Math.max(0, from - 5), to));
+                Documents.write(packed, all.subList(Math.max(0, from - 5), to));
                 if (random.nextInt(4) > 0) {
                     packed.flush();
                 }
@@ -102,7 +102,7 @@ class BucketsTest {
     @Test
     void aKanbanThatComesAgainLaterIsShownOnce() {
         store(List.of(reading("a", 1)));
-        packed.write(List.of(reading("a", 2)));
+        Documents.write(packed, List.of(reading("a", 2)));
 
         assertThat(packed.find(Selection.ALL, 10).kanban())
                 .extracting(StoredKanban::at)
@@ -122,7 +122,7 @@ class BucketsTest {
 
     @Test
     void anErasedKanbanIsBehindTheStoredPosition() {
-        packed.write(List.of(reading("a", 1)));
+        Documents.write(packed, List.of(reading("a", 1)));
         packed.position("log", new Position(7, "a"));
         assertThat(packed.position("log")).isNull();
 
@@ -146,7 +146,7 @@ class BucketsTest {
         List<Document> all = log(new Random(1), 1_199);
         all.add(reading("0123456789abcdef01234567", 1));
         database.getCollection("kanban").insertMany(all);
-        inMemory.write(all);
+        Documents.write(inMemory, all);
 
         assertSame(store -> pages(store, Selection.ALL, 1_000));
         assertThat(database.getCollection("kanban").countDocuments()).isZero();
@@ -289,7 +289,7 @@ class BucketsTest {
     }
 
     private int store(List<Document> kanban) {
-        packed.write(kanban);
+        Documents.write(packed, kanban);
         return packed.flush().added();
     }
 

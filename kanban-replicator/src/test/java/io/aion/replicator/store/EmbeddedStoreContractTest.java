@@ -47,7 +47,7 @@ class EmbeddedStoreContractTest extends StoreContract {
                 KanbanStore store = Stores.open(Stores.newDatabase("mongodb://127.0.0.1:" + tap.port()))) {
             assertThat(store.position("log")).isNull();
             tap.forget();
-            store.write(List.of(new Document("_id", "k1")));
+            Documents.write(store, List.of(new Document("_id", "k1")));
             store.flush();
             assertThat(tap.seen()).contains("update", "buckets", "majority").doesNotContain("_class");
         }
@@ -62,7 +62,8 @@ class EmbeddedStoreContractTest extends StoreContract {
             store.prepare();
             for (int i = 0; i < 19; i++) {
                 ids.add("k" + i);
-                store.write(
+                Documents.write(
+                        store,
                         List.of(Entries.document(Entries.trail("k" + i, "f", "s", i, "a", "b"), Map.of("text", text))));
                 store.flush();
             }

@@ -50,11 +50,11 @@ abstract class StoreContract {
     @Test
     void writingTwiceIsWritingOnce() {
         List<Document> documents = some(10);
-        store.write(documents);
-        store.write(documents);
+        Documents.write(store, documents);
+        Documents.write(store, documents);
         assertThat(store.flush()).isEqualTo(new Written(10, 10));
         List<Document> more = new ArrayList<>(some(12));
-        store.write(more);
+        Documents.write(store, more);
         assertThat(store.flush()).isEqualTo(new Written(2, 10));
         assertThat(store.extent().kanban()).isEqualTo(12);
         assertThat(store.extent().bytes()).isPositive();
@@ -292,7 +292,7 @@ abstract class StoreContract {
     }
 
     private void write(List<Document> documents) {
-        store.write(documents);
+        Documents.write(store, documents);
         store.flush();
     }
 

@@ -39,7 +39,7 @@ public final class Board {
      */
     public record Limits(int instances, int ids, int expected, Duration grace) {
 
-        /** 20,000 ids are 100 s at 200 kanban/s and about 4 MB. RabbitMQ counts every 5 s, the board asks as often. */
+        /** 20,000 ids are 100 s at 200 kanban/s and 0.6 MB. RabbitMQ counts every 5 s, the board asks as often. */
         public static final Limits DEFAULT = new Limits(1_000, 20_000, 10_000, Duration.ofSeconds(15));
     }
 
@@ -52,7 +52,7 @@ public final class Board {
     private final Limits limits;
     private final Map<Instance, InstanceLine> lines = new HashMap<>();
     private final Map<Instance, QueueHealth> queues = new HashMap<>();
-    private final Recent<String, Sent> sent;
+    private final SentKanban sent;
     private final Recent<Edge, Long> lastOnEdge = new Recent<>(EDGES);
     private final Hops hops = new Hops(HOPS);
     private final Expected expected;
@@ -73,7 +73,7 @@ public final class Board {
 
     public Board(Limits limits) {
         this.limits = limits;
-        this.sent = new Recent<>(limits.ids());
+        this.sent = new SentKanban(limits.ids());
         this.expected = new Expected(limits.expected(), micros(limits.grace()));
         this.unlogged = new Unlogged(limits.expected(), micros(limits.grace()));
     }
@@ -128,7 +128,7 @@ public final class Board {
 
     /** The log has one more. */
     public void finished(Finished record, long now) {
-        if (!record.id().isEmpty() && sent.containsKey(record.id())) {
+        if (!record.id().isEmpty() && sent.find(record.id()) != null) {
             repeated++;
             return;
         }
@@ -139,8 +139,8 @@ public final class Board {
         if (line != null) {
             line.out(record, !record.key().isEmpty() || !handingOn.contains(record.service()));
         }
-        if (record.entered() > 0) {
-            queue(record.instance()).ifPresent(queue -> queue.activity().worked(record.left() - record.entered()));
+        if (record.entered() > 0 && queues.get(record.instance()) instanceof QueueHealth queue) {
+            queue.activity().worked(record.left() - record.entered());
         }
         boolean first = false;
         for (String parent : record.parents()) {
@@ -154,7 +154,7 @@ public final class Board {
             line.worked(record.left() - record.entered());
         }
         if (!record.id().isEmpty()) {
-            sent.put(record.id(), new Sent(record.sent(), record.flow()));
+            sent.add(record.id(), record.sent(), record.flow());
             expect(record, now);
         }
     }
@@ -177,7 +177,9 @@ public final class Board {
 
     /** Its hop begins anew: the time for which it was parked is no hop. */
     public void sentAgain(SentAgain kanban) {
-        sent.replace(kanban.id(), new Sent(kanban.at(), kanban.flow()));
+        if (sent.find(kanban.id()) != null) {
+            sent.add(kanban.id(), kanban.at(), kanban.flow());
+        }
         sentByHand(kanban.instance(), kanban.id(), kanban.flow());
     }
 
@@ -274,11 +276,13 @@ public final class Board {
 
     /** @return whether the instance has not had this kanban before */
     private boolean arrived(Instance instance, @Nullable InstanceLine line, String parent, String flow, long entered) {
-        Sent origin = sent.get(parent);
-        queue(instance).ifPresent(queue -> queue.finished(parent));
+        SentKanban.Sent origin = sent.find(parent);
+        if (queues.get(instance) instanceof QueueHealth queue) {
+            queue.finished(parent);
+        }
         boolean isNew = false;
         if (line != null) {
-            isNew = line.in(parent, origin == null ? flow : origin.flow(), entered);
+            isNew = line.in(parent, origin == null || origin.flow() == null ? flow : origin.flow(), entered);
             if (isNew && origin != null && origin.at() > 0 && entered >= origin.at()) {
                 boolean start = line.startedAfter(origin.at());
                 line.hop(entered - origin.at(), start);
@@ -296,7 +300,9 @@ public final class Board {
             return; // nobody of this device is its next service
         }
         List<Destination> targets = routes.targets(record.service(), record.key(), record.number());
-        targets.forEach(target -> unlogged.logged(target.service(), record.id()));
+        for (Destination target : targets) {
+            unlogged.logged(target.service(), record.id());
+        }
         if (Math.abs(now - changed) < micros(limits.grace())) {
             List<Destination> former = formerRoutes.targets(record.service(), record.key(), record.number());
             targets = targets.stream().filter(former::contains).toList();
@@ -306,7 +312,9 @@ public final class Board {
                 Instance instance = new Instance(target.service(), target.number());
                 expected.expect(instance, record.id(), record.sent(), now);
                 cycles.sentTo(instance, record.id(), record.sent(), now);
-                queue(instance).ifPresent(queue -> queue.sent(record.id(), record.flow()));
+                if (queues.get(instance) instanceof QueueHealth queue) {
+                    queue.sent(record.id(), record.flow());
+                }
             }
         }
     }
@@ -336,8 +344,6 @@ public final class Board {
     private static long micros(Duration duration) {
         return TimeUnit.NANOSECONDS.toMicros(duration.toNanos());
     }
-
-    private record Sent(long at, String flow) {}
 
     private record Edge(Instance instance, String key) {}
 }

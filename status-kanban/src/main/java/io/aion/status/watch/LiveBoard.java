@@ -1,5 +1,8 @@
 package io.aion.status.watch;
 
+import io.aion.log.DirectCopy;
+import io.aion.log.EmptiedNotice;
+import io.aion.log.LogEntry;
 import io.aion.messaging.message.Micros;
 import io.aion.services.ServicesFile;
 import io.aion.status.board.Board;
@@ -7,9 +10,9 @@ import io.aion.status.board.BoardState;
 import io.aion.status.board.Depths;
 import io.aion.status.board.Finished;
 import io.aion.status.board.SentAgain;
-import io.aion.status.board.Underway;
 import io.aion.status.cycle.CycleState;
 import io.aion.status.cycle.ProcessWaits;
+import io.aion.topology.Names;
 import io.aion.topology.Names.Instance;
 import io.aion.topology.StuckQueue;
 import java.time.Clock;
@@ -82,24 +85,28 @@ public final class LiveBoard {
         board.handled(instance, id, flow, entered);
     }
 
+    /** Adds the next entries of the log. */
+    synchronized void read(List<LogEntry> entries) {
+        for (LogEntry entry : entries) {
+            if (Names.isProgress(entry.routingKey())) {
+                LogRecord.progress(entry, clock).ifPresent(board::underway);
+                EmptiedNotice.read(entry).ifPresent(board::emptied);
+            }
+            if (LogRecord.sentAgain(entry).orElse(null) instanceof SentAgain again) {
+                board.sentAgain(again);
+            }
+            String receiver = DirectCopy.receiver(entry);
+            if (!receiver.isEmpty()) {
+                board.sentDirectly(receiver, entry.id());
+            }
+            for (Finished kanban : LogRecord.read(entry)) {
+                finished(kanban);
+            }
+        }
+    }
+
     synchronized void finished(Finished kanban) {
         board.finished(kanban, now());
-    }
-
-    synchronized void sentDirectly(String service, String id) {
-        board.sentDirectly(service, id);
-    }
-
-    synchronized void sentAgain(SentAgain kanban) {
-        board.sentAgain(kanban);
-    }
-
-    synchronized void emptied(String service) {
-        board.emptied(service);
-    }
-
-    synchronized void underway(Underway told) {
-        board.underway(told);
     }
 
     synchronized void depths(Optional<Depths> depths) {

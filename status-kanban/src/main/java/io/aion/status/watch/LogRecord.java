@@ -1,6 +1,5 @@
 package io.aion.status.watch;
 
-import com.rabbitmq.client.AMQP;
 import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
@@ -9,7 +8,6 @@ import io.aion.log.LogEntry;
 import io.aion.messaging.Progress;
 import io.aion.messaging.message.ByHand;
 import io.aion.messaging.message.Micros;
-import io.aion.messaging.message.TrailHeaders;
 import io.aion.status.board.Finished;
 import io.aion.status.board.SentAgain;
 import io.aion.status.board.Underway;
@@ -31,13 +29,12 @@ final class LogRecord {
      * client's word, and clients of the original send none. Nothing for what did not come through an {@code after}
      * exchange; several for a receipt.
      */
-    static List<Finished> read(LogEntry entry, Clock clock) {
-        AMQP.BasicProperties properties = entry.properties();
+    static List<Finished> read(LogEntry entry) {
         String exchange = entry.exchange();
         String routingKey = entry.routingKey();
         Optional<Traced> traced = Traced.read(exchange, routingKey);
         if (traced.isPresent()) {
-            return List.of(traced(traced.get(), properties, clock));
+            return List.of(traced(traced.get(), entry));
         }
         Optional<FinishedKey> finished = FinishedKey.read(routingKey);
         if (!exchange.startsWith(Names.AFTER_PREFIX) || finished.isEmpty() || Names.isProgress(routingKey)) {
@@ -48,8 +45,8 @@ final class LogRecord {
         if (Names.isReceipt(routingKey)) {
             return receipt(entry, service, number);
         }
-        Trail trail = TrailHeaders.read(properties, clock);
-        boolean named = properties.getMessageId() != null;
+        Trail trail = entry.trail();
+        boolean named = entry.named();
         String key = finished.get().connectionKey();
         return List.of(new Finished(
                 named ? trail.id() : "",
@@ -66,9 +63,9 @@ final class LogRecord {
     }
 
     /** Its way was the queue that its microservice named: nobody of AION's is waited for at its end. */
-    private static Finished traced(Traced traced, AMQP.BasicProperties properties, Clock clock) {
-        Trail trail = TrailHeaders.read(properties, clock);
-        boolean named = properties.getMessageId() != null;
+    private static Finished traced(Traced traced, LogEntry entry) {
+        Trail trail = entry.trail();
+        boolean named = entry.named();
         return new Finished(
                 named ? trail.id() : "",
                 named ? trail.flow() : "",
@@ -103,11 +100,8 @@ final class LogRecord {
     }
 
     /** The kanban that a person has sent again, if that is what the message says. */
-    static Optional<SentAgain> sentAgain(LogEntry entry, Clock clock) {
-        if (!ByHand.SERVICE.equals(entry.properties().getAppId())) {
-            return Optional.empty();
-        }
-        Trail trail = TrailHeaders.read(entry.properties(), clock);
+    static Optional<SentAgain> sentAgain(LogEntry entry) {
+        Trail trail = entry.trail();
         if (!ByHand.isRecord(trail.service(), trail.parents())) {
             return Optional.empty();
         }

@@ -1,8 +1,6 @@
 package io.aion.status.watch;
 
 import com.rabbitmq.client.Connection;
-import io.aion.log.DirectCopy;
-import io.aion.log.EmptiedNotice;
 import io.aion.log.LogEntry;
 import io.aion.log.LogFollower;
 import io.aion.log.LogHandler;
@@ -91,16 +89,7 @@ public final class LogWatch implements AutoCloseable {
 
         @Override
         public void handle(List<LogEntry> entries) {
-            for (LogEntry entry : entries) {
-                LogRecord.progress(entry, clock).ifPresent(board::underway);
-                LogRecord.sentAgain(entry, clock).ifPresent(board::sentAgain);
-                EmptiedNotice.read(entry).ifPresent(board::emptied);
-                String receiver = DirectCopy.receiver(entry);
-                if (!receiver.isEmpty()) {
-                    board.sentDirectly(receiver, entry.id());
-                }
-                LogRecord.read(entry, clock).forEach(board::finished);
-            }
+            board.read(entries);
             last = Position.of(entries.getLast());
         }
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rabbitmq.client.AMQP;
 import io.aion.log.LogEntry;
 import io.aion.status.board.Finished;
-import java.time.Clock;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +29,6 @@ class LogRecordTest {
     }
 
     private static List<Finished> read(String exchange, String key) {
-        return LogRecord.read(
-                new LogEntry(0, 1, new AMQP.BasicProperties(), exchange, key, new byte[0]), Clock.systemUTC());
+        return LogRecord.read(new LogEntry(0, 1, new AMQP.BasicProperties(), exchange, key, new byte[0]));
     }
 }

@@ -7,7 +7,6 @@ import io.aion.kanban.KanbanLimits;
 import io.aion.kanban.Trail;
 import io.aion.log.LogEntry;
 import io.aion.messaging.message.Receipt;
-import io.aion.messaging.message.TrailHeaders;
 import io.aion.spring.DataLinks;
 import io.aion.topology.FinishedKey;
 import io.aion.topology.Names;
@@ -42,14 +41,14 @@ public record LoggedKanban(
             Pattern.compile("\\p{XDigit}{8}-\\p{XDigit}{4}-7\\p{XDigit}{3}-\\p{XDigit}{4}-\\p{XDigit}{12}");
 
     /** Service and key come from exchange and routing key, which RabbitMQ has checked. Empty for entries of other kinds. */
-    public static List<LoggedKanban> of(LogEntry entry, Clock clock) {
+    public static List<LoggedKanban> of(LogEntry entry) {
         Optional<FinishedKey> key = FinishedKey.read(entry.routingKey());
         if (!entry.exchange().startsWith(Names.AFTER_PREFIX) || key.isEmpty() || Names.isProgress(entry.routingKey())) {
             return List.of();
         }
         String service = Names.unescape(entry.exchange().substring(Names.AFTER_PREFIX.length()));
         if (!Names.isReceipt(entry.routingKey())) {
-            return List.of(new LoggedKanban(TrailHeaders.read(entry.properties(), clock), service, key.get(), entry));
+            return List.of(new LoggedKanban(entry.trail(), service, key.get(), entry));
         }
         try {
             return Receipt.read(entry.properties(), entry.body()).stream()

@@ -272,7 +272,7 @@ public final class KanbanFeed implements AutoCloseable {
         @Override
         public void handle(List<LogEntry> entries) {
             List<LoggedKanban> kanban = entries.stream()
-                    .flatMap(entry -> LoggedKanban.of(entry, clock).stream())
+                    .flatMap(entry -> LoggedKanban.of(entry).stream())
                     .toList();
             boolean news = followed.add(kanban, Position.of(entries.getLast()), caughtUp);
             if (answer(kanban) || news) {

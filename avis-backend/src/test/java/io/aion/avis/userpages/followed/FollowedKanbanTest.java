@@ -194,6 +194,6 @@ class FollowedKanbanTest {
         byte[] body = ("{'metadata':" + metadata + "}").replace('\'', '"').getBytes(StandardCharsets.UTF_8);
         LogEntry entry = new LogEntry(
                 ++offset, 0, TrailHeaders.write(trail, KanbanCodec.JSON), "after." + service, "default.1", body);
-        followed.add(LoggedKanban.of(entry, clock), Position.of(entry), true);
+        followed.add(LoggedKanban.of(entry), Position.of(entry), true);
     }
 }

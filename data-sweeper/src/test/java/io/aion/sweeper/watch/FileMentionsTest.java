@@ -1,0 +1,56 @@
+package io.aion.sweeper.watch;
+
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanCodec;
+import io.aion.sweeper.waiting.Pointers;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class FileMentionsTest {
+    private final Pointers pointers = new Pointers(List.of(Path.of("/aion/Data")));
+    private final FileMentions mentions = new FileMentions(pointers);
+
+    @Test
+    void aReadingIsNotDecoded() {
+        for (String folder : List.of("", "/aion/Data/press_1")) {
+            Kanban reading = Kanban.of(Map.of("圧力", 3, "note", "a \"b\"")).withFiles(folder, List.of());
+            assertThat(mentions.mayPointAtFiles(KanbanCodec.toJson(reading))).isFalse();
+        }
+    }
+
+    @Test
+    void noSpellingHidesAFile() {
+        String kanban = """
+                {"fileList":["a.jpg"]}
+                {"fileList" : [ "a.jpg" ]}
+                {"metadata":{"fileList":[]},"fileList":["a.jpg"]}
+                {"file\\u004cist":["a.jpg"]}
+                {"dataPath":"/aion/Data/press_1/7","fileList":[]}
+                {"dataPath": "/aion/Data/press_1/7"}
+                {"dataPath":"/aion/Data/press_1\\/7"}
+                {"metadata":{"aion-payloads":{"a":{"in":"file","of":"a_1","key":"0191e0a0-0000-7000-8000-000000000000","bytes":1}}}}
+                """;
+        kanban.lines().forEach(json -> {
+            assertThat(pointers.of(KanbanCodec.fromJson(json.getBytes(UTF_8)), "press_1"))
+                    .as(json)
+                    .isNotEmpty();
+            assertThat(mentions.mayPointAtFiles(json.getBytes(UTF_8))).as(json).isTrue();
+            assertThat(mentions.mayPointAtFiles(json.getBytes(UTF_16LE)))
+                    .as(json)
+                    .isTrue();
+        });
+    }
+
+    @Test
+    void aBodyThatIsCutOffIsLeftToTheDecoder() {
+        for (String json : List.of("{\"dataPath", "{\"dataPath\":\"", "{\"fileList\":[")) {
+            assertThat(mentions.mayPointAtFiles(json.getBytes(UTF_8))).isTrue();
+        }
+    }
+}
