@@ -241,6 +241,10 @@ class Device:
         """The next kanban that it has sent."""
         return json.loads(self._next(queue)[2])
 
+    def take_with_headers(self):
+        _, properties, body = self._next("out")
+        return json.loads(body), properties.headers
+
     def take_where(self, condition):
         """The metadata of the next kanban that meets the condition."""
         return until(lambda: condition(metadata := self.take()["metadata"]) and metadata)

@@ -92,11 +92,11 @@ def fill_log(disk: Path, count: int) -> None:
     until(lambda: ask("/api/kanban?limit=1")["oldest"] != oldest and not ask("/api/kanban/lag")["behind"], "a full log")
 
 
-def logged_readings(seconds: int) -> int:
-    """How many the first rule has handed on lately. A row that handles fewer writes less, too."""
+def logged_readings(service: str, seconds: int) -> int:
+    """How many this microservice has handed on lately. A row that handles fewer writes less, too."""
     since = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() - seconds - 5))
     to = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() - 5))
-    path = f"/api/kanban?service=to-bar&receipts=false&limit=1000&from={since}&to={to}"
+    path = f"/api/kanban?service={service}&receipts=false&limit=1000&from={since}&to={to}"
     pages = [ask(path)]
     while not pages[-1]["complete"]:
         pages.append(ask(f"{path}&next={pages[-1]['next']}"))
@@ -117,6 +117,8 @@ def main() -> None:
         kinds = ["stream", "quorum"] if given.row == "bare-queue" else ["stream"]
         threading.Thread(target=send_bare, args=(given.disk, kinds, sent), daemon=True).start()
         until(lambda: sent, "the first message")
+    elif given.row == "pictures":
+        until(lambda: ask("/api/kanban?service=drop&limit=1")["kanban"], "the first frame")
     elif given.row != "idle":
         socketserver.ThreadingTCPServer.allow_reuse_address = socketserver.ThreadingTCPServer.daemon_threads = True
         threading.Thread(target=socketserver.ThreadingTCPServer(("127.0.0.1", given.smtp), MailSink).serve_forever, daemon=True).start()
@@ -125,7 +127,8 @@ def main() -> None:
         fill_log(given.disk, given.full)
     time.sleep(WARM_UP if given.seconds >= FULL_LENGTH else given.seconds / 4)
     cells = measure(given.disk, given.seconds)
-    readings = sum(at > time.time() - given.seconds for at in sent) if bare else logged_readings(given.seconds)
+    counted = "camera" if given.row == "pictures" else "to-bar"
+    readings = sum(at > time.time() - given.seconds for at in sent) if bare else logged_readings(counted, given.seconds)
     print(f"| {given.label} | {readings / given.seconds:.1f} | {cells} |")
 
 

@@ -5,6 +5,7 @@ import math
 import subprocess
 import termios
 import time
+from datetime import datetime
 from pathlib import Path
 
 import aion
@@ -202,6 +203,19 @@ def test_units_take_turns_while_one_is_dead_and_the_adapter_is_unplugged(device,
         device.take_where(lambda values: values.get("id") == 99)
     assert device.log.count("unit 2 of the serial port") == 2  # away, and back
     assert device.log.count("can't be opened: No such file") <= 1
+
+
+def test_units_that_are_due_together_are_sent_together_and_in_turn(device):
+    ids = list(range(1, 41))
+    with Wire(ids, rtu=False) as wire:
+        device.start("modbus", tcp(wire) | {"units": [{"unit": id} for id in ids], "read": {"id": "40001"}, "every": 500, "timeout": 60_000})
+
+        def the_first_waited_for_the_second():
+            cycle = [device.take_with_headers() for _ in ids]
+            assert [kanban["metadata"]["id"] for kanban, _ in cycle] == ids
+            return cycle[0][1]["aion-sent"] / 1e6 > datetime.fromisoformat(cycle[1][0]["metadata"]["machine"]["time"]).timestamp() + 0.001
+
+        until(the_first_waited_for_the_second)
 
 
 def test_a_write_goes_to_one_unit_or_to_none():

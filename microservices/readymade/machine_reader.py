@@ -9,6 +9,7 @@ from datetime import UTC, datetime
 
 import aion
 from aion import ids
+from aion.unconfirmed import IN_FLIGHT
 
 from readymade import incoming
 from readymade.machine_connection import AskAgain, NoAnswer, SharedConnection, Unit
@@ -19,6 +20,7 @@ from readymade.values import Reading, Unreadable
 
 SPARE_SHARE = 0.1  # of a cycle: what a silent unit gets even if the others leave no time
 LONGEST_SLEEP = 1.0  # seconds; a write that waits may hurry a unit meanwhile
+GATHER = 0.1  # seconds after which a reading waits for no further unit
 FULL_WAIT_EVERY = 600.0  # seconds; a silent unit then gets all the time it needs, for it may only be slower than the others
 
 
@@ -28,6 +30,7 @@ class _Turn:
 
     unit: Unit
     backoff: Backoff
+    too_large: Backoff
     silent: bool = False
     full_wait_at: float = 0.0
     asked_at: int = 0  # microseconds since the epoch
@@ -45,23 +48,44 @@ class MachineReader:
         self._every = every
         self._only_changes = only_changes
         self._backoff = Backoff(f"reading {connection.subject}", service.stopping)
-        self._turns = [_Turn(unit, Backoff(f"reading {unit.subject}", service.stopping) if unit.name else self._backoff) for unit in units]
+        self._turns = [
+            _Turn(
+                unit,
+                Backoff(f"reading {unit.subject}", service.stopping) if unit.name else self._backoff,
+                Backoff(f"sending the values of {unit.subject}", service.stopping),
+            )
+            for unit in units
+        ]
+        self._unsent: dict[_Turn, list[tuple[aion.Kanban, str]]] = {}
+        self._send_at = 0.0
 
     def run(self) -> None:
         """Returns when the process is asked to stop."""
         self._all_due_in(0)
         while not self._service.stopping.wait(min(min(turn.unit.due for turn in self._turns) - time.monotonic(), LONGEST_SLEEP)):
-            now = time.monotonic()
-            # A silent unit lets the others go first, but for one cycle at most.
-            due = (turn for turn in self._turns if turn.unit.due <= now)
-            if turn := min(due, key=lambda one: one.unit.due + one.silent * self._every, default=None):
+            if turn := self._next_turn():
                 self._take(turn)
+            if not self._may_gather():
+                self._send()
+        self._send()
+
+    def _next_turn(self) -> _Turn | None:
+        now = time.monotonic()
+        # A silent unit lets the others go first, but for one cycle at most.
+        due = (turn for turn in self._turns if turn.unit.due <= now)
+        return min(due, key=lambda one: one.unit.due + one.silent * self._every, default=None)
+
+    def _may_gather(self) -> bool:
+        """Whether the unsent readings wait for the next unit. No unit is read again before RabbitMQ has its last reading."""
+        turn = self._next_turn()
+        answers = turn is not None and turn.asked_at > 0 and not turn.silent
+        return answers and turn not in self._unsent and len(self._unsent) < IN_FLIGHT and time.monotonic() < self._send_at
 
     def _take(self, turn: _Turn) -> None:
         unit = turn.unit
         try:
             readings = self._read(turn)
-            self._send(turn, readings)
+            self._gather(turn, readings)
         except NoAnswer as silence:
             unit.earliest = time.monotonic() + silence.seconds
             unit.due = unit.earliest if isinstance(silence, AskAgain) else time.monotonic() + turn.backoff.failed(silence)
@@ -110,24 +134,35 @@ class MachineReader:
         before, turn.unit.outage = turn.unit.outage, reason
         # AION sets it where `nextService` has the entry. Elsewhere the kanban would go to the targets of `default`.
         if not before and "AION_SEND_OFFLINE" in os.environ:
+            self._send()
             turn.sent = None
             nothing = Reading(dict.fromkeys(turn.unit.read), datetime.now(UTC))
             self._service.begin(replace(self._kanban(turn.unit, nothing, offline=reason), connection_key="offline")).result()
 
-    def _send(self, turn: _Turn, readings: list[Reading]) -> None:
-        confirms = []
+    def _gather(self, turn: _Turn, readings: list[Reading]) -> None:
+        if not self._unsent:
+            self._send_at = time.monotonic() + GATHER
         for reading in readings:
             if self._only_changes and reading.values == turn.sent:
                 continue
             turn.sent = reading.values
             _tell_faults(turn, reading)
             # The flow begins with the request, so that `maxAge` further on also counts an answer that was held up.
-            confirms.append(self._service.begin(self._kanban(turn.unit, reading), ids.first_id(turn.asked_at)))
-        try:
-            for confirm in confirms:
+            self._unsent.setdefault(turn, []).append((self._kanban(turn.unit, reading), ids.first_id(turn.asked_at)))
+
+    def _send(self) -> None:
+        """Returns when RabbitMQ has confirmed all readings."""
+        unsent = [(turn, flow) for turn, flows in self._unsent.items() for flow in flows]
+        self._unsent = {}
+        if not unsent:
+            return
+        for (turn, _), confirm in zip(unsent, self._service.begin_together([flow for _, flow in unsent]), strict=True):
+            try:
                 confirm.result()
-        except aion.Refused as error:
-            raise TryLater(f"the values of {turn.unit.subject} do not fit into a kanban: {error}") from None
+                turn.too_large.succeeded()
+            except aion.Refused as error:
+                failure = TryLater(f"the values of {turn.unit.subject} do not fit into a kanban: {error}")
+                turn.unit.due = time.monotonic() + turn.too_large.failed(failure)
 
     def _kanban(self, unit: Unit, reading: Reading, **facts: str) -> aion.Kanban:
         return incoming.first_kanban(self._service.here, reading.metadata(facts | {"unit": unit.name} if unit.name else facts))

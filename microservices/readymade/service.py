@@ -6,7 +6,7 @@ import logging
 import signal
 import sys
 import threading
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Sequence
 from concurrent.futures import Future
 
 import aion
@@ -65,6 +65,14 @@ class Service:
         A source that may begin the same flow again after a crash gives it the same `id`, a UUIDv7.
         """
         return asyncio.run_coroutine_threadsafe(self._client.send(kanban, id=id), self._loop)
+
+    def begin_together(self, flows: Sequence[tuple[aion.Kanban, str]]) -> list[Future[str]]:
+        """Like `begin` for each kanban and id. They reach RabbitMQ at once, and so share a sync of its disk."""
+
+        async def begin_all() -> list[Future[str]]:
+            return [self.begin(kanban, id) for kanban, id in flows]
+
+        return asyncio.run_coroutine_threadsafe(begin_all(), self._loop).result()
 
     async def _run(
         self, handle: Callable[[aion.Work], Awaitable[None] | None], source: Callable[[], None] | None, at_once: int, heart: Heartbeat

@@ -141,12 +141,22 @@ def redis() -> Iterator[Redis]:
 @pytest.fixture
 def full_redis(tmp_path: Path) -> Iterator[Redis]:
     """One of the test's own that takes nothing."""
+    yield from own_redis(tmp_path, "--maxmemory", "1")
+
+
+@pytest.fixture
+def writing_redis(tmp_path: Path) -> Iterator[Redis]:
+    """One of the test's own that writes each command to a file in ``tmp_path`` before it answers."""
+    yield from own_redis(tmp_path, "--appendonly", "yes", "--appendfsync", "always")
+
+
+def own_redis(tmp_path: Path, *options: str) -> Iterator[Redis]:
     program = shutil.which("redis-server", path=f"{os.environ.get('PATH', '')}:/usr/sbin:/usr/local/sbin")
     if not program:
         pytest.skip("left out: there is no redis-server (sudo apt-get install redis-server)")
     with socket.create_server(("127.0.0.1", 0)) as server:
         port = int(server.getsockname()[1])
-    with subprocess.Popen([program, "--bind", "127.0.0.1", "--port", str(port), "--save", "", "--maxmemory", "1", "--dir", str(tmp_path)],
+    with subprocess.Popen([program, "--bind", "127.0.0.1", "--port", str(port), "--save", "", *options, "--dir", str(tmp_path)],
                           stdout=subprocess.DEVNULL) as process:
         found = Redis("127.0.0.1", port)
         try:

@@ -179,3 +179,18 @@ def test_what_a_full_cache_refuses_goes_into_a_file(tmp_path: Path, full_redis: 
     with pytest.raises(aion.CacheFull, match=f"127.0.0.1:{full_redis.port} is full"):
         write(store, Payload(b"abc", "cache"))
     store.free([PayloadReference("cache", "a_1", "0191e0a0-0000-7000-8000-000000000001", 3)])
+
+
+@pytest.mark.parametrize("in_memory", [True, False])
+def test_the_payload_of_a_kanban_in_memory_stays_off_the_disk(tmp_path: Path, writing_redis: Redis, in_memory: bool) -> None:
+    store = store_at(tmp_path, writing_redis, in_memory=(("default", in_memory), ("other", not in_memory)))
+    frame = secrets.token_bytes(300_000)
+    [reference] = write(store, Payload(frame))
+    assert store.read(reference) == frame
+    assert writing_redis.client.ttl(reference.cache_key) > 0
+    assert any(frame in file.read_bytes() for file in tmp_path.rglob("*") if file.is_file()) != in_memory
+
+
+def test_a_payload_in_memory_goes_into_a_file_if_the_cache_is_full(tmp_path: Path, full_redis: Redis) -> None:
+    [reference] = write(store_at(tmp_path, full_redis, in_memory=(("default", True),)), Payload(b"frame"))
+    assert reference.place == "file"

@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 from aion.codec import Refused
 from aion.environment import Environment, escape
+from aion.in_memory import InMemoryKeys
 from aion.sender import Message, NotConfirmed, Sender, Trail
 
 BATCH = "application/vnd.aion.batch+ndjson"
@@ -42,9 +43,8 @@ class OutputSender:
         self.sender = sender
         self._exchange = here.exchange
         self._route = f"route.{escape(here.service)}"
-        self._in_memory = {escape(key): in_memory for key, in_memory in here.in_memory}
-        any_key = any(self._in_memory.values()) and here.exchange == f"after.{escape(here.service)}"
-        self._batches = LogBatches(here, now) if any_key else None
+        self._in_memory = InMemoryKeys(here)
+        self._batches = LogBatches(here, now) if self._in_memory.any else None
 
     def start(self) -> None:
         """Begins to connect."""
@@ -54,7 +54,7 @@ class OutputSender:
 
     async def send(self, key: str, body: bytes, trail: Trail, hurry: bool = False) -> Sent:
         """Waits while RabbitMQ is slow. With ``hurry``, its batch waits for no further kanban."""
-        if self._batches is None or not self._goes_in_memory(key):
+        if self._batches is None or not self._in_memory.covers(key):
             message = await self.sender.send(Message(self._exchange, key, body, trail))
             return Sent(message.confirmed, message.confirmed)
         await self._batches.room()
@@ -66,10 +66,6 @@ class OutputSender:
         await self.sender.close(limit)
         if self._batches:
             await self._batches.close(limit)
-
-    def _goes_in_memory(self, routing_key: str) -> bool:
-        key, _, *device = routing_key.split(".")
-        return not device and self._in_memory.get(key, self._in_memory.get("default", False))
 
 
 @dataclass(slots=True)

@@ -13,6 +13,7 @@ from pathlib import Path
 from aion import ids
 from aion.cache import Cache, CacheError
 from aion.environment import Environment
+from aion.in_memory import InMemoryKeys
 from aion.payloads import Payload, PayloadReference, Place
 from aion.work import Output
 
@@ -27,6 +28,9 @@ local left = redis.call('PTTL', KEYS[1])
 if left > 0 then redis.call('PEXPIRE', KEYS[2], left) else redis.call('EXPIRE', KEYS[2], ARGV[3]) end
 if redis.call('SCARD', KEYS[2]) >= tonumber(ARGV[2]) then redis.call('DEL', KEYS[1], KEYS[2]) end
 return 1"""
+
+# Only a script can keep a command out of Redis's append-only file.
+_SET_IN_MEMORY = "redis.set_repl(redis.REPL_NONE) return redis.call('SET', KEYS[1], unpack(ARGV))"
 
 log = logging.getLogger("aion")
 
@@ -54,6 +58,7 @@ class Store:
         self._here = here
         self._me = here.data_path.name
         self._cache = cache
+        self._in_memory = InMemoryKeys(here)
         self._now = now
         self._fallbacks, self._failures = Seldom(), Seldom()
         self._lock = threading.Lock()
@@ -69,7 +74,7 @@ class Store:
                     references: dict[str, PayloadReference] = {}
                     for name, payload in output.payloads.items():
                         if isinstance(payload, Payload):
-                            payload = self._write(payload)
+                            payload = self._write(payload, self._in_memory.covers(output.key))
                             written.append(payload)
                         references[name] = payload
                     output = output.with_payloads(references)
@@ -130,12 +135,13 @@ class Store:
         """Logs, now and then, that a payload stays."""
         self._failures.warning("a payload was not freed and stays until its end: %s", why)
 
-    def _write(self, payload: Payload) -> PayloadReference:
+    def _write(self, payload: Payload, in_memory: bool) -> PayloadReference:
         small = len(payload.data) <= self._here.payload_in_cache and self._here.payload_in_cache > 0
         if payload.place == "cache" or payload.place is None and small:
             reference = self._new(payload, "cache")
+            command = ("EVAL", _SET_IN_MEMORY, "1") if in_memory else ("SET",)
             try:
-                self._cache.ask("SET", reference.cache_key, payload.data, "EX", self._here.payload_keep)
+                self._cache.ask(*command, reference.cache_key, payload.data, "EX", self._here.payload_keep)
                 return reference
             except CacheError as error:
                 if payload.place == "cache":

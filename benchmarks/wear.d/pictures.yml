@@ -1,0 +1,7 @@
+microservices:
+  camera:
+    readyMade: {camera: {url: parts.avi, every: 1s}}
+    nextService: {default: [{name: drop}]}
+  drop:
+    inMemory: yes
+    readyMade: {compute: {where: at < 0}}

@@ -1,0 +1,17 @@
+"""Which outputs of an instance go in memory."""
+
+from aion.environment import Environment, escape
+
+
+class InMemoryKeys:
+    """The connection keys whose receivers all have ``inMemory``."""
+
+    def __init__(self, here: Environment) -> None:
+        own_exchange = here.exchange == f"after.{escape(here.service)}"
+        self._keys = {escape(key): in_memory and own_exchange for key, in_memory in here.in_memory}
+        self.any = any(self._keys.values())
+
+    def covers(self, routing_key: str) -> bool:
+        """A kanban that names another device never goes in memory."""
+        key, _, *device = routing_key.split(".")
+        return not device and self._keys.get(key, self._keys.get("default", False))
