@@ -21,7 +21,7 @@ limit_of() {
     trial | trial-log | rate | cycles | cycles-clients | cycles-chain | clients) echo 900 ;;
     first | store | sweep | page | breaks | ready-made | csv-rows) echo 1800 ;;
     offline | hangs | power-cuts) echo 3600 ;;
-    pods | away | cloud-away | wear) echo 4800 ;;
+    pods | away | cloud-away | wear | memory) echo 4800 ;;
   esac
 }
 

@@ -199,8 +199,8 @@ data:
     # A microservice may think for long about one kanban: RabbitMQ's 30 minutes would close its channel. In ms: 7 days.
     consumer_timeout = 604800000
 
-    # The quorum queues share one write-ahead log; a part of it is held in memory until it is full. 64 MB instead of 512.
-    raft.wal_max_size_bytes = 67108864
+    # The quorum queues share one write-ahead log, and RabbitMQ holds its entries in memory until it is full. 16 MB instead of 512.
+    raft.wal_max_size_bytes = 16777216
 
     # Senders are blocked before the disk is full, early enough for the log stream and the queues' segments to be written.
     disk_free_limit.absolute = 1GB
@@ -213,7 +213,7 @@ metadata:
     app.kubernetes.io/component: server
     app.kubernetes.io/name: rabbitmq
     app.kubernetes.io/part-of: aion
-  name: rabbitmq-ttbmddcdhf
+  name: rabbitmq-dtddbhg567
   namespace: prj
 ---
 apiVersion: v1
@@ -1745,7 +1745,7 @@ spec:
                 path: enabled_plugins
               - key: kubernetes.conf
                 path: conf.d/20-kubernetes.conf
-              name: rabbitmq-ttbmddcdhf
+              name: rabbitmq-dtddbhg567
           - secret:
               items:
               - key: definitions.json

@@ -1,15 +1,15 @@
 package io.aion.log;
 
-import io.aion.kanban.Trail;
-import io.aion.messaging.message.TrailHeaders;
-import io.aion.messaging.message.LogBatch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
+import io.aion.kanban.Trail;
 import io.aion.messaging.BrokerAddress;
+import io.aion.messaging.message.LogBatch;
+import io.aion.messaging.message.TrailHeaders;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestBroker;
 import io.aion.testing.TestVirtualHost;
@@ -139,10 +139,14 @@ class SharedLogTest {
         second.awaitAll();
     }
 
-    private void awaitSharing() { awaitSharing(() -> publish(1, 1)); }
+    private void awaitSharing() {
+        awaitSharing(() -> publish(1, 1));
+    }
 
- /** Publishes until both get the same object, which only one consumer can have made. */
-    private void awaitSharing(Publishing more) { soon().until(() -> { more.publish();
+    /** Publishes until both get the same object, which only one consumer can have made. */
+    private void awaitSharing(Publishing more) {
+        soon().until(() -> {
+            more.publish();
             first.awaitAll();
             second.awaitAll();
             return first.entries.getLast() == second.entries.getLast();
@@ -177,10 +181,15 @@ class SharedLogTest {
     /** With more kanban than a follower wants at a time. */
     private void publishBatch() throws Exception {
         List<LogBatch.Copy> copies = IntStream.range(0, SETTINGS.batchKanban() + 50)
-                .mapToObj(_ -> new LogBatch.Copy("default.1", Trail.first("k" + published++, "a", 1, 1), new byte[] {'{', '}'}))
+                .mapToObj(_ -> new LogBatch.Copy(
+                        "default.1", Trail.first("k" + published++, "a", 1, 1), new byte[] {'{', '}'}))
                 .toList();
         channel.queueBind(Names.LOG, "amq.fanout", "");
-        channel.basicPublish("amq.fanout", Names.batchKey(1), TrailHeaders.write("a", 1, 1, LogBatch.CONTENT_TYPE), LogBatch.write(copies));
+        channel.basicPublish(
+                "amq.fanout",
+                Names.batchKey(1),
+                TrailHeaders.write("a", 1, 1, LogBatch.CONTENT_TYPE),
+                LogBatch.write(copies));
         channel.waitForConfirmsOrDie(SOON.toMillis());
     }
 

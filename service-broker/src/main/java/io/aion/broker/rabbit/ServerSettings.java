@@ -19,7 +19,7 @@ final class ServerSettings {
             "consumer timeout: RabbitMQ does not tell it over its management API; 'rabbitmqctl environment' shows "
                     + "consumer_timeout, which is to be 604800000 (7 days)",
             "size of the write-ahead log: RabbitMQ does not tell it over its management API; 'rabbitmqctl environment' "
-                    + "shows wal_max_size_bytes of ra, which is to be 67108864 (64 MB)");
+                    + "shows wal_max_size_bytes of ra, which is to be 16777216 (16 MB)");
 
     private ServerSettings() {}
 

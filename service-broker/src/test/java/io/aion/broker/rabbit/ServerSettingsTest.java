@@ -51,12 +51,12 @@ class ServerSettingsTest {
         assertThat(lines)
                 .containsExactlyInAnyOrder(
                         "consumer_timeout = 604800000",
-                        "raft.wal_max_size_bytes = 67108864",
+                        "raft.wal_max_size_bytes = 16777216",
                         "disk_free_limit.absolute = 1GB",
                         "vm_memory_high_watermark.absolute = 400MB");
         assertThat(ServerSettings.NOT_SEEN)
                 .anyMatch(text -> text.contains("604800000"))
-                .anyMatch(text -> text.contains("67108864"));
+                .anyMatch(text -> text.contains("16777216"));
         assertThat(Files.readString(SHIPPED.resolve("enabled_plugins")).strip())
                 .isEqualTo("[rabbitmq_management,rabbitmq_stream].");
     }

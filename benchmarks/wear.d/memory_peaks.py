@@ -1,0 +1,42 @@
+"""memory_peaks.py FOLDER KANBAN: the table of `benchmarks/memory`, for the processes that work in this folder."""
+
+import sys
+import time
+from collections import Counter
+from contextlib import suppress
+from pathlib import Path
+
+from disk_cost import number, processes
+from row import ask
+
+ROWS = 6
+PROGRAMS = {"beam.smp": "RabbitMQ", "all-in-one": "all-in-one", "embedded-store": "store", "redis-server": "Redis"}
+COLUMNS = [*PROGRAMS.values(), "others"]
+
+
+def anonymous(folder: Path) -> Counter[str]:
+    """KiB, by column."""
+    found: Counter[str] = Counter()
+    for pid, usage in processes(folder).items():
+        with suppress(OSError, IndexError):  # it has ended
+            found[PROGRAMS.get(usage.name, "others")] += number(Path("/proc", pid, "status"), "RssAnon")
+    return found
+
+
+def main(folder: Path, kanban: int) -> None:
+    print("| kanban | minutes |", " | ".join(COLUMNS), "| MiB together |")
+    print("|---" * (len(COLUMNS) + 3) + "|")
+    began, totals = time.monotonic(), []
+    for row in range(1, ROWS + 1):
+        peaks = anonymous(folder)
+        while (count := ask("/api/board")["totals"]["kanban"]) < kanban * row / ROWS:
+            time.sleep(5)
+            peaks |= anonymous(folder)
+        totals.append(peaks.total())
+        cells = " | ".join(f"{kibibytes / 1024:.0f}" for kibibytes in (*(peaks[column] for column in COLUMNS), peaks.total()))
+        print(f"| {count:,} | {(time.monotonic() - began) / 60:.0f} | {cells} |", flush=True)
+    print(f"\nFrom a third of the run to its end: {totals[-1] / totals[ROWS // 3 - 1] - 1:+.1%}")
+
+
+if __name__ == "__main__":
+    main(Path(sys.argv[1]), int(sys.argv[2]))
