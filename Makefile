@@ -100,7 +100,7 @@ delete-master: ## the same for the master
 delete-worker: ## the same for a worker; HOST=node
 	@scripts/k8s delete worker $(place_options)
 
-status: ## what runs on which node of the cluster
+status: ## what runs on which node of the cluster; fails on trouble
 	@scripts/k8s status
 
 certificates: ## a new certificate for RabbitMQ, where WITH="tls" was built; NAMESPACE=prj, or HOST=node for a worker

@@ -28,6 +28,11 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
+    <!-- Publishes calls for help. -->
+    <dependency>
+      <groupId>com.rabbitmq</groupId>
+      <artifactId>amqp-client</artifactId>
+    </dependency>
     <!-- Deletes a folder with its content. -->
     <dependency>
       <groupId>org.springframework</groupId>

@@ -30,7 +30,7 @@ export async function answerWith(page: Page, answers: Record<string, unknown>) {
   await page.route("**/api/**", (route) => {
     const call = new URL(route.request().url()).pathname.replace(/^.*?\/api\//, "");
     if (call === "session") return route.fulfill({ json: { here: true, name: "", role: "", csrf: "", obstacle: "", providers: [] } });
-    const answer = answers[call];
+    const answer = answers[call] ?? (call.endsWith("health") ? { troubles: [] } : undefined);
     if (answer === undefined) return route.fulfill({ status: 404, json: { detail: `nothing at ${call}` } });
     return route.fulfill(typeof answer === "string" ? { body: answer } : { json: answer });
   });

@@ -1,5 +1,5 @@
 import { expect, test, type Page } from "@playwright/test";
-import { board, cycle, line, service } from "../src/model/samples";
+import { board, cycle, line, service, trouble } from "../src/model/samples";
 import { accessible, answerWith, box, inEveryLook } from "./aion";
 
 const answer = (page: Page) => page.getByRole("status").first();
@@ -24,6 +24,7 @@ const controlled = (page: Page) =>
   answerWith(page, {
     services: [service("sensor", "control"), service("control", "", {}, { number: 2 })],
     board: { ...board([line("sensor"), line("control"), line("control", { number: 2 })]), cycles: [cycle({}), LATE] },
+    health: { troubles: [trouble("cycle", "control", { figures: { onTime: 99.1, goal: 99.9 } })] },
     file: "microservices:\n  control:\n    cycle: 1ms\n",
   });
 

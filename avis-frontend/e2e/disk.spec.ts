@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test, type Page } from "@playwright/test";
+import { trouble } from "../src/model/samples";
 import { accessible, inEveryLook, picture, signIn } from "./aion";
 
 const home = process.env.AION_HOME ?? "";
@@ -87,6 +88,7 @@ test("looks anew at what would go, and says when it did", async ({ page }) => {
 test("warns on the pipeline before the disk is full", async ({ page }) => {
   const disk = { folders: ["Data"], bytes: 64e9, freeBytes: 16e9, inodes: 0, freeInodes: 0, hoursUntilFull: 5.2, staysFull: false };
   await page.route("**/api/sweeps/disk", (route) => route.fulfill({ json: { fullPercent: 80, enoughPercent: 70, disks: [disk] } }));
+  await page.route("**/api/health", (route) => route.fulfill({ json: { troubles: [trouble("disk-fills", "", { figures: { hours: 5.2 } })] } }));
   await page.goto("./");
   await expect(answer(page)).toContainText("The disk will be full in 5 h.");
   await page.goto("./#disk");

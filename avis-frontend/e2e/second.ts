@@ -7,7 +7,7 @@ import { createInterface } from "node:readline";
 
 /** The ports of the first AION begin here, those of the second one a hundred further. */
 const first = Number(process.env.PAGE_PORT ?? "12485") - 85;
-const base = first + 100;
+export const base = first + 100;
 
 /** Where the second device reaches the first one. */
 export const address = `127.0.0.1:${first + 12}`;
@@ -16,7 +16,7 @@ export const address = `127.0.0.1:${first + 12}`;
 export class SecondDevice {
   private constructor(
     private readonly run: ChildProcess,
-    private readonly state: string,
+    readonly state: string,
   ) {}
 
   static async start(name: string): Promise<SecondDevice> {

@@ -1,4 +1,5 @@
 import { expect, test, type Page } from "@playwright/test";
+import { trouble } from "../src/model/samples";
 import { accessible, box, signIn } from "./aion";
 
 const answer = (page: Page) => page.getByRole("status").first();
@@ -31,9 +32,11 @@ async function tell(page: Page, of: Partial<Told> = {}): Promise<Told> {
       }),
     }),
   );
-  // Neither the disk nor the load of this machine may get into the sentence.
-  await page.route("**/api/sweeps/disk", (route) => route.fulfill({ json: { disks: [] } }));
-  await page.route("**/api/kanban/lag", (route) => route.fulfill({ json: { behind: false, seconds: 0 } }));
+  await page.route("**/api/health", (route) => {
+    const holds = { lost: told.totals.lost > 0, down: told.state !== "running", stuck: told.stuck, unknown: told.totals.dead === null };
+    const troubles = Object.entries(holds).flatMap(([code, is]) => (is ? [trouble(code, code === "unknown" ? "RabbitMQ" : "label-reader")] : []));
+    return route.fulfill({ json: { troubles } });
+  });
   await page.route("**/api/board/events", (route) => route.fulfill({ status: 503 }));
   await page.route("**/api/board", (route) => {
     now += 1_000;
@@ -75,7 +78,7 @@ test("says that kanban are lost, and what to do", async ({ page }) => {
 test("does not call well what it does not know", async ({ page }) => {
   await tell(page, { totals: { lost: 0, dead: null, unrouted: null } });
   await page.goto("./#service/label-reader");
-  await expect(answer(page)).toHaveText("RabbitMQ does not answer, and may be down. What waits is not known.");
+  await expect(answer(page)).toHaveText("RabbitMQ does not answer. What waits is not known.");
   await expect(page.getByRole("region", { name: "label-reader" })).toContainText("Waitingnot known");
 });
 

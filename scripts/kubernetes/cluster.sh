@@ -180,15 +180,3 @@ stop() {
   fi
   good "Stopped in namespace $namespace: $([ "$1" = core ] && echo "AION's services; microservices run on" || echo "everything; data stay")"
 }
-
-# status: every AION in the cluster.
-status() {
-  local lines
-  "$kubectl" get nodes
-  echo
-  lines=$("$kubectl" get pods -A -l "$aion" -o wide)
-  [ -n "$lines" ] || { echo "There is no AION in this cluster."; exit 3; }
-  echo "$lines"
-  # Ready as 1/1, and running.
-  awk 'NR > 1 { split($3, r, "/"); if (r[1] != r[2] || $4 != "Running") bad = 1 } END { exit bad ? 3 : 0 }' <<<"$lines"
-}

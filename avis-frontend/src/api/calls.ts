@@ -92,7 +92,7 @@ export const explain = async (service: string) =>
 export const restart = (service: string, number: number): Promise<unknown> => change(`api/services/${part(service)}/restart?number=${number}`, "POST");
 
 /** How far the log is behind, in milliseconds; 0 while it is current. */
-export async function logLag(): Promise<number> {
+async function logLag(): Promise<number> {
   const { behind, seconds } = (await (await call("api/kanban/lag")).json()) as LogLag;
   return behind ? seconds * 1_000 : 0;
 }

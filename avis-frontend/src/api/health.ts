@@ -1,7 +1,10 @@
 import { call } from "./calls";
-import type { DeviceTrouble, HealthDeviceHealth as DeviceHealth, PodHealth } from "./schemas";
+import type { DeviceTrouble as Trouble, HealthDeviceHealth as DeviceHealth, PodHealth } from "./schemas";
 
-export type { DeviceHealth, DeviceTrouble, PodHealth };
+export type { DeviceHealth, PodHealth };
+
+/** A worker of an older version has only these fields. */
+export type DeviceTrouble = Pick<Trouble, "code" | "worker" | "subject" | "text" | "reason"> & Partial<Trouble>;
 
 export const health = async () => (await (await call("api/health")).json()) as DeviceHealth;
 

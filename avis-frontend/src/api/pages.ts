@@ -2,13 +2,8 @@ import type { Curve } from "@aion/page";
 import { call } from "./calls";
 import type * as Api from "./schemas";
 
-/** A page of services.yml. */
-export type UserPage = Pick<Api.UserPagesState, "name" | "problem">;
-
 /** An alarm that a rule has raised and not cleared. */
 export type RaisedAlarm = Pick<Api.AlarmAlarm, "service" | "text" | "since" | "by">;
-
-export const pages = async () => (await (await call("api/pages")).json()) as UserPage[];
 
 export const alarms = async () => (await (await call("api/board/alarms")).json()) as RaisedAlarm[];
 

@@ -1,11 +1,9 @@
-import { alertOf, type DiskAlert } from "../model/disk";
 import { graphOf, type Graph } from "../model/graph";
 import { liveOf, type Live } from "../model/live";
 import { shownWorker } from "./address";
 import * as calls from "./calls";
-import { disks } from "./disk";
 import { health, type DeviceTrouble } from "./health";
-import { alarms, pages as askedPages, type RaisedAlarm, type UserPage } from "./pages";
+import { alarms, type RaisedAlarm } from "./pages";
 import type { Board, Service } from "./records";
 import { pollBoard, watchBoard } from "./watch";
 import { workers as askedWorkers, type WorkerStatus } from "./workers";
@@ -28,11 +26,8 @@ export interface Pulse {
 /** States change with the board; the file seldom. */
 const SERVICES_EVERY = 2_000;
 const SHOWN_EVERY = 1_000;
-const DISK_EVERY = 60_000;
 /** While there are none. */
 const WORKERS_EVERY = 10_000;
-const HEALTH_EVERY = 15_000;
-const LAG_EVERY = 5_000;
 /** A single late answer is no lost connection. */
 const PATIENCE = 8_000;
 /** For the first answer to somebody who comes back to a page with old news. */
@@ -46,7 +41,6 @@ let servicesHeard = 0;
 let workers: readonly WorkerStatus[] = [];
 let workersAsked = -Infinity;
 let raised: readonly RaisedAlarm[] = [];
-let pages: readonly UserPage[] = [];
 let board: Board | null = null;
 /** Long ago: one from before a pause is no news. */
 let boardHeard = -Infinity;
@@ -55,12 +49,8 @@ let silence = 0;
 /** Long ago: the first news is shown at once. */
 let shown = -Infinity;
 let timer = 0;
-let disk: DiskAlert | null = null;
-let diskTimer = 0;
-let troubles: readonly DeviceTrouble[] = [];
+let troubles: readonly DeviceTrouble[] | null = null;
 let healthTimer = 0;
-let logLag = 0;
-let lagTimer = 0;
 /** Which start of the asking is the present one: answers to an earlier one come too late. */
 let round = 0;
 let unwatch: (() => void) | undefined;
@@ -74,8 +64,8 @@ function publish(next: Pulse) {
 
 function show() {
   if (!services || !board) return;
-  const live = liveOf(graph, services, board, pulse.live);
-  publish({ phase: "live", heard: Date.now(), failure: "", services, workers, graph, live: { ...live, facts: { ...live.facts, disk, logLag, raised, pages, troubles } } });
+  const live = liveOf(graph, services, board, pulse.live, troubles);
+  publish({ phase: "live", heard: Date.now(), failure: "", services, workers, graph, live: { ...live, facts: { ...live.facts, raised } } });
   expectNews(PATIENCE);
 }
 
@@ -103,12 +93,12 @@ async function askWorkers(): Promise<readonly WorkerStatus[]> {
 /** @param failed whether the call before has failed */
 async function askServices(own: number, failed = false) {
   try {
-    // Without an answer the last one stands. A worker of an older version has neither call.
-    const [answer, itsWorkers, itsAlarms, itsPages] = await Promise.all([calls.services(), askWorkers(), alarms().catch(() => raised), askedPages().catch(() => pages)]);
+    // Without an answer the last one stands. A worker of an older version lacks the call.
+    const [answer, itsWorkers, itsAlarms] = await Promise.all([calls.services(), askWorkers(), alarms().catch(() => raised)]);
     if (own !== round) return;
     const first = !services;
     services = answer;
-    [workers, raised, pages] = [itsWorkers, itsAlarms, itsPages];
+    [workers, raised] = [itsWorkers, itsAlarms];
     servicesHeard = performance.now();
     const made = graphOf(answer);
     if (JSON.stringify(made) !== JSON.stringify(graph)) graph = made;
@@ -127,31 +117,16 @@ async function askServices(own: number, failed = false) {
   timer = window.setTimeout(() => void askServices(own, failed), SERVICES_EVERY);
 }
 
-/** Where nobody says how full the disk is, the last alert stands: it does not empty by itself. */
-async function askDisk(own: number) {
-  try {
-    const found = alertOf(await disks());
-    if (own === round) disk = found;
-  } catch {
-    // The page about the disk says why.
-  }
-  if (own === round) diskTimer = window.setTimeout(() => void askDisk(own), DISK_EVERY);
-}
+const NOT_KNOWN: DeviceTrouble = { code: "unknown", worker: "", subject: "", text: "", reason: "" };
 
-/** Where nobody says it, the pages of the log say that they get no answer. */
-async function askLag(own: number) {
-  const lag = await calls.logLag().catch(() => 0);
-  if (own !== round) return;
-  logLag = lag;
-  lagTimer = window.setTimeout(() => void askLag(own), LAG_EVERY);
-}
-
-/** Without an answer the last one stands. A worker of an older version lacks the call. */
+/** No answer is a trouble, and clears none. */
 async function askHealth(own: number) {
   const found = await health().catch(() => null);
   if (own !== round) return;
-  troubles = found?.troubles ?? troubles;
-  healthTimer = window.setTimeout(() => void askHealth(own), HEALTH_EVERY);
+  const first = !troubles;
+  troubles = found?.troubles ?? [...new Set([NOT_KNOWN, ...(troubles ?? [])])];
+  if (first && pulse.phase === "live") show();
+  healthTimer = window.setTimeout(() => void askHealth(own), SERVICES_EVERY);
 }
 
 function watch() {
@@ -173,12 +148,10 @@ function start() {
   servicesHeard = performance.now();
   const old = Date.now() - (pulse.heard ?? 0) > PATIENCE;
   // A new board says nothing about services from before the pause.
-  if (old) services = null;
+  if (old) services = troubles = null;
   if (pulse.live) expectNews(old ? BACK : PATIENCE);
   watch();
   void askServices(++round);
-  void askDisk(round);
-  void askLag(round);
   void askHealth(round);
 }
 
@@ -189,8 +162,6 @@ function stop() {
   round++;
   window.clearTimeout(silence);
   window.clearTimeout(timer);
-  window.clearTimeout(diskTimer);
-  window.clearTimeout(lagTimer);
   window.clearTimeout(healthTimer);
 }
 

@@ -21,11 +21,10 @@ export interface CycleState { belowGoal: boolean; causes: CycleStateCauseCount[]
 export interface CycleStateCauseCount { cause: string; late: number }
 export interface CycleStateDelays { longestAt: string; longestCause: string | null; longestMs: number; nearbyMs: number[]; p50Ms: number; p999Ms: number; p99Ms: number }
 export interface DeadDropped { count: number }
-export interface DeadParkedCount { count: number; reason: string }
 export interface DeadResent { id: string; to: string }
 export interface DeviceCallsDeviceAnswer { ageMs: number | null; body: unknown; device: string; health: unknown; problem: string; status: number }
 export interface DeviceDeviceView { addr: string; aionHome: string; name: string; sshPort: number; username: string }
-export interface DeviceTrouble { at: string; code: string; reason: string; subject: string; text: string; worker: string }
+export interface DeviceTrouble { at: string; cause: string; code: string; cure: string; figures: Record<string, number>; reason: string; since: string; subject: string; text: string; worker: string }
 export interface DiskWatchDisk { bytes: number; folders: string[]; freeBytes: number; freeInodes: number; hoursUntilFull: number | null; inodes: number; staysFull: boolean }
 export interface DiskWatchDisks { disks: DiskWatchDisk[]; enoughPercent: number; fullPercent: number }
 export interface DiskWrites { bytesPerDay: number | null; card: boolean; disk: string }
@@ -45,6 +44,17 @@ export interface Fault { column: number; file: string; hint: string; line: numbe
 export interface FileLinksKanbanFile { link: string; name: string }
 export interface FlowAcrossDevices { complete: boolean; flow: string; hops: unknown[]; missing: DeviceCallsDeviceAnswer[]; parked: unknown[] }
 export interface HealthDeviceHealth { callFailure: string; troubles: DeviceTrouble[]; writes: DiskWrites | null }
+export interface HealthFactsAvis { errorLines: Record<string, number>; pageProblems: Record<string, string> }
+export interface HealthFactsBoard { cycles: HealthFactsMissedCycle[]; lost: number; lostAgoMs: number | null; parked: number; redisWorks: boolean; traffic: HealthFactsTraffic[]; uncountedMs: number | null; waiting: number }
+export interface HealthFactsBroker { blocked: string; fileError: string; instances: HealthFactsInstance[]; rollout: HealthFactsStoppedRollout | null; workers: HealthFactsWorker[] }
+export interface HealthFactsDisk { hoursUntilFull: number | null; staysAtPercent: number | null }
+export interface HealthFactsInstance { cause: string; condition: "RUNNING" | "RESTING" | "STARTING" | "OBSTRUCTED" | "BACKING_OFF" | "FAILED" | "NOT_HANDLING" | "OUTAGE" | "CANT_JUDGE"; cure: string; failures: number; forMs: number; number: number; reason: string; restarts: number; service: string; state: string }
+export interface HealthFactsLog { message: string; seconds: number }
+export interface HealthFactsMissedCycle { cause: string; goal: number; onTime: number; service: string }
+export interface HealthFactsParked { count: number; reason: string }
+export interface HealthFactsStoppedRollout { at: string; summary: string }
+export interface HealthFactsTraffic { growing: boolean; in: number; inRate: number; number: number; out: number; outRate: number; service: string; waiting: number; workMicros: number }
+export interface HealthFactsWorker { ageMs: number; name: string; state: string; troubles: DeviceTrouble[]; why: string }
 export interface InstanceView { copy: number; failures: number; lastExit: InstanceViewLastExit | null; mode: string; name: string; nextTry: string | null; number: number; pid: number | null; reason: string; restarts: number; since: string | null; skipped: number; state: string; stuck: InstanceViewStuckView | null; up: boolean; waiting: number | null }
 export interface InstanceViewLastExit { at: string; code: number | null; failed: boolean; how: string }
 export interface InstanceViewStuckView { flow: string; kanban: string; outage: string; since: string }

@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { DiskState } from "../api/disk";
 import { en } from "../words/en";
-import { answerOf } from "./answer";
 import { alertOf } from "./disk";
 import { answerOfDisk } from "./diskAnswer";
 
@@ -42,21 +41,7 @@ describe("the sentence about the disk", () => {
   });
 });
 
-describe("the alert on the pipeline", () => {
-  const facts = { alarm: "", rate: 1, waiting: 0, counted: true, silent: false, lost: 0, lostLately: false, logLag: 0, dead: 2, unrouted: 0, disk: alertOf(disks({ hoursUntilFull: 5.2 })) };
-  const service = { name: "a", kind: "running" as const, instances: 1, alike: 1, waiting: 0, fallsBehind: false };
-
-  it("comes before kanban that were given up, and after what is down", () => {
-    expect(answerOf({ ...facts, services: [service] }, en)).toEqual({
-      tone: "note",
-      strong: "The disk will be full in 5 h.",
-      quiet: "2 kanban were given up.",
-      about: "disk",
-    });
-    const down = answerOf({ ...facts, services: [service, { ...service, name: "b", kind: "failed" }] }, en);
-    expect(`${down.strong} ${down.quiet}`).toBe("b is down. The disk will be full in 5 h. 2 kanban were given up.");
-  });
-
+describe("the alert of a disk", () => {
   it("is none while there is room, or nobody says", () => {
     expect([alertOf(disks({})), alertOf(disks({ hoursUntilFull: 25 })), alertOf(null)]).toEqual([null, null, null]);
   });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { en } from "../words/en";
-import { answerOf, gistOf } from "./answer";
+import { answerOf, gistOf, type Facts } from "./answer";
 import { graphOf } from "./graph";
-import { liveOf } from "./live";
+import { liveOf, type Live } from "./live";
 import { countsOf, edgeRates, gapOf, queueLevel } from "./rates";
-import { board, instance, line, service } from "./samples";
+import { board, instance, line, service, trouble } from "./samples";
 import { stateOf, stateOfService } from "./state";
 
 const NOON = Date.parse("2026-01-31T12:00:00Z");
@@ -83,122 +83,49 @@ describe("a queue", () => {
 });
 
 describe("the sentence at the top", () => {
-  const said = (services: Parameters<typeof liveOf>[1], lines: Parameters<typeof board>[0], totals = {}) => {
-    const now = board(lines);
+  const left = { state: "draining", since: null, waiting: 245 } as const;
+  const services = [service("a"), service("b"), { ...service("gone", "", left), removed: true }];
+  const live = (troubles: Facts["troubles"], totals = {}, before: Live | null = null) => {
+    const now = board([line("a", { outRate: 94.2 }), line("b", { waiting: 1_920 })]);
     Object.assign(now.totals, totals);
-    const { strong, quiet } = answerOf(liveOf(graphOf(services), services, now, null).facts, en);
+    return liveOf(graphOf(services), services, now, before, troubles);
+  };
+  const said = (...of: Parameters<typeof live>) => {
+    const { strong, quiet } = answerOf(live(...of).facts, en);
     return `${strong} ${quiet}`.trim();
   };
-  const failed = { state: "backing-off", lastExit: exit(1), nextTry: ago(-40) } as const;
+  const down = trouble("down", "a");
+  const half = { figures: { affected: 1, instances: 2 } };
+  const uncounted = (seconds: number) => ({ dead: null, unrouted: null, uncountedSince: ago(seconds) });
 
-  it("says that all is well", () => {
-    expect(said([service("a")], [line("a", { outRate: 94.2 })])).toBe("All is well. 94 kanban a second, none waits.");
-  });
-  it("names what is down, and counts what waits", () => {
-    expect(said([service("a", "b"), service("b", "", failed)], [line("b", { waiting: 1920 })])).toBe(
-      "b is down, 1,920 kanban wait. Everything else is well.",
-    );
-  });
-  it("says how many of several are down", () => {
-    expect(said([service("a"), service("b", "", failed, { number: 2 })], [])).toBe("1 of 2 b is down. Everything else is well.");
-  });
-  it("does not call the rest well when nothing else is there", () => {
-    expect(said([service("a", "", failed), service("b", "", failed)], [])).toBe("a and 1 more are down.");
-  });
-  it("tells of kanban that were given up", () => {
-    expect(said([service("a")], [], { dead: 3 })).toBe("All services are well. 3 kanban were given up.");
-  });
-  it("never calls the rest well while kanban are dead or unrouted", () => {
-    expect(said([service("a"), service("b", "", failed)], [], { dead: 397, unrouted: 1 })).toBe(
-      "b is down. 397 kanban were given up. 1 kanban found no next service.",
-    );
-  });
-  it("knows with its first board what the device knows", () => {
-    expect(said([service("a")], [line("a", { waiting: 800, growingSince: ago(300) })])).toBe("a falls behind, 800 kanban wait.");
-    const stuck = { stuck: { since: ago(300), flow: "f" } };
-    expect(said([service("a", "", stuck)], [line("a", { waiting: 2 })])).toBe("a handles nothing, 2 kanban wait.");
-    expect(said([service("a", "", stuck, { number: 2 })], [line("a", { waiting: 4 })])).toBe("1 of 2 a handles nothing, 4 kanban wait.");
-    const outage = { stuck: { since: ago(300), flow: "", outage: "the PLC can't be reached" } };
-    expect(said([service("a", "", outage)], [line("a", { waiting: 0 })])).toBe("a waits for its counterpart.");
-    expect(said([service("a", "", outage)], [line("a", { waiting: 2 })])).toBe("a waits for its counterpart, 2 kanban wait.");
-    const blind = { stuck: { ...outage.stuck, outage: "can't judge: it gives up each kanban" } };
-    expect(said([service("a", "", blind)], [line("a")])).toBe("a can't judge.");
-    expect(said([service("a", "", { failures: 4 })], [])).toBe("a keeps ending.");
-    expect(said([service("a")], [], { dead: null, uncountedSince: ago(300) })).toContain("RabbitMQ does not answer");
-  });
-  it("names trouble that the board does not show", () => {
-    const headline = (code: string, failures: number, worker = "") => {
-      const all = [service("a", "", { failures })];
-      const { facts } = liveOf(graphOf(all), all, board([line("a")]), null);
-      return answerOf({ ...facts, troubles: [{ code, worker, subject: "", text: "", reason: "", at: "" }] }, en).strong;
-    };
-    expect(headline("wear", 0)).toBe("The flash wears out fast.");
-    expect(headline("wear", 0, "press-1")).toBe(en.well);
-    expect(headline("backup-failed", 4)).toBe("a keeps ending.");
-    expect(headline("read-only", 4)).toBe("The disk is read-only.");
-  });
-  it("counts the kanban of what was removed", () => {
-    const left = { state: "draining", since: null, waiting: 245 } as const;
-    expect(said([service("a"), { ...service("b", "", left), removed: true }], [])).toBe("b was removed, 245 kanban still wait. Everything else is well.");
-    expect(said([service("b", "", {}, { ...left, number: 2 })], [line("b", { number: 2, waiting: 245 })])).toBe(
-      "Instances of b were removed, 245 kanban still wait.",
-    );
-  });
-  it("says that the log is behind", () => {
-    const { facts } = liveOf(graphOf([service("a")]), [service("a")], board([]), null);
-    expect(answerOf({ ...facts, logLag: 480_000 }, en)).toMatchObject({ tone: "note", strong: "The log is 8 min behind." });
-  });
-  it("puts a raised alarm first, and calls nothing well beside a page that is not served", () => {
-    const factsOf = (...services: Parameters<typeof liveOf>[1]) => liveOf(graphOf(services), services, board([]), null).facts;
-    const [well, down] = [factsOf(service("a")), factsOf(service("a"), service("b", "", failed))];
+  it.each([
+    ["Asking AION.", null, {}],
+    ["All is well. 94 kanban a second, 2,165 wait.", [trouble("wear", "", { worker: "press-1" })], {}],
+    ["a and 1 more are down, 1,920 kanban wait. Everything else is well.", [down, trouble("down", "b")], {}],
+    ["1 of 2 a is down. b keeps ending, 1,920 kanban wait.", [{ ...down, ...half }, trouble("crashing", "b")], {}],
+    ["a is down. 397 kanban were given up. 1 kanban found no next service.", [down], { dead: 397, unrouted: 1 }],
+    ["All services are well. 3 kanban are lost. 1 kanban was given up.", [trouble("dead", "a")], { lost: 3, dead: 1 }],
+    ["3 kanban are lost. See what to do.", [trouble("lost")], { lost: 3 }],
+    ["1 of 2 b handles nothing, 1,920 kanban wait. a waits for its counterpart.", [trouble("stuck", "b", half), trouble("outage", "a")], {}],
+    ["a can't judge. b falls behind, 1,920 kanban wait.", [trouble("cant-judge", "a"), trouble("behind", "b")], {}],
+    ["gone was removed, 245 kanban still wait. Everything else is well.", [trouble("stuck", "gone")], {}],
+    ["The log is 8 min behind. All services are well.", [trouble("log-behind", "", { figures: { seconds: 480 } })], {}],
+    ["The disk will be full in 5 h. The flash wears out fast.", [trouble("disk-fills", "", { figures: { hours: 5.2 } }), trouble("wear")], {}],
+    ["a is on time in 99.1 % of its cycles. Its goal is 99.9 %.", [trouble("cycle", "a", { figures: { onTime: 99.1, goal: 99.9 } })], {}],
+    ["a is down. The page wall can't be served. Its port is taken.", [down, trouble("page", "page wall", { reason: "its port is taken" })], {}],
+    ["RabbitMQ takes no kanban. Its disk is full.", [trouble("blocked", "", { reason: "RabbitMQ takes no kanban: its disk is full" })], {}],
+    ["data-sweeper does not answer.", [trouble("unknown", "data-sweeper")], {}],
+    ["a is down. What waits is not known.", [down], uncounted(15)],
+    ["What waits is not known. RabbitMQ's management does not answer.", [], uncounted(15)],
+    ["Its fan stands. All services are well.", [trouble("of-a-newer-worker", "", { text: "its fan stands" })], {}],
+  ])("%s", (sentence, troubles, totals) => expect(said(troubles, totals)).toBe(sentence));
+
+  it("puts a raised alarm first", () => {
     const raised = [9, 5].map((seconds) => ({ service: "hot", text: "Too hot", since: ago(seconds), by: { oven: seconds } }));
-    const pages = [{ name: "hall", problem: "" }, { name: "wall", problem: "its port is taken" }];
-    expect(answerOf({ ...down, raised }, en)).toEqual({ tone: "bad", strong: "Too hot (5), and 1 more alarm.", quiet: "b is down.", about: "alarms" });
-    expect(answerOf({ ...well, pages }, en)).toMatchObject({ tone: "note", strong: "The page wall can't be served.", quiet: "Its port is taken." });
-    expect(answerOf({ ...down, pages }, en)).toMatchObject({ strong: "b is down.", quiet: "The page wall can't be served. Its port is taken." });
+    expect(answerOf({ ...live([down]).facts, raised }, en)).toEqual({ tone: "bad", strong: "Too hot (5), and 1 more alarm.", quiet: "a is down.", about: "alarms" });
   });
-  it("says that kanban are lost, also beside what is down", () => {
-    expect(said([service("a")], [], { lost: 3, dead: 1 })).toBe("3 kanban are lost. See what to do.");
-    expect(said([service("a"), service("b", "", failed)], [], { lost: 1 })).toBe("b is down. 1 kanban is lost.");
-  });
-  it("says for an hour that kanban are lost, and then what is news", () => {
-    const lost = (seconds: number) => ({ lost: 3, dead: 1, lostAt: ago(seconds) });
-    expect(said([service("a")], [], lost(3_500))).toBe("3 kanban are lost. See what to do.");
-    expect(said([service("a")], [], lost(3_700))).toBe("All services are well. 3 kanban are lost. 1 kanban was given up.");
-    expect(said([service("a"), service("b", "", { state: "backing-off", lastExit: exit(1), nextTry: ago(0) })], [], lost(3_700))).toBe(
-      "b ended and will start again. 3 kanban are lost. 1 kanban was given up.",
-    );
-  });
-
-  /** What it says after so many seconds without a count, where it had counts before. */
-  const silent = (seconds: number, outRate: number, ...of: Parameters<typeof liveOf>[1][number][]) => {
-    const services = [service("a"), ...of];
-    const first = board([line("a", { outRate: 5, waiting: 20 })], ago(seconds + 5));
-    first.totals.dead = 3;
-    let live = liveOf(graphOf(services), services, first, null);
-    for (let second = seconds; second >= 0; second -= 5) {
-      const next = board([line("a", { outRate, waiting: null })], ago(second));
-      Object.assign(next.totals, { dead: null, unrouted: null, uncountedSince: ago(seconds) });
-      live = liveOf(graphOf(services), services, next, live);
-    }
-    const { tone, strong, quiet } = answerOf(live.facts, en);
-    return `${tone}: ${strong} ${quiet}`.trim();
-  };
   it("says nothing of a single answer that RabbitMQ leaves out", () => {
-    expect(silent(5, 0)).toBe("ok: All services are well. 3 kanban were given up.");
-  });
-  it("warns where RabbitMQ does not answer and nothing flows", () => {
-    expect(silent(15, 0)).toBe("warn: RabbitMQ does not answer, and may be down. What waits is not known.");
-    expect(silent(15, 0, service("b", "", failed))).toBe("bad: b is down. RabbitMQ does not answer, and may be down.");
-  });
-  it("calls nothing well while nobody knows what waits", () => {
-    expect(silent(15, 9)).toBe("stale: What waits is not known. RabbitMQ's management does not answer.");
-    expect(silent(15, 9, service("b", "", failed))).toBe("bad: b is down. What waits is not known.");
-    expect(said([service("a")], [line("a", { waiting: null })], { dead: null, unrouted: null })).toContain("What waits is not known.");
-  });
-  it("puts a full disk first", () => {
-    const reason = "RabbitMQ takes no kanban: its disk has 10 MB free, and it needs 50 MB";
-    expect(said([service("a", "", { reason })], [])).toBe("RabbitMQ takes no kanban. Its disk has 10 MB free, and it needs 50 MB.");
+    expect(said([], uncounted(5), live([], { dead: 3 }))).toBe("All services are well. 3 kanban were given up.");
   });
   it("is said aloud again only where more than its numbers has changed", () => {
     const gist = (strong: string, changing = false) => gistOf({ tone: "ok", strong, quiet: "", about: null, changing });
@@ -207,6 +134,6 @@ describe("the sentence at the top", () => {
     expect(gist("The newest kanban left a at 12:00:01.", true)).toBe(gist("The newest kanban left b at 12:00:06.", true));
   });
   it("knows an AION without services", () => {
-    expect(said([], [])).toBe("Nothing runs yet. One command starts it.");
+    expect(answerOf({ ...live([]).facts, services: [] }, en).strong).toBe("Nothing runs yet.");
   });
 });

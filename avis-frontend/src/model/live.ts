@@ -1,6 +1,6 @@
+import type { DeviceTrouble } from "../api/health";
 import type { Board, Cycle, Service } from "../api/records";
 import type { Facts } from "./answer";
-import { worstOf } from "./cycle";
 import type { Graph } from "./graph";
 import { countsOf, edgeRates, gapOf, isCounted, queueLevel, type Counts, type QueueLevel } from "./rates";
 import { inTrouble, stateOfService, type ServiceState } from "./state";
@@ -36,13 +36,11 @@ export interface Live {
 
 /** AION asks RabbitMQ every 5 s. A single answer that is late or missing says nothing. */
 const SILENT = 12_000;
-/** So long ago, lost kanban are no news any more. */
-const OLD = 3_600_000;
 
 const NO_COUNTS: Counts = { inRate: 0, outRate: 0, handled: 0, finished: 0, waiting: 0, lines: [] };
 
 /** Works out what the page shows of the newest answers. The device does all judging over time: `before` only keeps things from flickering. */
-export function liveOf(graph: Graph, services: readonly Service[], board: Board, before: Live | null): Live {
+export function liveOf(graph: Graph, services: readonly Service[], board: Board, before: Live | null, troubles: Facts["troubles"] = []): Live {
   const at = Date.parse(board.at);
   const counts = countsOf(board);
   const { uncountedSince } = board.totals;
@@ -54,6 +52,8 @@ export function liveOf(graph: Graph, services: readonly Service[], board: Board,
   for (const service of services) {
     const own = counts.get(service.name) ?? NO_COUNTS;
     const state = stateOfService(service, at);
+    // Only the device knows that a start has taken too long.
+    if (state.kind === "starting" && find(troubles, "down", service.name)) state.kind = "failed";
     // The board has no line for what waits for a removed microservice of another device.
     const left = service.removed ? service.instances.reduce((sum, one) => sum + (one.waiting ?? 0), 0) : 0;
     const waiting = Math.max(left, own.waiting ?? former?.nodes.get(service.name)?.waiting ?? 0);
@@ -73,41 +73,27 @@ export function liveOf(graph: Graph, services: readonly Service[], board: Board,
   const rates = edgeRates(graph, counts, (name) => nodes.get(name)?.growth ?? 0);
   const edges = new Map<string, LiveEdge>();
   for (const [id, rate] of rates) edges.set(id, { rate, gap: gapOf(rate, before?.edges.get(id)?.gap) });
-  const facts = factsOf(services, board, nodes);
+  const facts = factsOf(board, nodes, troubles);
   const live = { at, nodes, edges };
-  if (silentSince === null) return { ...live, facts };
-  if (silent) return { ...live, facts: { ...facts, silent: facts.rate === 0 } };
   if (!former?.facts.counted) return { ...live, facts };
   const { counted, waiting, dead, unrouted } = former.facts;
   return { ...live, facts: { ...facts, counted, waiting, dead, unrouted } };
 }
 
-function factsOf(services: readonly Service[], board: Board, nodes: ReadonlyMap<string, LiveNode>): Facts {
-  const { lost, lostAt, dead, unrouted } = board.totals;
-  const shown = services.flatMap(({ name }) => {
-    const node = nodes.get(name);
-    if (!node) return [];
-    const { kind, trouble, instances, alike } = node.state;
-    return [{ name, kind, trouble, instances, alike, waiting: node.waiting, fallsBehind: node.queue === "growing", cycle: worstOf(node.cycles) }];
-  });
+function factsOf(board: Board, nodes: ReadonlyMap<string, LiveNode>, troubles: Facts["troubles"]): Facts {
+  const { lost, dead, unrouted } = board.totals;
+  const shown = [...nodes].map(([name, { state, waiting }]) => ({ name, kind: state.kind, trouble: state.trouble, instances: state.instances, waiting }));
   return {
     services: shown,
-    alarm: alarmOf(services),
+    troubles,
     rate: board.services.reduce((sum, { outRate }) => sum + outRate, 0),
     waiting: shown.reduce((sum, { waiting }) => sum + waiting, 0),
     counted: isCounted(board),
-    silent: false,
     lost,
-    lostLately: lost > 0 && !(lostAt && Date.parse(board.at) - Date.parse(lostAt) > OLD),
     dead: dead ?? 0,
     unrouted: unrouted ?? 0,
-    disk: null,
-    logLag: 0,
+    logLag: 1_000 * (find(troubles, "log-behind", "")?.figures?.seconds ?? 0),
   };
 }
 
-/** What the broker says of every instance while RabbitMQ's disk or memory is at its limit. */
-const ALARM = "RabbitMQ takes no kanban";
-
-const alarmOf = (services: readonly Service[]) =>
-  services.flatMap(({ instances }) => instances).find(({ reason }) => reason.startsWith(ALARM))?.reason ?? "";
+const find = (troubles: readonly DeviceTrouble[] | null, code: string, subject: string) => troubles?.find((one) => !one.worker && one.code === code && one.subject === subject);

@@ -1,3 +1,4 @@
+import type { DeviceTrouble } from "../api/health";
 import type { Board, Cycle, Instance, Line, Service } from "../api/records";
 import type { Evidence, Rollout } from "../api/rollout";
 import type { WorkerHealth, WorkerStatus } from "../api/workers";
@@ -49,6 +50,8 @@ export const board = (services: Line[], at = "2026-01-31T12:00:00Z"): Board => (
   services,
   totals: { kanban: 0, lost: 0, waiting: 0, dead: 0, unrouted: 0 },
 });
+
+export const trouble = (code: string, subject = "", of: Partial<DeviceTrouble> = {}): DeviceTrouble => ({ code, worker: "", subject, text: "", reason: "", ...of });
 
 export const cycle = (of: Partial<Cycle>): Cycle => ({
   service: "control",

@@ -85,6 +85,7 @@ export function Screen({ page }: { page: Page }) {
             )}
             {(thing || hasAlarms || !live) && <b>{thing ? visible(thing.name) : title}</b>}{" "}
             {live && <span className="quiet">{words.screen.live(words.format.seconds(now))}</span>}
+            {live && Boolean(show?.troubles?.length) && <span className="quiet troubles">{visible(`AION: ${show?.troubles?.join("; ")}`)}</span>}
           </p>
           {curves.length > 0 && <Spans span={span} choose={setSpan} />}
           {opened && show?.operator && (

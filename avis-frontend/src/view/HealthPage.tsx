@@ -27,17 +27,18 @@ export function HealthPage() {
 }
 
 function Findings({ found: { troubles, writes, callFailure } }: { found: DeviceHealth }) {
-  const { health } = useWords();
+  const { health, format } = useWords();
   return (
     <>
       <section aria-label={health.troubles}>
         <h2>{health.troubles}</h2>
         {callFailure ? <p className="bad">{visible(callFailure)}</p> : troubles.length === 0 && <p>{health.noTrouble}</p>}
         <ul className="findings">
-          {troubles.map(({ code, worker, subject, text, reason }) => (
+          {troubles.map(({ code, worker, subject, text, reason, since, cure }) => (
             <li key={[code, worker, subject, reason].join()}>
               <b>{visible(worker ? `${worker}: ${text}` : (health.headlines[code]?.(subject) ?? text))}</b>
-              <p className="quiet">{visible(reason)}</p>
+              <p className="quiet">{[since && format.when(Date.parse(since)), visible(reason)].filter(Boolean).join(": ")}</p>
+              {cure && <p>{visible(cure)}</p>}
             </li>
           ))}
         </ul>

@@ -3,7 +3,7 @@ export interface HealthWords {
   title: string;
   troubles: string;
   noTrouble: string;
-  /** By code, for the troubles that the board does not show. */
+  /** By code, for the troubles whose sentence has no counts. */
   headlines: Partial<Record<string, (subject: string) => string>>;
   cantJudge: (rule: string) => string;
   writes: string;
@@ -22,6 +22,8 @@ export const healthInEnglish: HealthWords = {
   noTrouble: "AION finds none.",
   headlines: {
     "read-only": () => "The disk is read-only.",
+    unknown: (subject) => (subject ? `${subject} does not answer.` : "AION's health is not known."),
+    "refused-file": () => "services.yml was refused.",
     "backup-failed": () => "The last backup has failed.",
     wear: () => "The flash wears out fast.",
     restarted: (subject) => `${subject} was restarted.`,
@@ -44,6 +46,9 @@ export const healthInJapanese: HealthWords = {
   noTrouble: "異常はありません。",
   headlines: {
     "read-only": () => "ディスクが読み取り専用です",
+    unknown: (subject) => (subject ? `${subject} が応答しません` : "AION の状態は不明です"),
+    "refused-file": () => "services.yml は適用されませんでした",
+    rollout: () => "ロールアウトを停止しました",
     "backup-failed": () => "前回のバックアップに失敗しました",
     wear: () => "フラッシュメモリの消耗が速すぎます",
     restarted: (subject) => `${subject} を再起動しました`,

@@ -97,7 +97,7 @@ function inEnglish({ code, values }: Reason, { count, error, at, number }: Reaso
       return times === 1 ? `${ended}.` : times >= count ? `${ended}, each time.` : `${ended}, ${timesOf(times, number)}.`;
     }
     case "error":
-      return "An error.";
+      return values.text ?? "An error.";
     case "new":
       return says("never seen before.");
     case "often":
@@ -133,7 +133,7 @@ function inJapanese({ code, values }: Reason, { count, error, at, number }: Reas
       return times === 1 ? `${ended}。` : times >= count ? `毎回、${ended}。` : `${ended} (${number(times)} 回)。`;
     }
     case "error":
-      return "エラーです。";
+      return values.text ?? "エラーです。";
     case "new":
       return says("これまでになかった行です。");
     case "often":

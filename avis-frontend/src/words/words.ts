@@ -43,7 +43,6 @@ export interface Words {
   oneCommand: string;
   down: (name: string, more: number, waiting: string | null) => string;
   partlyDown: (name: string, down: number, of: number, waiting: string | null) => string;
-  startsAgain: (name: string, more: number) => string;
   fallsBehind: (name: string, waiting: string) => string;
   keepsEnding: (name: string, more: number, waiting: string | null) => string;
   /** @param partly only some of its instances */
@@ -58,7 +57,6 @@ export interface Words {
   seeWhatToDo: string;
   /** Nobody knows what waits, and why. */
   notCounted: string;
-  rabbitSilent: string;
   managementSilent: string;
   /** It runs, but handles nothing. */
   stuck: (name: string, waiting: string) => string;

@@ -89,6 +89,8 @@ export interface Show {
   unlisted?: number;
   /** The rules that can't judge now. While there is one, an empty `alarms` does not mean that all is well. */
   blind?: { service: string; reason: string }[];
+  /** What is wrong with the device, each in a few English words, the worst first. */
+  troubles?: string[];
   /** Whether an operator has signed in, who may shelve and forget. */
   operator?: boolean;
 }

@@ -96,7 +96,8 @@ the_master_becomes_ready() {
   same "$(k get pods -o 'jsonpath={.items[*].metadata.labels.app\.kubernetes\.io/name}' | tr ' ' '\n' | sort | paste -sd' ' -)" \
     "$({ service_images && printf '%s\n' mongo rabbitmq redis-cluster; } | sort | paste -sd' ' -)"
   same "$(k get pods -o 'jsonpath={.items[*].spec.nodeName}' | tr ' ' '\n' | sort -u)" master
-  quietly aion status
+  quietly until_true 120 aion status
+  has "$(cat "$work/said")" from_outside-001
   has "$(cat "$work/said")" aion-servicebroker
   quietly k get pod redis-cluster-0 mongo-0 rabbitmq-0
   # So that they find one another also without the cluster's DNS.
@@ -326,7 +327,13 @@ status_tells_what_is_not_ready() {
   until_true 60 not_ready || bad "$(aion status 2>&1)"
   # What somebody has changed by hand is put right.
   quietly aion apply-master
-  quietly aion status
+  # Earlier checks may have left trouble, such as dead kanban.
+  until_true 120 all_services_answer || bad "$(aion status 2>&1)"
+}
+all_services_answer() {
+  local said
+  said=$(aion status 2>&1) || true
+  [[ $said == *"AION in prj"* && $said != *"does not answer"* ]]
 }
 not_ready() { ! aion status >/dev/null 2>&1; }
 

@@ -22,6 +22,7 @@ import io.aion.avis.signin.SignInConfiguration;
 import io.aion.avis.userpages.UserPages;
 import io.aion.avis.userpages.UserPagesConfiguration;
 import io.aion.spring.CommonConfiguration;
+import io.aion.spring.TroubleReader;
 import io.aion.spring.audit.AuditConfiguration;
 import java.net.URI;
 import java.util.Map;
@@ -83,6 +84,11 @@ public class AvisBackendConfiguration {
     @Bean
     PickLimits pickLimits(AvisBackendProperties properties) {
         return properties.picks().limits();
+    }
+
+    @Bean
+    TroubleReader troublesBeside(Environment environment) {
+        return new TroubleReader(brokerBeside(environment)::address);
     }
 
     /** In all-in-one status-kanban answers on the same port too. */

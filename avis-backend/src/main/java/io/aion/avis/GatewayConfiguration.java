@@ -4,6 +4,7 @@ import io.aion.avis.gateway.ApiGatewaySettings;
 import io.aion.avis.gateway.GatewayController;
 import io.aion.avis.logs.output.BrokerLocation;
 import io.aion.avis.picks.KanbanLocation;
+import io.aion.spring.TroubleReader;
 import java.util.Optional;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -30,5 +31,11 @@ class GatewayConfiguration {
     @Primary
     BrokerLocation brokerElsewhere(AvisBackendProperties properties) {
         return () -> Optional.of(properties.gateway().serviceBroker());
+    }
+
+    @Bean
+    @Primary
+    TroubleReader troublesElsewhere(AvisBackendProperties properties) {
+        return new TroubleReader(() -> Optional.of(properties.gateway().sendAnything()));
     }
 }

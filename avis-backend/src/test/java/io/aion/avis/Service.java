@@ -3,6 +3,7 @@ package io.aion.avis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.spring.ServiceProgram;
+import io.aion.testing.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -34,7 +35,9 @@ final class Service implements AutoCloseable {
                 "--management.server.port=0",
                 "--aion.avis-backend.forward.port=0",
                 "--aion.home=" + home));
-        context = ServiceProgram.of(program, "avis-backend").run(all.toArray(String[]::new));
+        context = ServiceProgram.of(program, "avis-backend")
+                .properties("aion.avis-backend.gateway.send-anything=http://127.0.0.1:" + FreePorts.next())
+                .run(all.toArray(String[]::new));
     }
 
     <T> T bean(Class<T> type) {

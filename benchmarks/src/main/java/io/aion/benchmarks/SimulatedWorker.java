@@ -12,19 +12,20 @@ import io.aion.send.trust.TrustedSockets;
 import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
 import io.aion.spring.ApiToken;
+import io.aion.spring.HealthFacts;
 import io.aion.spring.programs.ProgramStore;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A worker with send-anything's real link. In place of AION's other services it answers the link's calls itself: its one microservice,
@@ -82,7 +83,7 @@ final class SimulatedWorker {
                 sockets.masterChoice(),
                 broker,
                 api,
-                new HealthWatch(api, _ -> Stream.empty()),
+                new HealthWatch(api, _ -> List.of(), Clock.systemUTC()),
                 programs,
                 () -> file,
                 SETTINGS);
@@ -112,13 +113,14 @@ final class SimulatedWorker {
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
             String path = exchange.getRequestURI().getPath().substring(name.length() + 1);
-            byte[] body = answer(path, exchange.getRequestBody().readAllBytes()).getBytes(StandardCharsets.UTF_8);
+            byte[] body = JsonMapper.shared()
+                    .writeValueAsBytes(answer(path, exchange.getRequestBody().readAllBytes()));
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
         }
     }
 
-    private synchronized String answer(String path, byte[] body) {
+    private synchronized Object answer(String path, byte[] body) {
         work();
         if (path.equals("/api/file")) {
             file = ServicesParser.parse(body, "services.yml").file().orElseThrow();
@@ -126,21 +128,19 @@ final class SimulatedWorker {
             String mode = file.microservice("press").orElseThrow().env().getOrDefault("MODE", "");
             arrivals.add(new Arrival(mode, System.nanoTime()));
         }
+        var press = new HealthFacts.Instance("press", 1, "running", HealthFacts.Condition.RUNNING, 0, 0, 0, "", "", "");
+        var traffic = new HealthFacts.Traffic("press", 1, handled, handled, 0, 0, handled * 20_000, 0, false);
         return switch (path) {
             case "/api/file/status" ->
-                "{\"version\":\"%s\",\"fromMaster\":%b,\"secrets\":[]}".formatted(version, !version.isEmpty());
-            case "/api/services" ->
-                "[{\"name\":\"press\",\"instances\":[{\"number\":1,\"state\":\"running\",\"restarts\":0,\"failures\":0}]}]";
-            case "/api/board/glance" -> """
-                    {"services":[{"service":"press","number":1,"in":%d,"out":%1$d,"workMicros":%d,"waiting":0}],\
-                    "cycles":[],"totals":{"waiting":0,"unrouted":0,"lost":0,"dead":%d}}\
-                    """.formatted(handled, handled * 20_000, givenUp);
-            case "/api/dead/by/service" -> "{\"press\":{\"count\":%d,\"reason\":\"wrong size\"}}".formatted(givenUp);
-            case "/api/topology" -> "{\"alarm\":\"\"}";
-            case "/api/sweeps/disk" -> "{\"disks\":[]}";
-            case "/api/kanban/lag" -> "{\"behind\":false,\"message\":\"\"}";
-            case "/api/rollout" -> "{\"state\":\"none\",\"summary\":\"\"}";
-            default -> "{}";
+                Map.of("version", version, "fromMaster", !version.isEmpty(), "secrets", List.of());
+            case "/api/facts/service-broker" -> new HealthFacts.Broker(List.of(press), "", "", null, List.of());
+            case "/api/facts/status-kanban" ->
+                new HealthFacts.Board(List.of(traffic), List.of(), 0, givenUp, 0, null, null, true);
+            case "/api/facts/kanban-replicator" -> HealthFacts.NONE.log();
+            case "/api/facts/data-sweeper" -> HealthFacts.NONE.disk();
+            case "/api/facts/avis-backend" -> HealthFacts.NONE.avis();
+            case "/api/dead/by/service" -> Map.of("press", new HealthFacts.Parked((int) givenUp, "wrong size"));
+            default -> Map.of();
         };
     }
 

@@ -44,6 +44,15 @@ public record WorkerHealth(
         troubles = List.copyOf(Objects.requireNonNullElse(troubles, List.of()));
     }
 
+    /** Without those of its own workers. A worker of an older version names only its worst trouble. */
+    public List<DeviceTrouble> ownTroubles() {
+        if (troubles.isEmpty() && !trouble.isEmpty()) {
+            return List.of(
+                    PipelineTrouble.ofCode(trouble.replace("gives-up", "dead")).about(service, reason));
+        }
+        return troubles.stream().filter(one -> one.worker().isEmpty()).toList();
+    }
+
     /**
      * One microservice, with all its instances.
      *

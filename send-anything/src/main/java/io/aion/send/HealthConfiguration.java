@@ -3,19 +3,28 @@ package io.aion.send;
 import io.aion.fleet.health.HealthWatch;
 import io.aion.fleet.health.HomeWatch;
 import io.aion.fleet.help.HelpCaller;
+import io.aion.fleet.help.RabbitPost;
 import io.aion.fleet.workers.DeviceApi;
+import io.aion.messaging.BrokerAddress;
 import io.aion.send.api.HealthController;
 import io.aion.spring.AionHome;
+import io.aion.spring.AionProperties;
+import io.aion.spring.ManagementQueues;
+import io.aion.spring.WorkerHealth;
 import java.time.Clock;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.PropertySource;
 
 /** The judgement of this device, and the calls for help. */
 @Configuration(proxyBeanMethods = false)
 @Import(HealthController.class)
+@PropertySource("classpath:io/aion/send/health.properties")
 class HealthConfiguration {
 
     @Bean
@@ -24,8 +33,20 @@ class HealthConfiguration {
     }
 
     @Bean
-    HealthWatch healthWatch(DeviceApi api, HomeWatch home) {
-        return new HealthWatch(api, home::troubles);
+    HealthWatch healthWatch(DeviceApi api, HomeWatch home, Clock clock) {
+        return new HealthWatch(api, home::troubles, clock);
+    }
+
+    /** Only the group {@code pipeline} ranks the status TROUBLE, so it changes no other status. */
+    @Bean
+    HealthIndicator troublesHealthIndicator(HealthWatch watch) {
+        return () -> watch.prompt()
+                .map(WorkerHealth::troubles)
+                .map(all -> Health.status(
+                                all.stream().allMatch(one -> one.kind().isEvent()) ? "UP" : "TROUBLE")
+                        .withDetail("troubles", all))
+                .orElseGet(Health::unknown)
+                .build();
     }
 
     @Bean
@@ -34,9 +55,12 @@ class HealthConfiguration {
             HomeWatch homeWatch,
             AionHome home,
             LocalDeviceView device,
-            DeviceApi api,
+            AionProperties aion,
+            BrokerAddress address,
             Clock clock) {
-        return new HelpCaller(health, homeWatch, home, device.view()::current, device::name, api::send, clock);
+        RabbitPost post =
+                new RabbitPost(address, new ManagementQueues(aion.rabbitmq().managementUrl(), address), clock);
+        return new HelpCaller(health, homeWatch, home, device.view()::current, device::name, post, clock);
     }
 
     @Bean

@@ -49,6 +49,7 @@ final class RunningDevice implements AutoCloseable {
                 "--aion.send-anything.device.port=" + port,
                 "--aion.send-anything.original.port=0",
                 "--aion.send-anything.broker-url=",
+                "--aion.send-anything.api-url=http://127.0.0.1:" + FreePorts.next(),
                 "--aion.send-anything.device.keep-free=0B"));
         context = ServiceProgram.of(SendAnything.class, "send-anything").run(all.toArray(String[]::new));
     }

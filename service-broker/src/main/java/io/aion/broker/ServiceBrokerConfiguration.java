@@ -1,6 +1,7 @@
 package io.aion.broker;
 
 import io.aion.broker.api.AuditController;
+import io.aion.broker.api.BrokerFactsController;
 import io.aion.broker.api.BrokerProblems;
 import io.aion.broker.api.DeadController;
 import io.aion.broker.api.DeviceController;
@@ -99,6 +100,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
     TrialController.class,
     LeadershipController.class,
     QueueController.class,
+    BrokerFactsController.class,
     BrokerProblems.class
 })
 public class ServiceBrokerConfiguration {

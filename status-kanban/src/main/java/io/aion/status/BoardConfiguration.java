@@ -7,6 +7,7 @@ import io.aion.spring.AionProperties;
 import io.aion.spring.MeterSource;
 import io.aion.spring.ServicesView;
 import io.aion.status.api.BoardController;
+import io.aion.status.api.BoardFactsController;
 import io.aion.status.api.BoardFeed;
 import io.aion.status.api.HistoryController;
 import io.aion.status.board.Board;
@@ -29,7 +30,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 
 /** The board, and the watches that feed it. */
 @Configuration(proxyBeanMethods = false)
-@Import({BoardController.class, HistoryController.class})
+@Import({BoardController.class, BoardFactsController.class, HistoryController.class})
 class BoardConfiguration {
 
     @Bean

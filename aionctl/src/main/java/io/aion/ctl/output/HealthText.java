@@ -3,11 +3,27 @@ package io.aion.ctl.output;
 import io.aion.ctl.json.Json;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** A worker's health for a person. Each method takes an object with {@code health} and {@code ageMs}. */
+/** Health for a person. A worker is an object with {@code health} and {@code ageMs}. */
 public final class HealthText {
 
     private HealthText() {}
+
+    /** A trouble of {@code GET /api/health}, with its reason and its cure. */
+    public static List<String> lines(Json trouble) {
+        String worker = trouble.at("worker").text();
+        String since = trouble.at("since").text().replaceFirst("\\.\\d+", "");
+        String cure = trouble.at("cure").text();
+        return Stream.of(
+                        (worker.isEmpty() ? "this device" : worker) + ": "
+                                + trouble.at("text").text() + (since.isEmpty() ? "" : " (since " + since + ")"),
+                        "  " + trouble.at("reason").text(),
+                        cure.isEmpty() ? "" : "  To do: " + cure)
+                .filter(line -> !line.isBlank())
+                .map(Table::printable)
+                .toList();
+    }
 
     /** Of what is known; empty if nothing is. */
     public static String age(Json worker) {

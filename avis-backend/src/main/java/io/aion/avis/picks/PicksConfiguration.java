@@ -7,6 +7,7 @@ import io.aion.avis.logs.store.LogStore;
 import io.aion.avis.logs.store.LogWriter;
 import io.aion.avis.picks.state.PickLimits;
 import io.aion.spring.AionHome;
+import io.aion.spring.TroubleReader;
 import java.time.Clock;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -43,27 +44,17 @@ public class PicksConfiguration {
         return new PickNotifier(picker, home, kanban, json, clock, PickNotifier.Tries.DEFAULT);
     }
 
-    @Bean
-    CycleGoalWatch cycleGoalWatch(KanbanLocation status, Picker picker, JsonMapper json, Clock clock) {
-        return new CycleGoalWatch(status, picker, json, clock);
-    }
-
     @Bean(initMethod = "start")
     Rounds pickRounds(
             Picker picker,
             PickRules rules,
             BrokerLocation broker,
-            CycleGoalWatch cycles,
+            TroubleReader troubles,
             PickNotifier handOn,
             JsonMapper json,
             Clock clock) {
         return new Rounds(
-                picker,
-                rules,
-                new ExitWatch(broker, picker, json, clock),
-                cycles,
-                new RolloutWatch(broker, picker, json, clock),
-                handOn);
+                picker, rules, new ExitWatch(broker, picker, json), new TroublePicks(troubles, picker, clock), handOn);
     }
 
     @Bean

@@ -5,7 +5,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 
-/** Looks around again and again: for other rules, for microservices that have ended or miss their cycles, for a stopped roll-out, and for whom to tell. */
+/** Looks around again and again: for other rules, for microservices that have ended or are in trouble, and for whom to tell. */
 public final class Rounds implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Rounds.class);
@@ -19,8 +19,7 @@ public final class Rounds implements AutoCloseable {
     private final Picker picker;
     private final PickRules rules;
     private final ExitWatch endings;
-    private final CycleGoalWatch cycles;
-    private final RolloutWatch rollouts;
+    private final TroublePicks troubles;
     private final PickNotifier handOn;
     private final Thread thread = Thread.ofVirtual().name("picks-rounds").unstarted(this::run);
 
@@ -29,18 +28,11 @@ public final class Rounds implements AutoCloseable {
 
     private long seen = -1;
 
-    public Rounds(
-            Picker picker,
-            PickRules rules,
-            ExitWatch endings,
-            CycleGoalWatch cycles,
-            RolloutWatch rollouts,
-            PickNotifier handOn) {
+    Rounds(Picker picker, PickRules rules, ExitWatch endings, TroublePicks troubles, PickNotifier handOn) {
         this.picker = picker;
         this.rules = rules;
         this.endings = endings;
-        this.cycles = cycles;
-        this.rollouts = rollouts;
+        this.troubles = troubles;
         this.handOn = handOn;
     }
 
@@ -76,8 +68,7 @@ public final class Rounds implements AutoCloseable {
             }
             heard = lines;
             if (round % SELDOM == 0) {
-                cycles.look();
-                rollouts.look();
+                troubles.look();
             }
             long version = picker.version();
             if (version != seen || handOn.isDue()) {

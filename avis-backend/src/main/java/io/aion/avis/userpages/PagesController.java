@@ -1,5 +1,6 @@
 package io.aion.avis.userpages;
 
+import io.aion.avis.logs.search.ErrorLineController;
 import io.aion.avis.series.Curve;
 import io.aion.avis.series.SeriesStore;
 import io.aion.avis.userpages.followed.Thing;
@@ -7,6 +8,7 @@ import io.aion.avis.userpages.show.ShownThings;
 import io.aion.services.ShowItem;
 import io.aion.services.ShowItem.FieldPath;
 import io.aion.spring.CallerHeaders;
+import io.aion.spring.HealthFacts;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;
 import java.time.Instant;
@@ -15,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -26,6 +29,7 @@ public final class PagesController {
 
     private final UserPages pages;
     private final SeriesStore series;
+    private final ErrorLineController errors;
     private final Clock clock;
 
     /**
@@ -35,7 +39,8 @@ public final class PagesController {
      */
     record SilentThing(String field, String name, Instant at) {}
 
-    PagesController(UserPages pages, SeriesStore series, Clock clock) {
+    PagesController(UserPages pages, SeriesStore series, ErrorLineController errors, Clock clock) {
+        this.errors = errors;
         this.clock = clock;
         this.pages = pages;
         this.series = series;
@@ -45,6 +50,15 @@ public final class PagesController {
     @GetMapping("/api/pages")
     List<UserPages.State> pages() {
         return pages.states();
+    }
+
+    /** Facts for the judgement of health. */
+    @GetMapping("/api/facts/avis-backend")
+    HealthFacts.Avis facts() {
+        Map<String, String> problems = new TreeMap<>();
+        pages.states().forEach(page -> problems.put(page.name(), page.problem()));
+        problems.values().removeIf(String::isEmpty);
+        return new HealthFacts.Avis(errors.counts(), problems);
     }
 
     /** The things of tiles and rows that send no values now, the longest silence first. */

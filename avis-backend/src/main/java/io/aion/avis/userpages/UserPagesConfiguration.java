@@ -10,6 +10,7 @@ import io.aion.messaging.BrokerAddress;
 import io.aion.spring.AionHome;
 import io.aion.spring.AionProperties;
 import io.aion.spring.ApiToken;
+import io.aion.spring.TroubleReader;
 import io.aion.spring.audit.AuditLog;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -31,6 +32,7 @@ public class UserPagesConfiguration {
             BrokerAddress rabbitMq,
             KanbanLocation statusKanban,
             BrokerLocation serviceBroker,
+            TroubleReader troubles,
             PageSignIn signIn,
             PageFiles built,
             AuditLog audit,
@@ -46,6 +48,7 @@ public class UserPagesConfiguration {
                 rabbitMq,
                 statusKanban,
                 serviceBroker,
+                troubles,
                 signIn,
                 built,
                 audit,

@@ -11,7 +11,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -44,7 +43,7 @@ class ExitWatchTest {
         store = EmbeddedStore.open(StoreOptions.inMemory());
         scene = new Scene(store, "endings").started();
         URI address = URI.create("http://127.0.0.1:" + broker.getAddress().getPort());
-        endings = new ExitWatch(() -> Optional.of(address), scene.picker, JsonMapper.shared(), Clock.systemUTC());
+        endings = new ExitWatch(() -> Optional.of(address), scene.picker, JsonMapper.shared());
     }
 
     @AfterEach

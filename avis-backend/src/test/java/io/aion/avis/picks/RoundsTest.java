@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.aion.spring.AionHome;
+import io.aion.spring.DeviceTrouble;
+import io.aion.spring.PipelineTrouble;
+import io.aion.spring.TroubleReader;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
 import java.io.IOException;
@@ -16,9 +19,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,8 +39,7 @@ class RoundsTest {
 
     private final List<String> asked = new CopyOnWriteArrayList<>();
     private volatile int status = 503;
-    private volatile String cycles = "[]";
-    private volatile String rollout = "{}";
+    private volatile List<DeviceTrouble> troubles = List.of();
     private HttpServer server;
     private EmbeddedStore store;
 
@@ -53,8 +55,7 @@ class RoundsTest {
                 exchange.getResponseBody().write(none);
             }
         });
-        serve("/api/board/cycles", () -> cycles);
-        serve("/api/rollout", () -> rollout);
+        serve("/api/health", () -> JsonMapper.shared().writeValueAsString(Map.of("troubles", troubles)));
         server.start();
         store = EmbeddedStore.open(StoreOptions.inMemory());
     }
@@ -93,9 +94,8 @@ class RoundsTest {
         return new Rounds(
                 scene.picker,
                 new PickRules(new AionHome(home), scene.picker),
-                new ExitWatch(() -> Optional.of(address()), scene.picker, JsonMapper.shared(), Clock.systemUTC()),
-                new CycleGoalWatch(() -> Optional.of(address()), scene.picker, JsonMapper.shared(), Clock.systemUTC()),
-                new RolloutWatch(() -> Optional.of(address()), scene.picker, JsonMapper.shared(), Clock.systemUTC()),
+                new ExitWatch(() -> Optional.of(address()), scene.picker, JsonMapper.shared()),
+                new TroublePicks(new TroubleReader(() -> Optional.of(address())), scene.picker, Clock.systemUTC()),
                 handOn);
     }
 
@@ -134,65 +134,35 @@ class RoundsTest {
     }
 
     @Test
-    void aStoppedRollOutIsPickedOnceUnlessItIsOld() throws Exception {
-        String answer = "{\"state\":\"stopped\",\"summary\":\"press gave up\",\"endedAt\":\"%d-01-01T10:00:00Z\"}";
-        try (Scene scene = new Scene(store, "rollout").started();
+    void eachTroubleIsPickedOnceUnlessItIsOldOrBrief() throws Exception {
+        DeviceTrouble outage = PipelineTrouble.OUTAGE.about("press", "no PLC");
+        DeviceTrouble stop = PipelineTrouble.ROLLOUT.about("", "press gave up");
+        DeviceTrouble cycle = PipelineTrouble.CYCLE.about("control", "").with(Map.of("onTime", 97.5));
+        DeviceTrouble down = PipelineTrouble.DOWN.about("reader", "exited 1");
+        try (Scene scene = new Scene(store, "troubles").started();
                 PickNotifier handOn = handOn(scene)) {
             await().until(scene.picker::isLoaded);
             Rounds rounds = rounds(scene, handOn);
-            for (int year : new int[] {2001, 2999, 2999}) {
-                rollout = answer.formatted(year);
+            for (List<DeviceTrouble> now : List.of(
+                    List.of(outage, stop.began("2001-01-01T10:00:00Z"), PipelineTrouble.UNKNOWN.about("Redis", "")),
+                    List.of(outage, stop.began("2999-01-01T10:00:00Z"), down),
+                    List.of(cycle, stop.began("2999-01-01T10:00:00Z"), down),
+                    List.of(cycle, outage, down, outage.on("a-worker")))) {
+                troubles = now;
                 rounds.round(0);
             }
 
-            assertThat(scene.views()).singleElement().satisfies(pick -> {
-                assertThat(pick.count()).isEqualTo(1);
-                assertThat(pick.reason().values()).containsEntry("text", "press gave up");
-            });
-        }
-    }
-
-    @Test
-    void aCycleBelowItsGoalIsPickedAgainOnlyWithNewLateCycles() throws Exception {
-        String answer = """
-                [{"service":"sensor","number":1,"belowGoal":false,"onTime":99.95,"goal":99.9,"lastLateAt":"%1$s"},
-                 {"service":"control","number":1,"belowGoal":true,"onTime":97.5,"goal":99.9,"lastLateAt":"%1$s",
-                  "causes":[{"cause":"core","late":7}]}]""";
-        try (Scene scene = new Scene(store, "cycles").started();
-                PickNotifier handOn = handOn(scene)) {
-            await().until(scene.picker::isLoaded);
-            Rounds rounds = rounds(scene, handOn);
-            cycles = answer.formatted("2026-01-01T10:00:00Z");
-            rounds.round(0);
-            rounds.round(0);
-            cycles = answer.formatted("2026-01-01T10:00:30Z");
-            rounds.round(0);
-            assertThat(scene.views()).singleElement().satisfies(view -> {
-                assertThat(view.service()).isEqualTo("control");
-                assertThat(view.count()).isEqualTo(2);
-                assertThat(view.reason().code()).isEqualTo("cycle");
-                assertThat(view.reason().values()).containsEntry("onTime", 97.5).containsEntry("cause", "core");
-            });
-        }
-    }
-
-    @Test
-    void anOutageIsPickedOnceHoweverLongItLasts() throws Exception {
-        String away = "{\"since\":\"2026-01-01T10:00:00Z\",\"outage\":\"the PLC can't be reached\"}";
-        AtomicReference<String> stuck = new AtomicReference<>();
-        serve("/api/services", () -> "[{\"name\":\"press\",\"instances\":[{\"number\":1,\"stuck\":" + stuck + "}]}]");
-        try (Scene scene = new Scene(store, "outage").started();
-                PickNotifier handOn = handOn(scene)) {
-            await().until(scene.picker::isLoaded);
-            Rounds rounds = rounds(scene, handOn);
-            for (String now : List.of(away, away, "null", away)) {
-                stuck.set(now);
-                rounds.round(0);
-            }
-            assertThat(scene.views()).singleElement().satisfies(pick -> {
-                assertThat(pick.count()).isEqualTo(2);
-                assertThat(pick.reason().values()).containsEntry("text", "the PLC can't be reached");
-            });
+            assertThat(scene.views())
+                    .extracting(pick -> pick.count() + " " + pick.reason().code() + " "
+                            + pick.reason()
+                                    .values()
+                                    .getOrDefault(
+                                            "onTime", pick.reason().values().get("text")))
+                    .containsExactlyInAnyOrder(
+                            "2 outage no PLC",
+                            "1 rollout press gave up",
+                            "1 cycle 97.5",
+                            "1 error reader is down. exited 1");
         }
     }
 

@@ -1,6 +1,7 @@
 package io.aion.sweeper.api;
 
 import io.aion.spring.Answers;
+import io.aion.spring.HealthFacts;
 import io.aion.spring.Problem;
 import io.aion.sweeper.files.KeptFiles;
 import io.aion.sweeper.files.KeptFiles.NotKept;
@@ -12,6 +13,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -47,6 +49,23 @@ public final class SweepController {
     @GetMapping("/api/sweeps/disk")
     DiskWatch.Disks disk() {
         return disks.disks(sweeper.history());
+    }
+
+    /** Facts for the judgement of health. */
+    @GetMapping("/api/facts/data-sweeper")
+    HealthFacts.Disk facts() {
+        List<DiskWatch.Disk> all = disk().disks();
+        Stream<Double> full = all.stream()
+                .filter(DiskWatch.Disk::staysFull)
+                .map(one -> Math.max(used(one.bytes(), one.freeBytes()), used(one.inodes(), one.freeInodes())));
+        Stream<Double> hours = all.stream().flatMap(one -> Stream.ofNullable(one.hoursUntilFull()));
+        return new HealthFacts.Disk(
+                full.max(Double::compare).orElse(null),
+                hours.min(Double::compare).orElse(null));
+    }
+
+    private static double used(long all, long free) {
+        return Math.ceil(100.0 * (all - free) / Math.max(1, all));
     }
 
     /** What a sweep would do now. */

@@ -131,6 +131,15 @@ public record Applied(
         return anyError(faults);
     }
 
+    /** As one line; empty if there are only warnings. */
+    public static String firstError(List<Fault> faults) {
+        return faults.stream()
+                .filter(fault -> fault.severity() == Fault.Severity.ERROR)
+                .findFirst()
+                .map(Fault::toString)
+                .orElse("");
+    }
+
     public static boolean anyError(List<Fault> faults) {
         return faults.stream().anyMatch(fault -> fault.severity() == Fault.Severity.ERROR);
     }

@@ -1,45 +1,59 @@
 package io.aion.fleet.health;
 
 import io.aion.spring.DeviceTrouble;
+import io.aion.spring.HealthFacts;
 import io.aion.spring.WorkerHealth;
 import java.io.IOException;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.json.JsonMapper;
 
-/** Asks the services of this device how its pipeline does. It works only while somebody asks it. */
+/** Asks the services of this device for their facts, and has them judged. It works only while somebody asks it. */
 public final class HealthWatch {
 
     private static final Duration EVERY = Duration.ofSeconds(2);
-
-    /** Alarms and disks change slowly. */
-    private static final Duration SLOW_EVERY = Duration.ofSeconds(10);
 
     /** The master takes a health that it does not know yet for a new one. */
     private static final Duration TOO_OLD = Duration.ofSeconds(5);
 
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(5);
 
+    /** A missing field must not read as well. */
+    private static final ObjectReader STRICT =
+            JsonMapper.shared().reader(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES);
+
     private final HealthSource api;
-    private final Function<JsonNode, Stream<DeviceTrouble>> local;
+    private final Function<HealthFacts.Board, List<DeviceTrouble>> home;
+    private final Clock clock;
     private final HealthTally tally = new HealthTally();
     private final long began = System.nanoTime();
     private final AtomicBoolean looking = new AtomicBoolean();
     private volatile @Nullable WorkerHealth latest;
     private long lookedAtMs = -EVERY.toMillis();
-    private long slowLookAtMs = -SLOW_EVERY.toMillis();
-    private JsonNode board = MissingNode.getInstance();
+    private HealthFacts facts = HealthFacts.NONE;
+    /** How many kanban were parked when they were last read. */
+    private long parkedWhenRead;
 
-    /** @param local finds further trouble, given the board */
-    public HealthWatch(HealthSource api, Function<JsonNode, Stream<DeviceTrouble>> local) {
+    /** @param home finds the trouble that no service reports */
+    public HealthWatch(HealthSource api, Function<HealthFacts.Board, List<DeviceTrouble>> home, Clock clock) {
         this.api = api;
-        this.local = local;
+        this.home = home;
+        this.clock = clock;
     }
 
     /**
@@ -54,7 +68,7 @@ public final class HealthWatch {
             lookedAtMs = now;
             Thread.ofVirtual().name("health-watch").start(() -> {
                 try {
-                    look();
+                    look(true);
                     renewed.run();
                 } finally {
                     looking.set(false);
@@ -65,54 +79,80 @@ public final class HealthWatch {
         return health != null && now - health.uptimeMs() < TOO_OLD.toMillis() ? health : null;
     }
 
-    /** A health of the last 5 s. It waits for a look if there is none. */
-    public synchronized WorkerHealth current() {
+    /**
+     * A health of the last 2 s. It waits for a look if there is none.
+     *
+     * @param readDead whether to find out whose the dead kanban are. The service broker then holds them, so that nobody else can read them
+     */
+    public synchronized WorkerHealth current(boolean readDead) {
         WorkerHealth health = latest;
-        return health != null && uptimeMs() - health.uptimeMs() < TOO_OLD.toMillis() ? health : look();
+        boolean lacksDead =
+                readDead && facts.board().parked() > 0 && facts.parked().isEmpty();
+        return health != null && !lacksDead && uptimeMs() - health.uptimeMs() < EVERY.toMillis()
+                ? health
+                : look(readDead);
     }
 
-    private synchronized WorkerHealth look() {
-        needed("/api/services", tally::services);
-        needed("/api/logs/errors", tally::errorLines);
-        needed("/api/board/glance", answer -> {
-            board = answer;
-            tally.board(answer, uptimeMs());
-        });
-        if (tally.needsParked()) {
-            optional("/api/dead/by/service", tally::parked);
+    /** The same for a caller that can wait for 1 s only. After that, the last health if it has trouble: an old "well" says nothing. */
+    public Optional<WorkerHealth> prompt() {
+        return CompletableFuture.supplyAsync(() -> Optional.of(current(false)), Thread::startVirtualThread)
+                .completeOnTimeout(
+                        Optional.ofNullable(latest)
+                                .filter(last -> !last.trouble().isEmpty()),
+                        1,
+                        TimeUnit.SECONDS)
+                .join();
+    }
+
+    private synchronized WorkerHealth look(boolean readDead) {
+        Map<String, String> silent = new ConcurrentSkipListMap<>();
+        var broker = ask("service-broker", facts.broker(), silent);
+        var board = ask("status-kanban", facts.board(), silent);
+        var log = ask("kanban-replicator", facts.log(), silent);
+        var disk = ask("data-sweeper", facts.disk(), silent);
+        var avis = ask("avis-backend", facts.avis(), silent);
+        Map<String, HealthFacts.Parked> parked = parked(board.join(), readDead);
+        facts = new HealthFacts(broker.join(), board.join(), log.join(), disk.join(), avis.join(), parked, silent);
+        if (silent.containsKey("avis-backend")) {
+            // It hands on the calls to the others.
+            silent.keySet().retainAll(Set.of("avis-backend"));
         }
-        if (uptimeMs() - slowLookAtMs >= SLOW_EVERY.toMillis()) {
-            DeviceFindings.OF_CALLS.forEach(
-                    (path, judge) -> optional(path, answer -> tally.found(path, judge.apply(answer))));
-            tally.found("local", local.apply(board));
-            slowLookAtMs = uptimeMs();
-        }
-        WorkerHealth health = tally.health(uptimeMs());
+        List<DeviceTrouble> before = latest instanceof WorkerHealth last ? last.troubles() : List.of();
+        List<DeviceTrouble> troubles = Troubles.of(
+                facts, home.apply(facts.board()), before, clock.instant().truncatedTo(ChronoUnit.MILLIS));
+        WorkerHealth health = tally.health(facts, troubles, uptimeMs());
         latest = health;
         return health;
     }
 
-    private void needed(String path, Consumer<JsonNode> reader) {
-        try {
-            reader.accept(api.get(path, ANSWER_WITHIN));
-        } catch (IOException e) {
-            tally.missed(String.valueOf(e.getMessage()));
-        } catch (JacksonException e) {
-            tally.missed(unreadable(path, e));
+    /** Side by side, so that several silent services take no longer than one. */
+    private <T extends Record> CompletableFuture<T> ask(String service, T last, Map<String, String> silent) {
+        Supplier<T> call = () -> {
+            try {
+                return STRICT.forType(last.getClass()).readValue(api.get("/api/facts/" + service, ANSWER_WITHIN));
+            } catch (IOException e) {
+                silent.put(service, String.valueOf(e.getMessage()));
+            } catch (JacksonException e) {
+                silent.put(service, "its facts can't be read; is it of another version? " + e.getOriginalMessage());
+            }
+            return last;
+        };
+        return CompletableFuture.supplyAsync(call, Thread::startVirtualThread);
+    }
+
+    private Map<String, HealthFacts.Parked> parked(HealthFacts.Board board, boolean readDead) {
+        if (board.uncountedMs() != null || board.parked() == parkedWhenRead || (!readDead && parkedWhenRead == 0)) {
+            return facts.parked();
         }
-    }
-
-    private static String unreadable(String path, JacksonException e) {
-        return "the answer to " + path + " can't be read; is it of another version of AION? " + e.getOriginalMessage();
-    }
-
-    private void optional(String path, Consumer<JsonNode> reader) {
         try {
-            reader.accept(api.get(path, ANSWER_WITHIN));
-        } catch (JacksonException e) {
-            tally.found(path, Stream.of(PipelineTrouble.UNKNOWN.about("", unreadable(path, e))));
-        } catch (IOException _) {
-            // Not each device has this service. Its last findings stand.
+            Map<String, HealthFacts.Parked> parked = JsonMapper.shared()
+                    .readerForMapOf(HealthFacts.Parked.class)
+                    .readValue(api.get("/api/dead/by/service", ANSWER_WITHIN));
+            parkedWhenRead = board.parked();
+            return parked;
+        } catch (IOException | JacksonException _) {
+            // The board's count is a trouble by itself.
+            return facts.parked();
         }
     }
 

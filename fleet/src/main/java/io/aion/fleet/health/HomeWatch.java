@@ -3,7 +3,9 @@ package io.aion.fleet.health;
 import io.aion.services.ServicesFile;
 import io.aion.spring.AionHome;
 import io.aion.spring.DeviceTrouble;
+import io.aion.spring.HealthFacts;
 import io.aion.spring.Notices;
+import io.aion.spring.PipelineTrouble;
 import io.aion.spring.ReadOnlyDisk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,10 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.JsonNode;
 
 /** Finds the trouble that shows in {@code AION_HOME} and not in a service's answer: notices, wear, and a read-only disk. */
 public final class HomeWatch {
@@ -56,7 +56,7 @@ public final class HomeWatch {
         List<Notices.Notice> all = notices.all();
         firstSeen.keySet().retainAll(all);
         for (Notices.Notice notice : all) {
-            if (!DeviceFindings.notice(notice).at().isEmpty()
+            if (trouble(notice).kind().isEvent()
                     && now - firstSeen.computeIfAbsent(notice, _ -> now) >= EVENT_SHOWN_MS) {
                 notices.remove(notice.name());
             }
@@ -76,12 +76,12 @@ public final class HomeWatch {
     }
 
     /** What is wrong now. The board tells which edge is the busiest. */
-    public synchronized Stream<DeviceTrouble> troubles(JsonNode board) {
+    public synchronized List<DeviceTrouble> troubles(HealthFacts.Board board) {
         List<DeviceTrouble> found = new ArrayList<>();
-        notices.all().forEach(notice -> found.add(DeviceFindings.notice(notice)));
+        notices.all().forEach(notice -> found.add(trouble(notice)));
         String readOnly = ReadOnlyDisk.problem(folder);
         if (!readOnly.isEmpty()) {
-            found.add(PipelineTrouble.READ_ONLY.about("", readOnly + ". Read 'dmesg', and check or replace the disk"));
+            found.add(PipelineTrouble.READ_ONLY.about("", readOnly));
         }
         if (disk.filter(BlockDevice::isCard).isPresent()
                 && writes.isTooMuch()
@@ -91,7 +91,14 @@ public final class HomeWatch {
                     Math.round(bytes / 1e9) + " GB a day are written to "
                             + disk.get().name() + ". " + WearAdvice.of(file.get(), board)));
         }
-        return found.stream();
+        return found;
+    }
+
+    private static DeviceTrouble trouble(Notices.Notice notice) {
+        String[] name = notice.name().split("\\.", 2);
+        PipelineTrouble kind = PipelineTrouble.ofCode(name[0]);
+        String subject = kind == PipelineTrouble.OTHER ? notice.name() : name.length > 1 ? name[1] : "";
+        return kind.about(subject, notice.text()).began(notice.written().toString());
     }
 
     /** In a container, {@code devices} is on the device's disk and writable, and its parent is neither. */

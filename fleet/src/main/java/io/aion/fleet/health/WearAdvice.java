@@ -2,11 +2,13 @@ package io.aion.fleet.health;
 
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
+import io.aion.spring.HealthFacts;
+import io.aion.spring.HealthFacts.Traffic;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /** Names the edge that costs the disk most, and the cure. */
 final class WearAdvice {
@@ -18,13 +20,14 @@ final class WearAdvice {
 
     private WearAdvice() {}
 
-    static String of(ServicesFile file, JsonNode board) {
+    static String of(ServicesFile file, HealthFacts.Board board) {
         return file.microservices().values().stream()
                 .flatMap(from -> durableTargets(file, from)
                         .map(to -> new Edge(
                                 from.name(),
                                 to,
-                                Math.min(rate(board, from.name(), "outRate"), rate(board, to, "inRate")))))
+                                Math.min(
+                                        rate(board, from.name(), Traffic::outRate), rate(board, to, Traffic::inRate)))))
                 .filter(edge -> edge.rate() >= RARE)
                 .max(Comparator.comparingDouble(Edge::rate))
                 .map(edge -> String.format(
@@ -48,11 +51,10 @@ final class WearAdvice {
                 .map(Microservice::name);
     }
 
-    private static double rate(JsonNode board, String service, String field) {
-        return board.path("services")
-                .valueStream()
-                .filter(line -> line.path("service").asString("").equals(service))
-                .mapToDouble(line -> line.path(field).asDouble(0))
+    private static double rate(HealthFacts.Board board, String service, ToDoubleFunction<Traffic> rate) {
+        return board.traffic().stream()
+                .filter(line -> line.service().equals(service))
+                .mapToDouble(rate)
                 .sum();
     }
 }

@@ -1,9 +1,9 @@
 package io.aion.fleet.help;
 
-import io.aion.fleet.health.PipelineTrouble;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.spring.DeviceTrouble;
+import io.aion.spring.PipelineTrouble;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ record CallRoute(Set<String> services) {
 
     /** They can last for weeks on a device that works, and would hide its end. */
     private static final Set<PipelineTrouble> STILL_WELL =
-            Set.of(PipelineTrouble.DEAD, PipelineTrouble.WEAR, PipelineTrouble.ROLLOUT);
+            Set.of(PipelineTrouble.DEAD, PipelineTrouble.WEAR, PipelineTrouble.ROLLOUT, PipelineTrouble.REFUSED_FILE);
 
     static CallRoute of(ServicesFile file) {
         Set<String> services = new HashSet<>();
@@ -35,7 +35,7 @@ record CallRoute(Set<String> services) {
 
     /** Whether the heartbeat pauses for this trouble. That is how a person learns that the calls do not arrive. */
     boolean stopsHeartbeat(DeviceTrouble trouble) {
-        PipelineTrouble kind = PipelineTrouble.ofCode(trouble.code());
+        PipelineTrouble kind = trouble.kind();
         return trouble.worker().isEmpty() && !kind.isEvent() && (has(trouble) || !STILL_WELL.contains(kind));
     }
 

@@ -2,12 +2,13 @@ package io.aion.fleet.help;
 
 import io.aion.fleet.health.HealthWatch;
 import io.aion.fleet.health.HomeWatch;
-import io.aion.fleet.health.PipelineTrouble;
+import io.aion.kanban.Kanban;
 import io.aion.services.ServicesFile;
 import io.aion.services.TroubleTargets;
 import io.aion.spring.AionHome;
 import io.aion.spring.DeviceTrouble;
 import io.aion.spring.OwnFile;
+import io.aion.spring.PipelineTrouble;
 import io.aion.spring.SecretFiles;
 import io.aion.spring.WorkerHealth;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +33,7 @@ public final class HelpCaller implements AutoCloseable {
     public interface KanbanPost {
 
         /** Returns when RabbitMQ has it. */
-        void send(String service, Map<String, Object> kanban) throws IOException;
+        void send(String service, Kanban kanban) throws IOException;
     }
 
     private final HealthWatch health;
@@ -114,7 +114,7 @@ public final class HelpCaller implements AutoCloseable {
             heartbeat.beat("", now);
             return;
         }
-        WorkerHealth current = health.current();
+        WorkerHealth current = health.current(true);
         CallRoute route = CallRoute.of(services);
         unsent = targets.to().isEmpty()
                 ? ""
@@ -134,15 +134,14 @@ public final class HelpCaller implements AutoCloseable {
     /** Returns why a call has to wait; empty if none does. */
     private String tell(String service, List<DeviceTrouble> troubles, long now) {
         // A blocked RabbitMQ keeps each attempt, and would deliver them all later.
-        boolean blocked = troubles.stream()
-                .anyMatch(
-                        one -> one.worker().isEmpty() && PipelineTrouble.ofCode(one.code()) == PipelineTrouble.BLOCKED);
+        boolean blocked =
+                troubles.stream().anyMatch(one -> one.worker().isEmpty() && one.kind() == PipelineTrouble.BLOCKED);
         for (TroubleCall call : open.look(troubles, now, clock.instant().truncatedTo(ChronoUnit.MILLIS))) {
             if (blocked) {
                 return "a call for help waits until RabbitMQ takes kanban";
             }
             try {
-                post.send(service, Map.of("connectionKey", call.state(), "metadata", call.metadata(deviceName.get())));
+                post.send(service, Kanban.of(call.metadata(deviceName.get())).withConnectionKey(call.state()));
             } catch (IOException e) {
                 return "a call for help can't be sent to " + service + ": " + e.getMessage();
             }

@@ -1,7 +1,7 @@
 package io.aion.fleet.help;
 
-import io.aion.fleet.health.PipelineTrouble;
 import io.aion.spring.DeviceTrouble;
+import io.aion.spring.PipelineTrouble;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ final class OpenTroubles {
     private record Timing(String topic, long settle, long calm) {
 
         static Timing of(DeviceTrouble trouble) {
-            return switch (PipelineTrouble.ofCode(trouble.code())) {
+            return switch (trouble.kind()) {
                 case DOWN, CRASHING -> new Timing("down", 30, 60);
                 // A hung ready-made is restarted before that.
                 case STUCK -> new Timing("slow", 80, 60);
@@ -136,7 +136,8 @@ final class OpenTroubles {
             if (is(trouble, PipelineTrouble.RESTARTED)) {
                 open.values().removeIf(one -> mayEndWith(trouble, one));
             }
-            open.put(key(trouble), new Open(trouble, date, now, Phase.SEEN));
+            Instant since = trouble.since().isEmpty() ? date : Instant.parse(trouble.since());
+            open.put(key(trouble), new Open(trouble, since, now, Phase.SEEN));
         }
     }
 
@@ -149,7 +150,7 @@ final class OpenTroubles {
 
     /** Microservices fail while AION's servers do, and kanban die while their microservice fails. */
     private boolean followsFromAnother(DeviceTrouble trouble) {
-        if (trouble.subject().isEmpty() || !trouble.at().isEmpty()) {
+        if (trouble.subject().isEmpty() || !trouble.at().isEmpty() || ofServers(trouble, trouble.worker())) {
             return false;
         }
         return open.values().stream()
@@ -171,10 +172,12 @@ final class OpenTroubles {
     }
 
     private static boolean is(DeviceTrouble trouble, PipelineTrouble kind) {
-        return PipelineTrouble.ofCode(trouble.code()) == kind;
+        return trouble.kind() == kind;
     }
 
     private static List<String> key(DeviceTrouble trouble) {
-        return List.of(Timing.of(trouble).topic(), trouble.worker(), trouble.subject(), trouble.at());
+        // One failure of RabbitMQ shows as unknown, blocked and log-behind.
+        String subject = trouble.subject().equals("RabbitMQ") ? "" : trouble.subject();
+        return List.of(Timing.of(trouble).topic(), trouble.worker(), subject, trouble.at());
     }
 }

@@ -25,7 +25,9 @@ record TroubleCall(DeviceTrouble trouble, Instant since, boolean cleared) {
                                 "subject",
                                 trouble.subject(),
                                 "reason",
-                                trouble.reason()));
+                                trouble.reason().isEmpty() ? trouble.cure() : trouble.reason(),
+                                "cure",
+                                trouble.cure()));
     }
 
     String state() {

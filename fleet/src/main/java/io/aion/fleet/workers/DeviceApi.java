@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import tools.jackson.databind.JsonNode;
 
 /** The HTTP interface of all services of this device. */
 public final class DeviceApi implements HealthSource {
@@ -40,22 +39,12 @@ public final class DeviceApi implements HealthSource {
     }
 
     @Override
-    public JsonNode get(String path, Duration within) throws IOException {
+    public byte[] get(String path, Duration within) throws IOException {
         LinkAnswer answer = call(LinkCall.get(path), within);
         if (answer.status() != 200) {
             throw new IOException(answer.problem());
         }
-        return answer.json();
-    }
-
-    /** Sends a kanban to the first instance of a microservice, and returns when RabbitMQ has it. */
-    public void send(String service, Map<String, Object> kanban) throws IOException {
-        try (ServiceAnswer answer = new ServiceRequest("POST", url + "/api/services/" + service + "/1/kanban", WITHIN)
-                .token(token)
-                .json(kanban)
-                .send()) {
-            answer.accepted();
-        }
+        return answer.body();
     }
 
     /** Makes the call here. Each failure is an answer. */

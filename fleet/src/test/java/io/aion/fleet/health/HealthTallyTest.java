@@ -2,19 +2,30 @@ package io.aion.fleet.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.spring.Notices;
+import io.aion.spring.DeviceTrouble;
+import io.aion.spring.HealthFacts;
+import io.aion.spring.HealthFacts.Condition;
+import io.aion.spring.HealthFacts.Instance;
 import io.aion.spring.WorkerHealth;
+import java.time.Clock;
 import java.time.Instant;
-import java.util.stream.Stream;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.JsonNode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
 class HealthTallyTest {
 
-    private static final String RUNNING = "'state':'running','failures':0";
+    private static final Instance RUNNING = press(Condition.RUNNING, 0, 0);
 
     private final HealthTally tally = new HealthTally();
+    private final Map<String, String> silent = new HashMap<>();
+    private final List<HealthFacts.Worker> workers = new ArrayList<>();
+    private List<DeviceTrouble> troubles = List.of();
 
     @Test
     void countersGrowOnWhenTheBoardBeginsAnew() {
@@ -41,72 +52,80 @@ class HealthTallyTest {
         assertThat(round(302_000, RUNNING, 0, 41).severity()).isEqualTo("ok");
     }
 
-    @Test
-    void theWorstTroubleIsTheHeadline() {
-        tally.missed("status-kanban does not answer");
-        WorkerHealth crashing = round(0, "'state':'backing-off','failures':2,'reason':'exit 1'", 0, 0);
-        WorkerHealth down = round(2_000, "'state':'backing-off','failures':3,'reason':'" + "x".repeat(999) + "'", 0, 0);
-        tally.found("topology", DeviceFindings.topology(json("{'alarm':'the disk is full'}")));
-        WorkerHealth blocked = round(4_000, "'state':'failed','failures':0", 0, 0);
-
-        assertThat(crashing.headline()).isEqualTo("press keeps ending");
-        assertThat(crashing.complete()).isFalse();
-        assertThat(down.headline()).isEqualTo("press is down");
-        assertThat(down.reason()).hasSize(300);
-        assertThat(down.complete()).isTrue();
-        assertThat(blocked.reason()).isEqualTo("the disk is full");
+    @ParameterizedTest
+    @CsvSource({
+        "BACKING_OFF, 0, 1, well",
+        "BACKING_OFF, 0, 2, press keeps ending",
+        "BACKING_OFF, 0, 3, press is down",
+        "RUNNING, 1, 3, press is down",
+        "RUNNING, 60, 3, press keeps ending",
+        "OBSTRUCTED, 29, 0, well",
+        "OBSTRUCTED, 30, 0, press is down",
+        "STARTING, 200, 0, well",
+        "STARTING, 300, 0, press is down"
+    })
+    void theWorstInstanceMakesTheHeadline(Condition condition, long seconds, int failures, String headline) {
+        assertThat(round(0, press(condition, seconds, failures), 0, 0).headline())
+                .isEqualTo(headline);
     }
 
     @Test
-    void listsEveryTroubleAndANoteLeavesThePipelineWell() {
-        tally.found(
-                "notices",
-                Stream.of(DeviceFindings.notice(new Notices.Notice("backup-failed", "no room", Instant.EPOCH))));
-        tally.found(
-                "workers",
-                Stream.of(
-                                "{'name':'a','state':'away'}",
-                                "{'name':'old','state':'current','ageMs':0,'why':'','health':{'trouble':'down','service':'plc','reason':''}}",
-                                "{'name':'new','state':'pending','ageMs':null,'why':'','health':null}",
-                                "{'name':'well','state':'current','ageMs':0,'why':'','health':{'trouble':'','service':'','reason':'','troubles':[]}}")
-                        .map(HealthTallyTest::json)
-                        .flatMap(DeviceFindings::worker));
+    void aSilentServiceIsATroubleAndClearsNone() {
+        DeviceTrouble outage =
+                round(0, press(Condition.OUTAGE, 0, 0), 0, 0).troubles().getFirst();
+        silent.put("status-kanban", "no connection");
 
-        WorkerHealth health = round(0, RUNNING, 0, 2);
+        assertThat(round(2_000, RUNNING, 0, 0).complete()).isFalse();
+        assertThat(troubles)
+                .startsWith(outage)
+                .extracting(DeviceTrouble::text)
+                .endsWith("status-kanban does not answer");
+        assertThat(outage.reason()).hasSize(300);
+        silent.clear();
+        assertThat(round(4_000, RUNNING, 0, 0).troubles()).isEmpty();
+    }
 
-        assertThat(health.severity()).isEqualTo("ok");
-        assertThat(health.troubles())
+    @Test
+    void notesAndTheTroublesOfWorkersLeaveThePipelineWell() {
+        WorkerHealth old = new WorkerHealth(0, true, "bad", "down", "plc", "", "", 0, 0, 0, 0, 0, List.of(), List.of());
+        DeviceTrouble withoutStart = JsonMapper.shared().readValue("""
+                {"code":"wear","worker":"","subject":"","text":"wears","reason":"","at":""}""", DeviceTrouble.class);
+        workers.add(new HealthFacts.Worker("a", "away", "", 0, List.of()));
+        workers.add(new HealthFacts.Worker("b", "current", "", 0, old.ownTroubles()));
+        workers.add(new HealthFacts.Worker("c", "current", "", 0, List.of(withoutStart)));
+        round(0, RUNNING, 0, 2);
+
+        assertThat(round(2_000, RUNNING, 0, 2).severity()).isEqualTo("ok");
+        assertThat(troubles)
+                .allMatch(one -> one.since().equals(Instant.EPOCH.toString()))
                 .extracting(one -> one.worker() + ":" + one.text())
-                .containsExactly(
-                        ":press has dead or unrouted kanban", ":the backup has failed", "old:plc is down", "a:is away");
+                .containsExactly(":press has dead or unrouted kanban", "b:plc is down", "a:is away", "c:wears");
     }
 
     @Test
     void aRenamedFieldIsNoGoodNews() {
         WorkerHealth health =
-                new HealthWatch((_, _) -> json("[{'name':'press','copies':[]}]"), _ -> Stream.empty()).current();
+                new HealthWatch((_, _) -> new byte[] {'{', '}'}, _ -> List.of(), Clock.systemUTC()).current(true);
 
         assertThat(health.trouble()).isEqualTo("unknown");
-        assertThat(health.troubles())
-                .anySatisfy(one -> assertThat(one.reason()).contains("/api/services", "instances"))
-                .anySatisfy(one -> assertThat(one.reason()).contains("/api/pages", "problem"));
+        assertThat(health.reason()).contains("errorLines");
     }
 
-    /** @param second the fields of the second of two instances */
-    private WorkerHealth round(long now, String second, long handled, long dead) {
-        tally.services(json("[{'name':'press','instances':[{'number':1,'restarts':0," + RUNNING
-                + "},{'number':2,'restarts':0," + second + "}]}]"));
-        tally.board(
-                json("{'services':[{'service':'press','number':1,'out':0,'workMicros':0,'waiting':0,'in':" + handled
-                        + "}],'cycles':[],'totals':{'waiting':0,'unrouted':0,'lost':0,'dead':" + dead + "}}"),
-                now);
-        if (tally.needsParked()) {
-            tally.parked(json("{'press':{'count':" + dead + ",'reason':'too small'}}"));
-        }
-        return tally.health(now);
+    private static Instance press(Condition condition, long seconds, int failures) {
+        return new Instance("press", 1, "", condition, seconds * 1_000, failures, 0, "", "x".repeat(999), "");
     }
 
-    private static JsonNode json(String text) {
-        return JsonMapper.shared().readTree(text.replace('\'', '"'));
+    private WorkerHealth round(long now, Instance second, long handled, int dead) {
+        var traffic = new HealthFacts.Traffic("press", 1, handled, 0, 0, 0, 0, 0, false);
+        HealthFacts facts = new HealthFacts(
+                new HealthFacts.Broker(List.of(RUNNING, second), "", "", null, workers),
+                new HealthFacts.Board(List.of(traffic), List.of(), 0, dead, 0, null, null, true),
+                HealthFacts.NONE.log(),
+                HealthFacts.NONE.disk(),
+                HealthFacts.NONE.avis(),
+                dead == 0 ? Map.of() : Map.of("press", new HealthFacts.Parked(dead, "too small")),
+                silent);
+        troubles = Troubles.of(facts, List.of(), troubles, Instant.ofEpochMilli(now));
+        return tally.health(facts, troubles, now);
     }
 }

@@ -6,17 +6,17 @@ import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
 import io.aion.spring.AionHome;
 import io.aion.spring.DeviceTrouble;
+import io.aion.spring.HealthFacts;
 import io.aion.spring.Notices;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 class HomeWatchTest {
 
@@ -29,9 +29,18 @@ class HomeWatchTest {
             """.getBytes(StandardCharsets.UTF_8), "services.yml")
             .file()
             .orElseThrow();
-    private static final JsonNode BOARD = JsonMapper.shared().readTree("""
-            {"services": [{"service": "camera", "outRate": 30}, {"service": "detector", "inRate": 30},
-                          {"service": "press", "outRate": 10}, {"service": "table", "inRate": 10}]}""");
+    private static final HealthFacts.Board BOARD = new HealthFacts.Board(
+            Map.of("camera", 30, "detector", 30, "press", 10, "table", 10).entrySet().stream()
+                    .map(one ->
+                            new HealthFacts.Traffic(one.getKey(), 1, 0, 0, one.getValue(), one.getValue(), 0, 0, false))
+                    .toList(),
+            List.of(),
+            0,
+            0,
+            0,
+            null,
+            null,
+            true);
 
     @TempDir
     Path folder;
@@ -99,6 +108,6 @@ class HomeWatchTest {
             now += 60_000;
             watch.sample(now);
         }
-        return watch.troubles(BOARD).map(DeviceTrouble::reason).toList();
+        return watch.troubles(BOARD).stream().map(DeviceTrouble::reason).toList();
     }
 }

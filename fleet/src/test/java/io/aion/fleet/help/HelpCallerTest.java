@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.aion.fleet.health.HealthWatch;
 import io.aion.fleet.health.HomeWatch;
+import io.aion.kanban.KanbanCodec;
 import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
 import io.aion.spring.AionHome;
+import io.aion.spring.HealthFacts;
 import io.aion.spring.Notices;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -79,14 +81,14 @@ class HelpCallerTest {
                 .orElseThrow();
         AionHome home = new AionHome(folder);
         HomeWatch homeWatch = new HomeWatch(home, () -> file);
-        HealthWatch health = new HealthWatch((path, _) -> idle(path), homeWatch::troubles);
+        HealthWatch health = new HealthWatch((path, _) -> idle(path), homeWatch::troubles, Clock.systemUTC());
         HelpCaller caller = new HelpCaller(
                 health,
                 homeWatch,
                 home,
                 () -> file,
                 () -> "hall",
-                (_, kanban) -> sent.add(JsonMapper.shared().valueToTree(kanban)),
+                (_, kanban) -> sent.add(JsonMapper.shared().readTree(KanbanCodec.toJson(kanban))),
                 Clock.systemUTC());
         for (long now = 0; now < Duration.ofMinutes(minutes).toMillis(); now += 10_000) {
             caller.round(now);
@@ -94,15 +96,14 @@ class HelpCallerTest {
         return caller;
     }
 
-    private static JsonNode idle(String path) throws IOException {
-        String board = """
-                {"services": [], "cycles": [], "totals": {"waiting": 0, "dead": 0, "unrouted": 0, "lost": 0}}""";
-        return JsonMapper.shared()
-                .readTree(
-                        switch (path) {
-                            case "/api/board/glance" -> board;
-                            case "/api/services", "/api/logs/errors" -> "[]";
-                            default -> throw new IOException("404");
-                        });
+    private static byte[] idle(String path) {
+        Record facts = switch (path) {
+            case "/api/facts/service-broker" -> HealthFacts.NONE.broker();
+            case "/api/facts/status-kanban" -> HealthFacts.NONE.board();
+            case "/api/facts/kanban-replicator" -> HealthFacts.NONE.log();
+            case "/api/facts/data-sweeper" -> HealthFacts.NONE.disk();
+            default -> HealthFacts.NONE.avis();
+        };
+        return JsonMapper.shared().writeValueAsBytes(facts);
     }
 }

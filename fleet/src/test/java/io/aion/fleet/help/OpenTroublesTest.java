@@ -2,10 +2,10 @@ package io.aion.fleet.help;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.fleet.health.PipelineTrouble;
 import io.aion.services.Parsed;
 import io.aion.services.parser.ServicesParser;
 import io.aion.spring.DeviceTrouble;
+import io.aion.spring.PipelineTrouble;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -122,7 +122,7 @@ class OpenTroublesTest {
     }
 
     private static DeviceTrouble restarted(String subject, String time) {
-        return new DeviceTrouble("restarted", "", subject, "", "", "2026-03-02T" + time + ":00Z");
+        return PipelineTrouble.RESTARTED.about(subject, "").began("2026-03-02T" + time + ":00Z");
     }
 
     private List<String> during(int seconds, DeviceTrouble... found) {

@@ -2,6 +2,7 @@ package io.aion.replicator.query;
 
 import com.mongodb.MongoExecutionTimeoutException;
 import io.aion.replicator.store.LogConverting;
+import io.aion.spring.HealthFacts;
 import io.aion.spring.Problem;
 import io.aion.spring.QueryNames;
 import java.util.function.Supplier;
@@ -45,6 +46,13 @@ public final class KanbanLogController {
     @GetMapping("/api/kanban/lag")
     LogLag lag() {
         return lag.get();
+    }
+
+    /** Facts for the judgement of health. */
+    @GetMapping("/api/facts/kanban-replicator")
+    HealthFacts.Log facts() {
+        LogLag now = lag.get();
+        return new HealthFacts.Log(now.seconds(), now.message());
     }
 
     /** The kanban that wait for a microservice, the oldest first; see {@link WaitingQuery}. */

@@ -8,6 +8,7 @@ import io.aion.spring.DeviceTrouble;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** How this device does. */
@@ -32,9 +33,14 @@ public final class HealthController {
     public record DeviceHealth(
             List<DeviceTrouble> troubles, @Nullable DiskWrites writes, String callFailure) {}
 
-    /** All that is wrong now, and what is written to the disk. */
+    /**
+     * All that is wrong now, and what is written to the disk.
+     *
+     * @param readDead false leaves the queues of dead kanban to other readers. The trouble {@code dead} may then lack its subject
+     */
     @GetMapping("/api/health")
-    public DeviceHealth health() {
-        return new DeviceHealth(health.current().troubles(), home.writes().orElse(null), caller.failure());
+    public DeviceHealth health(@RequestParam(defaultValue = "true") boolean readDead) {
+        return new DeviceHealth(
+                health.current(readDead).troubles(), home.writes().orElse(null), caller.failure());
     }
 }

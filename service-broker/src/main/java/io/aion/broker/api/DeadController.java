@@ -3,6 +3,7 @@ package io.aion.broker.api;
 import io.aion.broker.dead.CannotResend;
 import io.aion.broker.dead.DeadLetters;
 import io.aion.broker.dead.Parked;
+import io.aion.spring.HealthFacts;
 import io.aion.spring.Problem;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -50,13 +51,13 @@ public final class DeadController {
 
     /** The same, counted by the microservice that gave them up, or that finished them without a next service. */
     @GetMapping("/by/service")
-    public Map<String, ParkedCount> byService() throws IOException {
-        Map<String, ParkedCount> counts = new TreeMap<>();
+    public Map<String, HealthFacts.Parked> byService() throws IOException {
+        Map<String, HealthFacts.Parked> counts = new TreeMap<>();
         for (Parked one : list("unrouted,dead", "")) {
             counts.merge(
                     one.service().isEmpty() ? one.trail().service() : one.service(),
-                    new ParkedCount(1, one.reason()),
-                    (earlier, later) -> new ParkedCount(earlier.count() + 1, later.reason()));
+                    new HealthFacts.Parked(1, one.reason()),
+                    (earlier, later) -> new HealthFacts.Parked(earlier.count() + 1, later.reason()));
         }
         return counts;
     }
@@ -102,9 +103,6 @@ public final class DeadController {
 
     /** A kanban that was sent again: its id here, and the queue, or exchange and key, it went to. */
     public record Resent(String id, String to) {}
-
-    /** How many kanban of a microservice are parked, and why the last one is. */
-    public record ParkedCount(int count, String reason) {}
 
     /** How many kanban were deleted. */
     public record Dropped(int count) {}

@@ -47,11 +47,18 @@ public final class Explainer {
         return all.isEmpty() ? Optional.empty() : Optional.of(new Explanation(service, all));
     }
 
+    /** What the place where an instance runs knows of it. Kubernetes may take seconds to say. */
+    public List<Cause> causesOfPlace(InstanceFacts facts) {
+        return !facts.isRule() && askPlace(facts) ? place.causes(facts) : List.of();
+    }
+
+    /** The causes of its place, or else those that AION knows by itself. */
+    public List<Cause> causes(InstanceFacts facts, List<Cause> ofPlace, Instant now) {
+        return ofPlace.isEmpty() ? InstanceCauses.of(facts, rabbit.apply(facts.queue()), now) : ofPlace;
+    }
+
     private Explanation.Instance explain(InstanceFacts facts, Instant now) {
-        List<Cause> causes = !facts.isRule() && askPlace(facts) ? place.causes(facts) : List.of();
-        if (causes.isEmpty()) {
-            causes = InstanceCauses.of(facts, rabbit.apply(facts.queue()), now);
-        }
+        List<Cause> causes = causes(facts, causesOfPlace(facts), now);
         String disk = readOnly.get();
         if (!disk.isEmpty()) {
             causes = List.of(new Cause(

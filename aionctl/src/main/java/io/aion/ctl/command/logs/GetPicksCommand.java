@@ -51,12 +51,14 @@ public final class GetPicksCommand extends ShowCommand {
                 CycleText.share(values) + " on time, goal "
                         + CycleText.plain(values.at("goal").number(0)) + "% ("
                         + CycleText.cause(values.at("cause").text()) + ")";
-            default -> pick.at("text").text();
+            default ->
+                (values.at("trouble").isNull() ? pick : values).at("text").text();
         };
     }
 
     private static String reason(Json reason) {
-        String code = reason.at("code").text();
+        Json trouble = reason.at("values", "trouble");
+        String code = (trouble.isNull() ? reason.at("code") : trouble).text();
         return code.equals("rule") ? reason.at("values").at("text").text() : code;
     }
 }

@@ -1,6 +1,7 @@
 package io.aion.ctl.command.service;
 
 import io.aion.ctl.Env;
+import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.CommandAliases;
@@ -9,6 +10,7 @@ import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.CycleText;
+import io.aion.ctl.output.HealthText;
 import io.aion.ctl.output.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,6 +42,23 @@ public final class ExplainCommand extends ShowCommand {
 
     @Override
     protected Json ask(AionApi api) {
+        Json answer = instances(api);
+        try {
+            // Also those of the whole device, which may be the cause.
+            List<Json> troubles = device.of(api).get(ApiService.BROKER, "/api/health").at("troubles").items().stream()
+                    .filter(one -> one.at("subject").equals(answer.at("name"))
+                            || (one.at("worker").text().isEmpty()
+                                    && (one.at("subject").text().isEmpty()
+                                            || one.at("code").text().equals("unknown"))))
+                    .toList();
+            return answer.with("troubles", new Json.Arr(troubles));
+        } catch (Failure e) {
+            // The causes matter most while a part of AION is away.
+            return answer;
+        }
+    }
+
+    private Json instances(AionApi api) {
         String path = "/api/services/" + AionApi.escaped(CommandAliases.service(name)) + "/explain";
         devices = device.askAll(api, path);
         if (devices.isEmpty()) {
@@ -93,6 +112,11 @@ public final class ExplainCommand extends ShowCommand {
                         + Table.printable(cause.at("todo").text()));
             }
             CycleText.details(instance.at("cycle")).forEach(line -> lines.add("  " + line));
+        }
+        for (Json trouble : answer.at("troubles").items()) {
+            List<String> told = HealthText.lines(trouble);
+            // The reason and the cure of an instance stand above.
+            lines.addAll(trouble.at("cause").text().isEmpty() ? told : told.subList(0, 1));
         }
         return lines;
     }

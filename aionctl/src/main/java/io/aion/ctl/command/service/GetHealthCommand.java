@@ -6,6 +6,7 @@ import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
+import io.aion.ctl.output.HealthText;
 import io.aion.ctl.output.Table;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,14 +37,7 @@ public final class GetHealthCommand extends ShowCommand {
     @Override
     protected List<String> lines(Json answer, int width) {
         List<String> lines = new ArrayList<>();
-        for (Json trouble : answer.at("troubles").items()) {
-            String worker = trouble.at("worker").text();
-            lines.add((worker.isEmpty() ? "this device" : worker) + ": "
-                    + trouble.at("text").text());
-            if (!trouble.at("reason").text().isEmpty()) {
-                lines.add("  " + trouble.at("reason").text());
-            }
-        }
+        answer.at("troubles").items().forEach(trouble -> lines.addAll(HealthText.lines(trouble)));
         if (lines.isEmpty()) {
             lines.add("no trouble");
         }

@@ -31,7 +31,7 @@ public final class ErrorLineController implements LineListener {
 
     /** By service, since avis-backend has started. */
     @GetMapping("/api/logs/errors")
-    synchronized Map<String, Long> counts() {
+    public synchronized Map<String, Long> counts() {
         return Map.copyOf(counts);
     }
 }

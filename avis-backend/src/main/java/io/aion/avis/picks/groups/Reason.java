@@ -21,7 +21,7 @@ public record Reason(Code code, Map<String, Object> values) {
         RULE,
         /** It comes far more often than ever before. Values: factor. */
         OFTEN,
-        /** It is an error or a stack trace. */
+        /** It is an error or a stack trace. Or it is a trouble, with the values trouble, text and since. */
         ERROR,
         /** Nothing like it was seen before. Values: since. */
         NEW,

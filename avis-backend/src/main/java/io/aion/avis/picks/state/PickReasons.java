@@ -8,7 +8,9 @@ import io.aion.avis.picks.groups.Reason;
 import io.aion.avis.picks.groups.Reason.Code;
 import io.aion.avis.picks.groups.Severity;
 import io.aion.avis.picks.rules.PickRule;
+import io.aion.spring.DeviceTrouble;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -62,21 +64,21 @@ final class PickReasons {
         return new Why(new Reason(Code.LOUD, Map.of(FACTOR, factor)), Severity.NOTICE);
     }
 
-    static Why cycle(Map<String, Object> values) {
-        return new Why(new Reason(Code.CYCLE, values), Severity.WARNING);
-    }
-
-    /** @param outage its reason; empty if the microservice names none */
-    static Why stuck(String outage, String since) {
-        return new Why(
-                outage.isEmpty()
-                        ? new Reason(Code.STUCK, Map.of(SINCE, since))
-                        : new Reason(Code.OUTAGE, Map.of("text", outage, SINCE, since)),
-                Severity.WARNING);
-    }
-
-    static Why rollout(String summary) {
-        return new Why(new Reason(Code.ROLLOUT, Map.of("text", summary)), Severity.ERROR);
+    /** Most kinds have no code of their own, because the release before could not read a stored pick with a new one. */
+    static Why trouble(DeviceTrouble trouble) {
+        Code code = switch (trouble.kind()) {
+            case CYCLE -> Code.CYCLE;
+            case ROLLOUT -> Code.ROLLOUT;
+            case OUTAGE -> Code.OUTAGE;
+            case STUCK -> Code.STUCK;
+            default -> Code.ERROR;
+        };
+        String text = code == Code.ERROR ? (trouble.text() + ". " + trouble.reason()).strip() : trouble.reason();
+        Map<String, Object> values = new HashMap<>(trouble.figures());
+        values.putAll(
+                Map.of("trouble", trouble.code(), "text", text, SINCE, trouble.since(), "cause", trouble.cause()));
+        boolean bad = code == Code.ROLLOUT || trouble.kind().severity().equals("bad");
+        return new Why(new Reason(code, values), bad ? Severity.ERROR : Severity.WARNING);
     }
 
     /** A microservice has ended with this code behind it, as it may have before. */

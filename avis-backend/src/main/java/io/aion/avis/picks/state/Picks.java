@@ -8,6 +8,7 @@ import io.aion.avis.picks.groups.LineTokenizer;
 import io.aion.avis.picks.groups.Pick;
 import io.aion.avis.picks.rules.Budget;
 import io.aion.avis.picks.rules.PickRule;
+import io.aion.spring.DeviceTrouble;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -171,24 +172,10 @@ public final class Picks {
         service(service, now).ended(instance, code, date, last, now);
     }
 
-    /** A microservice is below the goal of its cycle. The values are those of the reason. */
-    public void missedCycles(String service, Map<String, Object> values, PickTime now) {
-        service(service, now).missedCycles(values, now);
-    }
-
-    /**
-     * A microservice runs, but gets nothing done.
-     *
-     * @param outage why its counterpart fails; empty if it names none
-     * @param since in ISO 8601
-     */
-    public void stuck(String service, String outage, String since, PickTime now) {
-        service(service, now).stuck(outage, since, now);
-    }
-
-    /** AION has stopped a roll-out. */
-    public void stoppedRollout(String summary, PickTime now) {
-        service("service-broker", now).stoppedRollout(summary, now);
+    /** A trouble has begun. Without a subject that is a name, it stands under the service broker. */
+    public void trouble(DeviceTrouble trouble, PickTime now) {
+        service(trouble.subject().matches("\\S+") ? trouble.subject() : "service-broker", now)
+                .trouble(trouble, now);
     }
 
     // --- what is shown

@@ -14,6 +14,7 @@ import io.aion.avis.picks.groups.Reason.Code;
 import io.aion.avis.picks.rules.PickRule;
 import io.aion.avis.picks.rules.RuleWatch;
 import io.aion.avis.picks.state.PickReasons.Why;
+import io.aion.spring.DeviceTrouble;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -258,19 +259,10 @@ final class ServicePicks {
         }
     }
 
-    void missedCycles(Map<String, Object> values, PickTime at) {
+    void trouble(DeviceTrouble trouble, PickTime at) {
         now = at;
-        tell("cycle", PickReasons.cycle(values), null);
-    }
-
-    void stuck(String outage, String since, PickTime at) {
-        now = at;
-        tell(outage.isEmpty() ? "stuck" : "outage", PickReasons.stuck(outage, since), null);
-    }
-
-    void stoppedRollout(String summary, PickTime at) {
-        now = at;
-        tell("roll-out", PickReasons.rollout(summary), null);
+        // Stored groups have this spelling.
+        tell(trouble.code().replace("rollout", "roll-out"), PickReasons.trouble(trouble), null);
     }
 
     /** Picks something that no line says. */

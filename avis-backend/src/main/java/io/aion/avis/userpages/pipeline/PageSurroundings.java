@@ -7,6 +7,7 @@ import io.aion.avis.signin.PageSignIn;
 import io.aion.messaging.BrokerAddress;
 import io.aion.spring.AionHome;
 import io.aion.spring.ApiToken;
+import io.aion.spring.TroubleReader;
 import io.aion.spring.audit.AuditLog;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -27,6 +28,7 @@ public record PageSurroundings(
         BrokerAddress rabbitMq,
         KanbanLocation statusKanban,
         BrokerLocation serviceBroker,
+        TroubleReader troubles,
         PageSignIn signIn,
         PageFiles built,
         AuditLog audit,

@@ -30,7 +30,10 @@ public final class PipelineAccess implements AutoCloseable {
         feed = new KanbanFeed(surroundings, file, followed, changes);
         topics = new TopicWatches(calls, changes);
         plant = new PlantWatch(
-                calls, changes, new SeenAlarms(new OwnFile(surroundings.folder().resolve("seen-alarms.json"))));
+                calls,
+                surroundings.troubles(),
+                changes,
+                new SeenAlarms(new OwnFile(surroundings.folder().resolve("seen-alarms.json"))));
     }
 
     /** Has the newest kanban and values. */

@@ -1,45 +1,48 @@
 package io.aion.avis.userpages.pipeline;
 
-import io.aion.topology.StuckQueue;
+import io.aion.spring.DeviceTrouble;
+import io.aion.spring.PipelineTrouble;
+import io.aion.spring.TroubleReader;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.ErrorResponseException;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Asks for the alarms and for the microservices that are away, once for all screens and only while one is open. Each round also
+ * Asks for the alarms and for the troubles, once for all screens and only while one is open. Each round also
  * wakes the screens, which then take the newest values.
  */
 public final class PlantWatch implements AutoCloseable {
 
     private static final Duration LOOK_EVERY = Duration.ofMillis(500);
-    /** The service broker learns of an outage only every 5 s. */
-    private static final int ROUNDS_FOR_SERVICES = 4;
+    /** The device judges no more often. */
+    private static final Duration TROUBLES_EVERY = Duration.ofSeconds(2);
     /** Sockets ask at least with each heartbeat. */
     private static final Duration LINGER = Duration.ofSeconds(10);
 
-    private static final Set<String> DOWN = Set.of("failed", "backing-off", "no-command");
+    /** Kanban flow without these, so an old trouble must not lock a control. It still says whether its write arrived. */
+    private static final Set<String> JUDGES = Set.of("service-broker", "send-anything");
 
     private final ServiceCalls calls;
+    private final TroubleReader reader;
     private final ChangeSignal changes;
     private final SeenAlarms seen;
     private @Nullable Thread thread;
     private long used;
     private volatile Optional<List<PlantAlarm>> alarms = Optional.empty();
-    private volatile Map<String, String> away = Map.of();
+    private volatile List<DeviceTrouble> troubles = List.of();
     private volatile Map<String, String> blind = Map.of();
-    private volatile String blocked = "";
 
-    PlantWatch(ServiceCalls calls, ChangeSignal changes, SeenAlarms seen) {
+    PlantWatch(ServiceCalls calls, TroubleReader reader, ChangeSignal changes, SeenAlarms seen) {
         this.calls = calls;
+        this.reader = reader;
         this.changes = changes;
         this.seen = seen;
     }
@@ -59,12 +62,28 @@ public final class PlantWatch implements AutoCloseable {
 
     /** Why the first instance of a microservice can't reach its machine, or does not run. */
     public Optional<String> away(String service) {
-        return Optional.ofNullable(away.get(service));
+        return reason(one -> one.subject().equals(service)
+                && one.figures().getOrDefault("number", 0.0) == 1
+                && (one.kind() == PipelineTrouble.DOWN || one.kind() == PipelineTrouble.OUTAGE));
+    }
+
+    /** What is wrong with this device now, the worst first. */
+    public List<DeviceTrouble> troubles() {
+        return troubles;
     }
 
     /** Why a rule can't judge now, so that the absence of its alarms means nothing. */
     public Optional<String> blind(String rule) {
-        return Optional.of(blind.getOrDefault(rule, blocked)).filter(reason -> !reason.isEmpty());
+        return Optional.ofNullable(blind.get(rule)).or(() -> reason(one -> one.kind() == PipelineTrouble.BLOCKED));
+    }
+
+    private Optional<String> reason(Predicate<DeviceTrouble> wanted) {
+        boolean old = troubles.stream().anyMatch(one -> JUDGES.contains(one.subject()));
+        return troubles.stream()
+                .filter(wanted)
+                .filter(_ -> !old)
+                .map(DeviceTrouble::reason)
+                .findFirst();
     }
 
     @Override
@@ -78,23 +97,24 @@ public final class PlantWatch implements AutoCloseable {
         if (System.nanoTime() - used >= LINGER.toNanos()) {
             thread = null;
             alarms = Optional.empty();
-            away = Map.of();
+            troubles = List.of();
         }
         return thread != null;
     }
 
     private void run() {
+        // Apart, so that a slow judgement delays no alarm.
+        Thread second = Thread.startVirtualThread(this::askTroubles);
         try {
-            for (long round = 0; goesOn(); round++) {
+            while (goesOn()) {
                 askAlarms();
-                if (round % ROUNDS_FOR_SERVICES == 0) {
-                    askServices();
-                }
                 changes.raise();
                 Thread.sleep(LOOK_EVERY);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } finally {
+            second.interrupt();
         }
     }
 
@@ -116,26 +136,14 @@ public final class PlantWatch implements AutoCloseable {
         }
     }
 
-    private void askServices() throws InterruptedException {
-        Map<String, String> now = new HashMap<>();
+    private void askTroubles() {
         try {
-            blocked = calls.blocked();
-            for (JsonNode service : calls.services()) {
-                JsonNode first = service.path("instances").path(0);
-                String outage = first.at("/stuck/outage").asString("");
-                // A rule that gives up its kanban recovers only by a good one, so its controls stay on.
-                boolean unreachable = !outage.isEmpty() && !outage.startsWith(StuckQueue.CANT_JUDGE);
-                if (unreachable || DOWN.contains(first.path("state").asString(""))) {
-                    now.put(
-                            service.path("name").asString(),
-                            outage.isEmpty() ? first.path("reason").asString("") : outage);
-                }
+            for (List<DeviceTrouble> all = reader.read(); !Thread.interrupted(); all = reader.read()) {
+                troubles = all.stream().filter(one -> one.worker().isEmpty()).toList();
+                Thread.sleep(TROUBLES_EVERY);
             }
-        } catch (ErrorResponseException | JacksonException e) {
-            // Kanban flow without the service broker. A control then still says whether its write arrived.
-            now.clear();
-            blocked = "";
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
-        away = Map.copyOf(now);
     }
 }

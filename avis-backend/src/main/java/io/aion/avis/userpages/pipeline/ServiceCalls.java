@@ -91,18 +91,6 @@ public final class ServiceCalls {
         return list(surroundings.statusKanban().address(), "/api/board/rules/trouble");
     }
 
-    /** Why RabbitMQ takes no kanban; empty while it does. */
-    String blocked() throws InterruptedException {
-        return list(surroundings.serviceBroker().address(), "/api/topology")
-                .required("alarm")
-                .asString("");
-    }
-
-    /** All microservices with their instances. */
-    public JsonNode services() throws InterruptedException {
-        return list(surroundings.serviceBroker().address(), "/api/services");
-    }
-
     /** The kanban of a flow that were given up. */
     public JsonNode dead(String flow) throws InterruptedException {
         return list(surroundings.serviceBroker().address(), "/api/dead?flow=" + flow);

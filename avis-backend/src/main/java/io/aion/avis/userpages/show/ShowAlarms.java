@@ -104,6 +104,9 @@ public final class ShowAlarms {
         }
         show.put("raised", alarms.stream().filter(PlantAlarm::isRaised).count())
                 .put("unlisted", Math.max(0, others - MAX_LISTED));
+        // Without the reasons, which quote what microservices print.
+        ArrayNode troubles = show.putArray("troubles");
+        pipeline.plant().troubles().forEach(one -> troubles.add(one.text()));
         ArrayNode blind = show.putArray("blind");
         for (String rule : rules) {
             pipeline.plant()

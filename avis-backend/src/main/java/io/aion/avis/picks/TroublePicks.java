@@ -1,0 +1,57 @@
+package io.aion.avis.picks;
+
+import io.aion.avis.picks.state.PickTime;
+import io.aion.spring.DeviceTrouble;
+import io.aion.spring.PipelineTrouble;
+import io.aion.spring.TroubleReader;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Picks each trouble of this device once. */
+final class TroublePicks {
+
+    /** These have lasted before they are listed. The others must be in two lists, so that a start is no news. */
+    private static final Set<String> AT_ONCE = Set.of("stuck", "outage", "cant-judge", "cycle", "rollout");
+
+    private final TroubleReader troubles;
+    private final Picker picker;
+    private final Clock clock;
+    private final Instant started;
+    private Map<String, Integer> timesSeen = Map.of();
+
+    TroublePicks(TroubleReader troubles, Picker picker, Clock clock) {
+        this.troubles = troubles;
+        this.picker = picker;
+        this.clock = clock;
+        started = clock.instant();
+    }
+
+    void look() {
+        if (!picker.isLoaded()) {
+            return;
+        }
+        Map<String, Integer> seen = new HashMap<>();
+        for (DeviceTrouble trouble : troubles.read()) {
+            String key = trouble.identity() + trouble.since();
+            int times = timesSeen.getOrDefault(key, 0) + 1;
+            seen.put(key, times);
+            // A restart must not bring an acknowledged stop back.
+            boolean old = trouble.kind() == PipelineTrouble.ROLLOUT
+                    && Instant.parse(trouble.since()).isBefore(started);
+            if (times == (AT_ONCE.contains(trouble.code()) ? 1 : 2)
+                    && trouble.worker().isEmpty()
+                    && !old) {
+                PickTime now = new PickTime(clock.millis(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+                picker.change(picks -> {
+                    picks.trouble(trouble, now);
+                    return true;
+                });
+            }
+        }
+        timesSeen = seen;
+    }
+}

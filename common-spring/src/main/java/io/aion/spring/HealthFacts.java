@@ -1,0 +1,128 @@
+package io.aion.spring;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What AION's services report of a device, each at {@code GET /api/facts/SERVICE}. The library fleet makes the troubles of them.
+ *
+ * @param parked by microservice; may be empty although the board counts some
+ * @param silent why a service does not answer, by its name. Its last facts stand
+ */
+public record HealthFacts(
+        Broker broker,
+        Board board,
+        Log log,
+        Disk disk,
+        Avis avis,
+        Map<String, Parked> parked,
+        Map<String, String> silent) {
+
+    /** Before any service has answered. */
+    public static final HealthFacts NONE = new HealthFacts(
+            new Broker(List.of(), "", "", null, List.of()),
+            new Board(List.of(), List.of(), 0, 0, 0, null, null, true),
+            new Log(0, ""),
+            new Disk(null, null),
+            new Avis(Map.of(), Map.of()),
+            Map.of(),
+            Map.of());
+
+    /**
+     * The service broker's facts.
+     *
+     * @param blocked why RabbitMQ takes no kanban; else empty
+     * @param fileError the first error that keeps services.yml out of effect; else empty
+     */
+    public record Broker(
+            List<Instance> instances,
+            String blocked,
+            String fileError,
+            @Nullable StoppedRollout rollout,
+            List<Worker> workers) {}
+
+    /**
+     * An instance. Cause, reason and cure are those of {@code aionctl explain}.
+     *
+     * @param forMs how long it has been running, starting or obstructed
+     * @param failures runs in a row that failed
+     */
+    public record Instance(
+            String service,
+            int number,
+            String state,
+            Condition condition,
+            long forMs,
+            int failures,
+            int restarts,
+            String cause,
+            String reason,
+            String cure) {}
+
+    /** What an instance does. */
+    public enum Condition {
+        RUNNING,
+        /** It has no reason to run now. */
+        RESTING,
+        STARTING,
+        /** It should start, and AION knows what prevents that. */
+        OBSTRUCTED,
+        BACKING_OFF,
+        FAILED,
+        NOT_HANDLING,
+        OUTAGE,
+        CANT_JUDGE
+    }
+
+    /** The newest roll-out, if AION has stopped it. */
+    public record StoppedRollout(String summary, Instant at) {}
+
+    /** A worker as in {@code GET /api/workers}, with the troubles that it has reported. */
+    public record Worker(String name, String state, String why, long ageMs, List<DeviceTrouble> troubles) {}
+
+    /** How many kanban of a microservice are dead or unrouted, and why the last one is. */
+    public record Parked(int count, String reason) {}
+
+    /**
+     * The facts of status-kanban.
+     *
+     * @param lostAgoMs null unless kanban are lost
+     * @param uncountedMs how long RabbitMQ has not counted its queues; null while it does
+     */
+    public record Board(
+            List<Traffic> traffic,
+            List<MissedCycle> cycles,
+            long waiting,
+            long parked,
+            long lost,
+            @Nullable Long lostAgoMs,
+            @Nullable Long uncountedMs,
+            boolean redisWorks) {}
+
+    /** The kanban of an instance, as the board counts them. Rates are per second. */
+    public record Traffic(
+            String service,
+            int number,
+            long in,
+            long out,
+            double inRate,
+            double outRate,
+            long workMicros,
+            long waiting,
+            boolean growing) {}
+
+    /** An instance below the goal of its cycle, in percent. */
+    public record MissedCycle(String service, double onTime, double goal, String cause) {}
+
+    /** How far the kanban-replicator is behind. The message is empty while that is usual. */
+    public record Log(long seconds, String message) {}
+
+    /** The data-sweeper's facts. Each is null if it holds for no disk. */
+    public record Disk(
+            @Nullable Double staysAtPercent, @Nullable Double hoursUntilFull) {}
+
+    /** The facts of avis-backend: error lines by service, and why a page is not served. */
+    public record Avis(Map<String, Long> errorLines, Map<String, String> pageProblems) {}
+}

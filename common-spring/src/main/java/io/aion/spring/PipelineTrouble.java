@@ -1,0 +1,81 @@
+package io.aion.spring;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+
+/** What can be wrong with a device, the worst first. A note does not make its pipeline unwell, so a roll-out ignores it. */
+public enum PipelineTrouble {
+    GIVES_UP("bad", "gives up kanban", ""),
+    LOST("bad", "kanban were lost", "Find the flows that end early in the log, and send their kanban again."),
+    READ_ONLY("bad", "its disk is read-only", "Read 'dmesg', and check or replace the disk."),
+    BLOCKED("bad", "takes no kanban", "Check RabbitMQ, and make room on its disk or in its memory."),
+    DOWN("bad", "is down", "See: aionctl explain %s"),
+    CANT_JUDGE("bad", "can't judge", "See: aionctl explain %s"),
+    CRASHING("warn", "keeps ending", "See: aionctl explain %s"),
+    STUCK("warn", "handles no kanban", "See: aionctl explain %s"),
+    OUTAGE("warn", "waits for its counterpart", "See: aionctl explain %s"),
+    DISK("warn", "its disk stays full", "'aionctl sweep plan' shows which files stay."),
+    BEHIND("warn", "falls behind", "Make %s faster, or send it fewer kanban."),
+    UNKNOWN("warn", "does not answer", "Check that %s runs, and read its log."),
+    AWAY("note", "is away", "Check its power and its network."),
+    NO_PART("note", "does not run its part of services.yml", "See: aionctl get devices"),
+    REFUSED_FILE("note", "services.yml was refused", "Correct it. The last valid file stays in effect."),
+    ROLLOUT("note", "a roll-out was stopped", "Correct the change, and apply it again."),
+    CYCLE("note", "misses its cycle", "'aionctl explain %s' names the causes."),
+    PAGE("note", "is not served", "Correct its entry in services.yml."),
+    DISK_FILLS("note", "its disk will be full within a day", "'aionctl sweep plan' shows which files stay."),
+    LOG_BEHIND("note", "the log is behind", "Check the store of the log, and its disk."),
+    DEAD("note", "has dead or unrouted kanban", "Resend or drop them with 'aionctl dead'."),
+    BACKUP_FAILED("note", "the backup has failed", "Remove the cause before the next backup."),
+    WEAR("note", "its flash wears out fast", "Write less, or use an SSD."),
+    RESTARTED("event", "was restarted", ""),
+    REPAIRED("event", "was repaired", ""),
+    RESTORED("event", "was restored from a backup", ""),
+    OTHER("note", "needs attention", ""),
+    NONE("ok", "well", "");
+
+    private final String severity;
+    private final String words;
+    private final String cure;
+
+    PipelineTrouble(String severity, String words, String cure) {
+        this.severity = severity;
+        this.words = words;
+        this.cure = cure;
+    }
+
+    /** {@link #OTHER} for an unknown code, such as that of a newer worker. */
+    public static PipelineTrouble ofCode(String code) {
+        return Arrays.stream(values())
+                .filter(kind -> kind.code().equals(code))
+                .findFirst()
+                .orElse(OTHER);
+    }
+
+    /** A trouble of this kind, still without its start. The subject is empty for the whole device. */
+    public DeviceTrouble about(String subject, String reason) {
+        String text = (subject + " " + words).strip();
+        return new DeviceTrouble(code(), "", subject, text, reason, "", "", cure.formatted(subject), "", Map.of());
+    }
+
+    /** Whether it is over when it is reported. */
+    public boolean isEvent() {
+        return severity.equals("event");
+    }
+
+    /** Whether it is more than a note. */
+    public boolean harmsPipeline() {
+        return severity.equals("bad") || severity.equals("warn");
+    }
+
+    /** {@code bad}, {@code warn}, {@code note}, {@code event} or {@code ok}. */
+    public String severity() {
+        return severity;
+    }
+
+    /** As docs/operating/trouble.md lists it. */
+    public String code() {
+        return this == NONE ? "" : name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

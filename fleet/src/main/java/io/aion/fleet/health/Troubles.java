@@ -1,0 +1,187 @@
+package io.aion.fleet.health;
+
+import io.aion.spring.DeviceTrouble;
+import io.aion.spring.HealthFacts;
+import io.aion.spring.HealthFacts.Instance;
+import io.aion.spring.PipelineTrouble;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+
+/** The one judgement of health: a pure function from facts to troubles. Everything that shows trouble shows this list. */
+final class Troubles {
+
+    /** So long after the last one, given up or lost kanban are a trouble. */
+    static final long LATELY_MS = 300_000;
+
+    private static final int MOST = 100;
+    private static final int FAILURES_UNTIL_DOWN = 3;
+    /** One that was down has to run this long, so that its trouble does not change with each try. */
+    private static final long PROBATION_MS = 10_000;
+
+    private static final long OBSTRUCTED_MS = 30_000;
+    /** Nothing is known to be wrong, and a large image takes minutes to pull. */
+    private static final long STARTING_MS = 300_000;
+    /** RabbitMQ is asked every 5 s. One missing answer says nothing. */
+    private static final long UNCOUNTED_MS = 12_000;
+    /** A part with an error hides {@code away} in the state. A connected worker reports every few seconds. */
+    private static final long AWAY_MS = 30_000;
+
+    private static final int HOURS_OF_WARNING = 24;
+    private static final Set<String> WITHOUT_PART = Set.of("refused", "held", "removed");
+    private static final Set<String> NEED_THE_BOARD = Set.of("stuck", "outage", "cant-judge", "behind", "dead");
+
+    private final List<DeviceTrouble> found = new ArrayList<>();
+
+    private Troubles() {}
+
+    /**
+     * This device's troubles before those of its workers, and the worst first.
+     *
+     * @param home what {@link HomeWatch} has found
+     * @param before the last result. A trouble keeps its start, and stays while nobody can tell that it is over
+     */
+    static List<DeviceTrouble> of(
+            HealthFacts facts, List<DeviceTrouble> home, List<DeviceTrouble> before, Instant now) {
+        Troubles all = new Troubles();
+        all.ofMicroservices(facts);
+        all.ofBroker(facts.broker());
+        all.ofBoard(facts.board(), facts.parked());
+        all.ofOthers(facts);
+        all.found.addAll(home);
+        boolean blind =
+                facts.silent().containsKey("status-kanban") || facts.board().uncountedMs() != null;
+        Map<List<String>, String> starts = new HashMap<>();
+        for (DeviceTrouble old : before) {
+            starts.put(old.identity(), old.since());
+            all.addIf(blind && old.worker().isEmpty() && NEED_THE_BOARD.contains(old.code()), old);
+        }
+        Map<List<String>, DeviceTrouble> distinct = new LinkedHashMap<>();
+        all.found.forEach(one -> distinct.putIfAbsent(one.identity(), one));
+        return distinct.values().stream()
+                .map(one ->
+                        one.since().isEmpty() ? one.began(starts.getOrDefault(one.identity(), now.toString())) : one)
+                .sorted(Comparator.comparing(
+                                (DeviceTrouble one) -> !one.worker().isEmpty())
+                        .thenComparing(DeviceTrouble::kind))
+                .limit(MOST)
+                .toList();
+    }
+
+    /** The instance in the worst trouble of each microservice, in the order of services.yml. */
+    static Collection<Instance> worstInstances(HealthFacts facts) {
+        Map<String, Instance> worst = new LinkedHashMap<>();
+        for (Instance one : facts.broker().instances()) {
+            worst.merge(one.service(), one, BinaryOperator.minBy(Comparator.comparing(Troubles::kindOf)));
+        }
+        return worst.values();
+    }
+
+    private static PipelineTrouble kindOf(Instance one) {
+        boolean keepsFailing = one.failures() >= FAILURES_UNTIL_DOWN;
+        PipelineTrouble otherwise = one.failures() > 1 ? PipelineTrouble.CRASHING : PipelineTrouble.NONE;
+        return switch (one.condition()) {
+            case FAILED -> PipelineTrouble.DOWN;
+            case BACKING_OFF -> keepsFailing ? PipelineTrouble.DOWN : otherwise;
+            case OBSTRUCTED -> keepsFailing || one.forMs() >= OBSTRUCTED_MS ? PipelineTrouble.DOWN : otherwise;
+            case STARTING -> keepsFailing || one.forMs() >= STARTING_MS ? PipelineTrouble.DOWN : otherwise;
+            case RUNNING -> keepsFailing && one.forMs() < PROBATION_MS ? PipelineTrouble.DOWN : otherwise;
+            case RESTING -> otherwise;
+            case NOT_HANDLING -> one.failures() > 1 ? otherwise : PipelineTrouble.STUCK;
+            case OUTAGE -> one.failures() > 1 ? otherwise : PipelineTrouble.OUTAGE;
+            case CANT_JUDGE -> PipelineTrouble.CANT_JUDGE;
+        };
+    }
+
+    private void ofMicroservices(HealthFacts facts) {
+        for (Instance worst : worstInstances(facts)) {
+            String name = worst.service();
+            PipelineTrouble kind = kindOf(worst);
+            // No rule runs without status-kanban, and that is one trouble.
+            boolean follows =
+                    worst.cause().equals("rule-not-run") && facts.silent().containsKey("status-kanban");
+            if (kind != PipelineTrouble.NONE && !follows) {
+                List<PipelineTrouble> kinds = facts.broker().instances().stream()
+                        .filter(one -> one.service().equals(name))
+                        .map(Troubles::kindOf)
+                        .toList();
+                double affected = Collections.frequency(kinds, kind);
+                double number = worst.number();
+                found.add(kind.about(name, worst.reason())
+                        .because(worst.cause(), worst.cure())
+                        .with(Map.of("number", number, "affected", affected, "instances", (double) kinds.size())));
+            } else if (facts.board().traffic().stream()
+                    .anyMatch(one -> one.growing() && one.service().equals(name))) {
+                found.add(PipelineTrouble.BEHIND.about(name, ""));
+            }
+        }
+    }
+
+    private void ofBroker(HealthFacts.Broker broker) {
+        addIf(!broker.blocked().isEmpty(), PipelineTrouble.BLOCKED.about("", broker.blocked()));
+        addIf(!broker.fileError().isEmpty(), PipelineTrouble.REFUSED_FILE.about("", broker.fileError()));
+        if (broker.rollout() instanceof HealthFacts.StoppedRollout(String summary, Instant at)) {
+            found.add(PipelineTrouble.ROLLOUT.about("", summary).began(at.toString()));
+        }
+        for (HealthFacts.Worker worker : broker.workers()) {
+            String name = worker.name();
+            if (worker.state().equals("away") || worker.ageMs() > AWAY_MS) {
+                found.add(PipelineTrouble.AWAY
+                        .about("", "its master hears nothing from it")
+                        .on(name));
+            } else {
+                addIf(
+                        WITHOUT_PART.contains(worker.state()),
+                        PipelineTrouble.NO_PART.about("", worker.why()).on(name));
+                worker.troubles().forEach(one -> found.add(one.on(name)));
+            }
+        }
+    }
+
+    private void ofBoard(HealthFacts.Board board, Map<String, HealthFacts.Parked> parked) {
+        addIf(board.lostAgoMs() instanceof Long ago && ago < LATELY_MS, PipelineTrouble.LOST.about("", ""));
+        if (board.uncountedMs() instanceof Long silence && silence >= UNCOUNTED_MS) {
+            found.add(PipelineTrouble.UNKNOWN.about("RabbitMQ", "it has not counted its queues"));
+        }
+        addIf(!board.redisWorks(), PipelineTrouble.UNKNOWN.about("Redis", "it does not keep the states of the rules"));
+        for (HealthFacts.MissedCycle cycle : board.cycles()) {
+            String reason = cycle.onTime() + " % are on time, and the goal is " + cycle.goal() + " %";
+            found.add(PipelineTrouble.CYCLE
+                    .about(cycle.service(), reason)
+                    .because(cycle.cause(), "")
+                    .with(Map.of("onTime", cycle.onTime(), "goal", cycle.goal())));
+        }
+        String shows = "'aionctl dead list' shows ";
+        addIf(board.parked() > 0 && parked.isEmpty(), PipelineTrouble.DEAD.about("", shows + board.parked()));
+        parked.forEach((name, its) -> found.add(
+                PipelineTrouble.DEAD.about(name, shows + its.count() + ". The last reason: " + its.reason())));
+    }
+
+    private void ofOthers(HealthFacts facts) {
+        facts.silent().forEach((service, why) -> found.add(PipelineTrouble.UNKNOWN.about(service, why)));
+        facts.avis().pageProblems().forEach((page, why) -> found.add(PipelineTrouble.PAGE.about("page " + page, why)));
+        if (facts.log() instanceof HealthFacts.Log(long seconds, String message) && !message.isEmpty()) {
+            found.add(PipelineTrouble.LOG_BEHIND.about("", message).with(Map.of("seconds", (double) seconds)));
+        }
+        if (facts.disk().staysAtPercent() instanceof Double percent) {
+            String reason = "the rules of the data-sweeper let too few files go";
+            found.add(PipelineTrouble.DISK.about("", reason).with(Map.of("percent", percent)));
+        } else if (facts.disk().hoursUntilFull() instanceof Double hours && hours <= HOURS_OF_WARNING) {
+            found.add(PipelineTrouble.DISK_FILLS.about("", "").with(Map.of("hours", hours)));
+        }
+    }
+
+    private void addIf(boolean holds, DeviceTrouble trouble) {
+        if (holds) {
+            found.add(trouble);
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.aion.fleet.help;
+
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ShutdownSignalException;
+import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanCodec;
+import io.aion.kanban.KanbanId;
+import io.aion.kanban.Trail;
+import io.aion.log.DirectCopy;
+import io.aion.messaging.BrokerAddress;
+import io.aion.messaging.connection.BrokerConnection;
+import io.aion.messaging.message.ByHand;
+import io.aion.messaging.message.Micros;
+import io.aion.messaging.message.Target;
+import io.aion.messaging.message.TrailHeaders;
+import io.aion.spring.ManagementQueues;
+import io.aion.topology.Names;
+import java.io.IOException;
+import java.time.Clock;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+
+/** Publishes a call for help itself, because any other service of AION may be its subject. Calls are rare, so each has its own connection. */
+public record RabbitPost(BrokerAddress address, ManagementQueues management, Clock clock)
+        implements HelpCaller.KanbanPost {
+
+    private static final int WITHIN_MS = 10_000;
+
+    @Override
+    public void send(String service, Kanban kanban) throws IOException {
+        try {
+            Connection connection = address.factory().newConnection("call for help");
+            try {
+                publish(connection.createChannel(), service, KanbanCodec.toJson(kanban));
+            } finally {
+                connection.abort(WITHIN_MS);
+            }
+        } catch (IOException | TimeoutException | ShutdownSignalException e) {
+            throw new IOException("RabbitMQ does not take it: " + BrokerConnection.describe(e), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("AION ends", e);
+        }
+    }
+
+    private void publish(Channel channel, String service, byte[] body)
+            throws IOException, InterruptedException, TimeoutException {
+        Target target = Target.before(service, 1);
+        // An exchange is there before its binding. Until then RabbitMQ would confirm the kanban, and park it.
+        if (!mayBeBound(target)) {
+            throw new IOException("its queue is not bound yet");
+        }
+        String id = KanbanId.first(clock);
+        Function<String, AMQP.BasicProperties> from = sender -> TrailHeaders.write(
+                new Trail(id, id, List.of(), sender, 0, Micros.now(clock), 0, 0, ""), KanbanCodec.JSON);
+        channel.confirmSelect();
+        channel.basicPublish(target.exchange(), target.routingKey(), from.apply(""), body);
+        channel.waitForConfirmsOrDie(WITHIN_MS);
+        channel.basicPublish("", Names.LOG, DirectCopy.of(from.apply(ByHand.SERVICE), target.exchange()), body);
+    }
+
+    /** Kanban flow without the management too. */
+    private boolean mayBeBound(Target target) {
+        try {
+            return management.isBound(target);
+        } catch (IOException _) {
+            return true;
+        }
+    }
+}

@@ -1,0 +1,45 @@
+# shellcheck shell=bash
+# `make status`. Sourced by scripts/k8s.
+
+# shellcheck disable=SC2154 # of cluster.sh
+status() {
+  local lines namespaces one result=0
+  "$kubectl" get nodes
+  echo
+  lines=$("$kubectl" get pods -A -l "$aion" -o wide)
+  [ -n "$lines" ] || { echo "There is no AION in this cluster."; exit 3; }
+  echo "$lines"
+  # Ready as 1/1, and running. A Job, such as a backup, may have completed.
+  awk 'NR > 1 && $4 != "Completed" { split($3, r, "/"); if (r[1] != r[2] || $4 != "Running") bad = 1 } END { exit bad }' <<<"$lines" || result=3
+  namespaces=$(awk 'NR > 1 { print $1 }' <<<"$lines" | sort -u)
+  for one in $namespaces; do
+    printf '\nAION in %s\n' "$one"
+    pipeline_status "$one" || result=3
+  done
+  exit "$result"
+}
+
+# pipeline_status NAMESPACE: through aion-avis, which hands each call on. Fails on trouble, and without an answer.
+pipeline_status() (
+  port=$(free_ports 1)
+  "$kubectl" -n "$1" port-forward service/aion-avis "$port:11085" </dev/null >/dev/null 2>&1 &
+  trap 'kill $! 2>/dev/null || true' EXIT
+  until_true 15 http_get "$port" /api/session >/dev/null 2>&1 || { echo "  avis-backend does not answer"; exit 1; }
+  token=$("$kubectl" -n "$1" exec deployment/aion-avis -c aion-avis -- cat /var/lib/aion/token </dev/null 2>/dev/null) || true
+  ask() { http_ask GET "$port" "$1" "${token:+Authorization: Bearer $token}"; }
+  ask /api/facts/service-broker | instances_in || true
+  health=$(ask '/api/health?readDead=false') || { echo "  send-anything does not answer, so the troubles are not known"; exit 1; }
+  troubles_in "$health"
+)
+
+instances_in() {
+  grep -oE '"service":"[^"]*","number":[0-9]+,"state":"[^"]*"' | awk -F '[":,]+' '{ printf "  %-40s %s\n", sprintf("%s-%03d", $3, $5), $7 }'
+}
+
+# troubles_in JSON: prints those of GET /api/health. Fails if one lasts, which an event does not.
+troubles_in() {
+  [[ $1 != *'"troubles":[]'* ]] || { echo "  no trouble"; return; }
+  grep -oE '"(worker|text|reason|cure)":"([^"\\]|\\.)*"' <<<"$1" |
+    sed -E '/^"[a-z]+":""$/d; s/"$//; s/^"worker":"(.*)/  on \1:/; s/^"text":"/  ! /; s/^"reason":"/    /; s/^"cure":"/    To do: /; s/\\(["\\])/\1/g'
+  [[ $1 != *'"at":""'* ]]
+}

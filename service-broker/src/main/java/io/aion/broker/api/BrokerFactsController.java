@@ -1,0 +1,68 @@
+package io.aion.broker.api;
+
+import io.aion.broker.explain.Explainer;
+import io.aion.broker.rabbit.TopologyOwner;
+import io.aion.fleet.desired.Applied;
+import io.aion.fleet.desired.DesiredFile;
+import io.aion.fleet.master.WorkerStatus;
+import io.aion.fleet.rollout.RolloutView;
+import io.aion.spring.DeviceTrouble;
+import io.aion.spring.HealthFacts;
+import io.aion.spring.WorkerHealth;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** What the service broker knows of the device's health. */
+@RestController
+public final class BrokerFactsController {
+
+    private final ShownInstances instances;
+    private final InstanceConditions conditions;
+    private final TopologyOwner topology;
+    private final DesiredFile file;
+    private final WorkerController workers;
+    private final RolloutController rollouts;
+    private final Clock clock;
+
+    public BrokerFactsController(
+            ShownInstances instances,
+            Explainer explainer,
+            TopologyOwner topology,
+            DesiredFile file,
+            WorkerController workers,
+            RolloutController rollouts,
+            Clock clock) {
+        this.instances = instances;
+        this.conditions = new InstanceConditions(explainer);
+        this.topology = topology;
+        this.file = file;
+        this.workers = workers;
+        this.rollouts = rollouts;
+        this.clock = clock;
+    }
+
+    /** Facts for the judgement of health. */
+    @GetMapping("/api/facts/service-broker")
+    public HealthFacts.Broker facts() {
+        RolloutView rollout = rollouts.rollout();
+        return new HealthFacts.Broker(
+                conditions.of(instances.facts(), clock.instant(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime())),
+                topology.status().alarm(),
+                file.inEffect().replacesTakenBack() ? "" : Applied.firstError(file.faults()),
+                rollout.state().equals("stopped") && rollout.endedAt() instanceof Instant at
+                        ? new HealthFacts.StoppedRollout(rollout.summary(), at)
+                        : null,
+                workers.workers().stream().map(BrokerFactsController::worker).toList());
+    }
+
+    private static HealthFacts.Worker worker(WorkerStatus one) {
+        List<DeviceTrouble> troubles = one.health() instanceof WorkerHealth health ? health.ownTroubles() : List.of();
+        return new HealthFacts.Worker(
+                one.name(), one.state(), one.why(), Objects.requireNonNullElse(one.ageMs(), 0L), troubles);
+    }
+}

@@ -1,0 +1,78 @@
+package io.aion.status.api;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.aion.spring.HealthFacts;
+import io.aion.status.board.BoardState;
+import io.aion.status.cycle.CycleState;
+import io.aion.status.rules.RuleHost;
+import io.aion.status.rules.group.RuleTrouble;
+import io.aion.status.statics.StaticStore;
+import io.aion.status.watch.LiveBoard;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** What status-kanban knows of the device's health. */
+@RestController
+public final class BoardFactsController {
+
+    private final LiveBoard board;
+    private final RuleHost rules;
+    private final StaticStore redis;
+
+    public BoardFactsController(LiveBoard board, RuleHost rules, StaticStore redis) {
+        this.board = board;
+        this.rules = rules;
+        this.redis = redis;
+    }
+
+    /** Facts for the judgement of health. */
+    @GetMapping("/api/facts/status-kanban")
+    public HealthFacts.Board facts() {
+        BoardState now = board.glance();
+        BoardState.Totals totals = now.totals();
+        boolean statesKept =
+                rules.troubles(List.of()).own().stream().noneMatch(one -> one.cause() == RuleTrouble.Cause.NO_STATE);
+        return new HealthFacts.Board(
+                now.services().stream().map(BoardFactsController::traffic).toList(),
+                now.cycles().stream()
+                        .filter(CycleState::belowGoal)
+                        .map(BoardFactsController::missed)
+                        .sorted(Comparator.comparing(HealthFacts.MissedCycle::onTime))
+                        .toList(),
+                totals.waiting(),
+                requireNonNullElse(totals.dead(), 0L) + requireNonNullElse(totals.unrouted(), 0L),
+                totals.lost(),
+                totals.lost() > 0 ? age(totals.lostAt(), now) : null,
+                totals.dead() == null ? age(totals.uncountedSince(), now) : null,
+                statesKept && redis.answers());
+    }
+
+    private static HealthFacts.Traffic traffic(BoardState.Line line) {
+        return new HealthFacts.Traffic(
+                line.service(),
+                line.number(),
+                line.in(),
+                line.out(),
+                line.inRate(),
+                line.outRate(),
+                line.workMicros(),
+                requireNonNullElse(line.waiting(), 0L),
+                line.growingSince() != null);
+    }
+
+    private static HealthFacts.MissedCycle missed(CycleState one) {
+        String cause = one.causes().isEmpty() ? "" : one.causes().getFirst().cause();
+        return new HealthFacts.MissedCycle(one.service(), requireNonNullElse(one.onTime(), 0.0), one.goal(), cause);
+    }
+
+    /** Never negative, also after the clock was set back. */
+    private static Long age(@Nullable String time, BoardState now) {
+        return time == null ? 0 : Math.abs(Instant.parse(time).until(Instant.parse(now.at()), ChronoUnit.MILLIS));
+    }
+}
