@@ -109,6 +109,7 @@ rules:
   - events
   verbs:
   - list
+  - create
 - apiGroups:
   - ""
   resourceNames:
@@ -1227,6 +1228,8 @@ spec:
           value: aion-statuskanban:10000
         - name: AION_SERVICE_BROKER_KANBAN_URL
           value: http://aion-statuskanban:11081
+        - name: AION_SERVICE_BROKER_HEALTH_URL
+          value: http://aion-sendanything:11083
         - name: AION_API_ALLOWED_HOSTS
           value: aion-servicebroker
         - name: AION_SERVICE_BROKER_RUNTIME

@@ -46,10 +46,10 @@ rules:
   - apiGroups: [""]
     resources: [pods/log]
     verbs: [get]
-  # Why one is not up, where the pod itself does not say it, for `aionctl explain`.
+  # Why one is not up, where the pod itself does not say it, for `aionctl explain`. And AION's own troubles.
   - apiGroups: [""]
     resources: [events]
-    verbs: [list]
+    verbs: [list, create]
   # Values of `env` that nobody may see: this one Secret, and no other is read or changed. (A rule for create can't name one.)
   - apiGroups: [""]
     resources: [secrets]

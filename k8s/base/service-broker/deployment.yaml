@@ -20,6 +20,7 @@ spec:
             - {name: AION_MONGODB_URL, value: "mongodb://mongo:27017/aion"}
             - {name: AION_SERVICE_BROKER_KANBAN_ADDR, value: "aion-statuskanban:10000"}
             - {name: AION_SERVICE_BROKER_KANBAN_URL, value: "http://aion-statuskanban:11081"}
+            - {name: AION_SERVICE_BROKER_HEALTH_URL, value: "http://aion-sendanything:11083"}
             - {name: AION_API_ALLOWED_HOSTS, value: aion-servicebroker}
             - {name: AION_SERVICE_BROKER_RUNTIME, value: kubernetes}
             # Microservices are pinned to this node, where their files are, unless they have a targetNode.

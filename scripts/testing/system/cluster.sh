@@ -96,7 +96,9 @@ the_master_becomes_ready() {
   same "$(k get pods -o 'jsonpath={.items[*].metadata.labels.app\.kubernetes\.io/name}' | tr ' ' '\n' | sort | paste -sd' ' -)" \
     "$({ service_images && printf '%s\n' mongo rabbitmq redis-cluster; } | sort | paste -sd' ' -)"
   same "$(k get pods -o 'jsonpath={.items[*].spec.nodeName}' | tr ' ' '\n' | sort -u)" master
-  quietly until_true 120 aion status
+  # Kubernetes takes no pod of that name.
+  until_true 120 status_fails_with "from_outside is down" || bad "$(cat "$work/said")"
+  until_true 120 event_says "from_outside is down" || bad "$(k get events)"
   has "$(cat "$work/said")" from_outside-001
   has "$(cat "$work/said")" aion-servicebroker
   quietly k get pod redis-cluster-0 mongo-0 rabbitmq-0
@@ -324,7 +326,7 @@ count_of_pods() { echo $(($(service_images | wc -l) + 3)); }
 
 status_tells_what_is_not_ready() {
   k set image deployment/aion-statuskanban aion-statuskanban=nothing:1 >/dev/null
-  until_true 60 not_ready || bad "$(aion status 2>&1)"
+  until_true 120 status_fails_with "status-kanban does not answer" || bad "$(aion status 2>&1)"
   # What somebody has changed by hand is put right.
   quietly aion apply-master
   # Earlier checks may have left trouble, such as dead kanban.
@@ -335,7 +337,8 @@ all_services_answer() {
   said=$(aion status 2>&1) || true
   [[ $said == *"AION in prj"* && $said != *"does not answer"* ]]
 }
-not_ready() { ! aion status >/dev/null 2>&1; }
+status_fails_with() { ! aion status >"$work/said" 2>&1 && grep -qF "$1" "$work/said"; }
+event_says() { [[ $(k get events --field-selector source=aion) == *"$1"* ]]; }
 
 # Not a test: a table of what each pod takes, as its node's control groups count it, in MiB.
 memory_of_pods() {

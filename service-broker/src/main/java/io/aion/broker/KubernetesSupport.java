@@ -5,6 +5,7 @@ import io.aion.broker.leadership.Leadership;
 import io.aion.broker.runtime.InstanceRuntime;
 import io.aion.broker.runtime.LaunchResolver;
 import io.aion.broker.runtime.LaunchSettings;
+import io.aion.broker.runtime.pods.EventPlan.DueEvent;
 import io.aion.broker.runtime.pods.PodFinder;
 import io.aion.broker.runtime.pods.PublishedPorts;
 import io.aion.fleet.desired.Desired;
@@ -12,6 +13,7 @@ import io.aion.fleet.desired.ServicesSource;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.ServiceLoader;
+import java.util.function.Consumer;
 
 /**
  * What the service broker needs of Kubernetes. The module {@code service-broker-kubernetes} implements it. Only the images contain that
@@ -50,6 +52,9 @@ public interface KubernetesSupport extends AutoCloseable {
 
     /** Gives the pages of the file their Services, while this service broker is the active one. */
     PublishedPorts publish(Desired file, Leadership leadership);
+
+    /** Creates Events about the Deployment of the service broker. It throws if the cluster does not take one. */
+    Consumer<DueEvent> events();
 
     /** Elects the active service broker by a Lease. */
     Leadership leadership();

@@ -101,6 +101,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
     LeadershipController.class,
     QueueController.class,
     BrokerFactsController.class,
+    ClusterReporter.class,
     BrokerProblems.class
 })
 public class ServiceBrokerConfiguration {

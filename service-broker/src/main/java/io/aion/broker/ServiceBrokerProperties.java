@@ -42,6 +42,7 @@ import org.springframework.util.unit.DataSize;
  * @param kanbanAddr address of the gRPC gateway for microservices, {@code KANBAN_ADDR}
  * @param kanbanUrl HTTP address of status-kanban for microservices, {@code AION_KANBAN_URL}; they need it for static
  *     kanban. The service broker asks there which instances are stuck; not if it is empty
+ * @param healthUrl HTTP address of send-anything, whose troubles become Events of Kubernetes; empty for no Events
  * @param amqpAddr {@code host:port} where microservices reach RabbitMQ without TLS, for a service broker that itself uses
  *     {@code amqps://}: microservices have no certificates. Empty: microservices connect like the service broker
  * @param stopInstances whether the instances stop with the service broker. No: they keep running, and the next service broker takes
@@ -79,6 +80,7 @@ public record ServiceBrokerProperties(
         @DefaultValue("16MB") DataSize deadHeldBytes,
         @DefaultValue("localhost:11010") String kanbanAddr,
         @DefaultValue("http://localhost:11081") String kanbanUrl,
+        @DefaultValue("") String healthUrl,
         @DefaultValue("") String amqpAddr,
         @DefaultValue("false") boolean stopInstances,
         @DefaultValue("") String servicesConfigMap,

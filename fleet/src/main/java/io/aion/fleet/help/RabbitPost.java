@@ -25,7 +25,7 @@ import java.util.function.Function;
 
 /** Publishes a call for help itself, because any other service of AION may be its subject. Calls are rare, so each has its own connection. */
 public record RabbitPost(BrokerAddress address, ManagementQueues management, Clock clock)
-        implements HelpCaller.KanbanPost {
+        implements HelpCalls.KanbanPost {
 
     private static final int WITHIN_MS = 10_000;
 

@@ -10,6 +10,7 @@ import io.aion.broker.leadership.Leadership;
 import io.aion.broker.runtime.InstanceRuntime;
 import io.aion.broker.runtime.LaunchResolver;
 import io.aion.broker.runtime.LaunchSettings;
+import io.aion.broker.runtime.pods.EventPlan.DueEvent;
 import io.aion.broker.runtime.pods.PodFinder;
 import io.aion.broker.runtime.pods.PublishedPorts;
 import io.aion.fleet.desired.Desired;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.function.Consumer;
 
 /** The entry of this module: builds its runtime and its election on one client of Kubernetes. */
 public final class KubernetesModule implements KubernetesSupport {
@@ -79,6 +81,11 @@ public final class KubernetesModule implements KubernetesSupport {
     @Override
     public PublishedPorts publish(Desired file, Leadership leadership) {
         return PageServices.start(access.client(), entrances, file, leadership::acts);
+    }
+
+    @Override
+    public Consumer<DueEvent> events() {
+        return new EventWriter(access, clock);
     }
 
     @Override

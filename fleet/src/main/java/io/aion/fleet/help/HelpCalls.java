@@ -1,0 +1,83 @@
+package io.aion.fleet.help;
+
+import io.aion.kanban.Kanban;
+import io.aion.spring.DeviceTrouble;
+import io.aion.spring.OwnFile;
+import io.aion.spring.PipelineTrouble;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Sends the calls that {@link OpenTroubles} decides, and remembers them over a restart. For one thread. */
+public final class HelpCalls {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HelpCalls.class);
+
+    /** Hands a kanban to a microservice of this device. */
+    @FunctionalInterface
+    public interface KanbanPost {
+
+        /** Returns when RabbitMQ has it. */
+        void send(String service, Kanban kanban) throws IOException;
+    }
+
+    private final OwnFile stored;
+    private final Supplier<String> deviceName;
+    private final KanbanPost post;
+    private final Clock clock;
+    private final OpenTroubles open;
+
+    /** @param file keeps the calls that are not cleared */
+    public HelpCalls(Path file, Supplier<String> deviceName, KanbanPost post, Clock clock) {
+        stored = OwnFile.secret(file);
+        this.deviceName = deviceName;
+        this.post = post;
+        this.clock = clock;
+        open = new OpenTroubles(load(stored));
+    }
+
+    /** Returns why a call has to wait; empty if none does. The time is in milliseconds since AION's start. */
+    public String tell(String service, List<DeviceTrouble> troubles, long now) {
+        // A blocked RabbitMQ keeps each attempt, and would deliver them all later.
+        boolean blocked =
+                troubles.stream().anyMatch(one -> one.worker().isEmpty() && one.kind() == PipelineTrouble.BLOCKED);
+        for (TroubleCall call : open.look(troubles, now, clock.instant().truncatedTo(ChronoUnit.MILLIS))) {
+            if (blocked) {
+                return "a call for help waits until RabbitMQ takes kanban";
+            }
+            try {
+                post.send(service, Kanban.of(call.metadata(deviceName.get())).withConnectionKey(call.state()));
+            } catch (IOException e) {
+                return "a call for help can't be sent to " + service + ": " + e.getMessage();
+            }
+            open.sent(call);
+            save();
+        }
+        return "";
+    }
+
+    private void save() {
+        try {
+            stored.write(JsonMapper.shared().writeValueAsBytes(open.raised()));
+        } catch (IOException e) {
+            LOG.warn("{} can't be written, so a restart may repeat a call for help: {}", stored, e.toString());
+        }
+    }
+
+    private static List<TroubleCall> load(OwnFile stored) {
+        try {
+            String text = stored.read();
+            return text.isEmpty() ? List.of() : List.of(JsonMapper.shared().readValue(text, TroubleCall[].class));
+        } catch (IOException | JacksonException e) {
+            LOG.warn("{} can't be read, so a trouble that lasts is raised again: {}", stored, e.toString());
+            return List.of();
+        }
+    }
+}

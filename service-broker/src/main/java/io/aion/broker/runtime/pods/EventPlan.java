@@ -1,0 +1,61 @@
+package io.aion.broker.runtime.pods;
+
+import io.aion.spring.DeviceTrouble;
+import io.aion.spring.PipelineTrouble;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.util.StringUtils;
+
+/** Decides which Events of Kubernetes are due. Times are milliseconds of a steady clock. */
+public final class EventPlan {
+
+    /** A start of AION is no news. */
+    private static final long SETTLE_MS = 20_000;
+
+    /** By default, Kubernetes deletes an Event after an hour. */
+    private static final long REPEAT_MS = 3_000_000;
+
+    /** @param reason in UpperCamelCase, as Kubernetes has it */
+    public record DueEvent(boolean warning, String reason, String message) {}
+
+    private record Seen(String title, String reason, long dueAt, boolean raised) {}
+
+    private final Map<String, Seen> seen = new HashMap<>();
+
+    /** One when a trouble has begun, and one when it is over. An Event for which the sink throws is due again next time. */
+    public void troubles(List<DeviceTrouble> troubles, long now, Consumer<DueEvent> sink) {
+        Set<String> over = new HashSet<>(seen.keySet());
+        for (DeviceTrouble trouble : troubles) {
+            String key = trouble.identity().toString();
+            over.remove(key);
+            String title = (trouble.worker().isEmpty() ? "" : trouble.worker() + ": ") + trouble.text();
+            Seen last = seen.computeIfAbsent(key, _ -> new Seen(title, "", now + SETTLE_MS, false));
+            boolean anotherFile = trouble.kind() == PipelineTrouble.REFUSED_FILE
+                    && !trouble.reason().equals(last.reason());
+            if (anotherFile || now >= last.dueAt()) {
+                String reason = Arrays.stream(trouble.code().split("-"))
+                        .map(StringUtils::capitalize)
+                        .collect(Collectors.joining());
+                String message = Stream.of(title, trouble.reason(), trouble.cure())
+                        .filter(part -> !part.isEmpty())
+                        .collect(Collectors.joining(". "));
+                sink.accept(new DueEvent(true, reason, message));
+                boolean lasts = !trouble.kind().isEvent();
+                seen.put(key, new Seen(title, trouble.reason(), lasts ? now + REPEAT_MS : Long.MAX_VALUE, lasts));
+            }
+        }
+        for (String key : over) {
+            if (seen.get(key) instanceof Seen last && last.raised()) {
+                sink.accept(new DueEvent(false, "Cleared", "Over: " + last.title()));
+            }
+            seen.remove(key);
+        }
+    }
+}
