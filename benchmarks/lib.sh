@@ -19,8 +19,8 @@ limit_of() {
     process | cpu | rules) echo 300 ;;
     hop | fast-hop | stream | loss | limit | receivers | gateway-kills | files | bad-link | forward | own-pages | live | camera | workers | modbus-units | plc-cycles | far-broker | far-database) echo 600 ;;
     trial | trial-log | rate | cycles | cycles-clients | cycles-chain | clients) echo 900 ;;
-    first | store | sweep | page | breaks | ready-made | csv-rows) echo 1800 ;;
-    offline | hangs | power-cuts) echo 3600 ;;
+    first | store | sweep | page | breaks | ready-made | csv-rows | inspection) echo 1800 ;;
+    offline | hangs | power-cuts | inspection-line) echo 3600 ;;
     pods | away | cloud-away | wear | memory) echo 4800 ;;
   esac
 }

@@ -222,7 +222,7 @@ class Source:
 
 def _has_single_pictures(video: cv2.VideoCapture) -> bool:
     codec = (int(video.get(cv2.CAP_PROP_FOURCC)) & 0xFFFFFFFF).to_bytes(4, "little").upper()
-    return codec in (b"MJPG", b"MPNG") and video.get(cv2.CAP_PROP_FRAME_COUNT) <= 1
+    return codec in (b"MJPG", b"MPNG", b"PNG ") and video.get(cv2.CAP_PROP_FRAME_COUNT) <= 1
 
 
 def enlarge(video: cv2.VideoCapture, rate: float) -> None:

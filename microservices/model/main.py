@@ -1,6 +1,5 @@
 """Runs an ONNX model on the picture, the sound or the text of each kanban, and hands the kanban on with the result."""
 
-import base64
 import contextlib
 import logging
 import os
@@ -16,12 +15,12 @@ import memory
 from aion.payloads import MEMBER
 from files import Unusable
 from readymade import template
+from readymade.model_input import inputs, picture
 from readymade.retry import TryLater, one_line
 from readymade.service import Service
 from readymade.settings import load
 from settings import ModelSettings
 
-MAX_FILE = 256 * 2**20  # bytes, as for a payload
 LIBRARIES = 200  # MiB that the libraries take without a model
 
 log = logging.getLogger("model")
@@ -71,7 +70,7 @@ class Inference:
             yield self._run(template.fill(self._settings["text"], work)), tuple(work.kanban.file_list)
             return
         for data, file_list in inputs(work, self._settings.get("payload")):
-            yield self._run(self._pieces(data, work) if self.task == "speech to text" else media.picture(data)), file_list
+            yield self._run(self._pieces(data, work) if self.task == "speech to text" else picture(data)), file_list
 
     def _too_old(self, work: aion.Work) -> bool:
         limit = self._settings.get("maxAge")
@@ -100,37 +99,6 @@ def ask_for_next_frame(work: aion.Work) -> None:
         with contextlib.suppress(OSError):
             folder.mkdir(parents=True, exist_ok=True)
             (folder / "taken").write_text(work.id)
-
-
-def inputs(work: aion.Work, payload: str | None) -> Iterator[tuple[bytes, tuple[str, ...]]]:
-    """The bytes of each input, and the files that its output names."""
-    kanban, names = work.kanban, list(work.payloads)
-    has = f"it has the payloads {', '.join(names)}" if names else "it has no payload"
-    if payload is None and kanban.file_list:
-        for name in kanban.file_list:
-            yield read(Path(kanban.data_path, name)), (str(Path(kanban.data_path, name)),)
-    elif payload in names or (payload is None and len(names) == 1):
-        yield work.payload(payload or names[0]), tuple(kanban.file_list)
-    elif payload or names:
-        raise aion.GiveUp(f"{has}; set 'payload' to the name of the one for the model")
-    elif "bodyBase64" in kanban.metadata:
-        try:
-            data = base64.b64decode(kanban.metadata["bodyBase64"])
-        except (ValueError, TypeError):
-            raise aion.GiveUp("its field 'bodyBase64' is not Base64") from None
-        yield data, ()
-    else:
-        raise aion.GiveUp("it has nothing for the model: no file, no payload and no field 'bodyBase64'")
-
-
-def read(file: Path) -> bytes:
-    """Raises GiveUp for all but a regular file: a pipe or a device would never end."""
-    try:
-        if not file.is_file() or file.stat().st_size > MAX_FILE:
-            raise aion.GiveUp(f"{file} is missing, or is not a file of at most {MAX_FILE // 2**20} MiB")
-        return file.read_bytes()
-    except OSError as error:
-        raise aion.GiveUp(f"{file} can't be read: {error.strerror}") from None
 
 
 def main() -> None:

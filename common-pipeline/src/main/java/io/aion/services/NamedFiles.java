@@ -17,7 +17,8 @@ public final class NamedFiles {
     private static final String REFERENCE = "$(" + VARIABLE + ")";
 
     /** The settings whose relative path begins in that folder, by ready-made. A machine has {@code read}, for a tag list. */
-    private static final Map<String, String> RELATIVE = Map.of("model", "folder", "camera", "url");
+    private static final Map<String, List<String>> RELATIVE =
+            Map.of("model", List.of("folder"), "camera", List.of("url"), "inspect", List.of("pictures", "model"));
 
     private static final Pattern AIONS_OWN = Pattern.compile("(services\\.yml|project\\.yml|revisions)(/.*)?");
 
@@ -71,7 +72,10 @@ public final class NamedFiles {
                 && path.startsWith(REFERENCE)) {
             return Stream.of(path.replace(REFERENCE, ".") + "/" + settings.getOrDefault("pattern", "*"));
         }
-        String key = chosen.has(Trait.REACHES_MACHINE) ? "read" : RELATIVE.getOrDefault(chosen.name(), "");
-        return settings.get(key) instanceof String path ? Stream.of(path.replace(REFERENCE, ".")) : Stream.empty();
+        List<String> keys =
+                chosen.has(Trait.REACHES_MACHINE) ? List.of("read") : RELATIVE.getOrDefault(chosen.name(), List.of());
+        return keys.stream()
+                .flatMap(key -> settings.get(key) instanceof String path ? Stream.of(path) : Stream.empty())
+                .map(path -> path.replace(REFERENCE, "."));
     }
 }

@@ -8,6 +8,7 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.aion.catalog.ReadyMadeCatalog;
 import io.aion.services.Microservice;
+import io.aion.services.NamedFiles;
 import io.aion.services.Parsed;
 import io.aion.services.change.Change;
 import io.aion.services.change.Changes;
@@ -219,6 +220,12 @@ class ReadyMadeTest {
         assertThat(List.of("{(?P<net_g>[][(]{,3})}(?P=net_g)", "\\0\\((?<net_g>\\d{2})(?<!x)(?<重さ>.)$"))
                 .allSatisfy(right ->
                         assertThat(faults(file(lines.formatted(right)))).isEmpty());
+    }
+
+    @Test
+    void anApplyBringsThePicturesAndTheModelOfInspect() {
+        assertThat(NamedFiles.of(service(file("inspect: {pictures: good, model: models/dino}"))))
+                .containsExactly("good", "models/dino");
     }
 
     private static String file(String readyMade) {

@@ -1,0 +1,61 @@
+# A PLC, a camera and twenty good pictures judge each part, without code. docs/guides/inspection.md explains it.
+microservices:
+  plc:
+    readyMade:
+      modbus:
+        host: $(AION_HOST_SIMULATOR)
+        port: 5020
+        every: 50ms
+        onlyChanges: yes
+        read: {ready: 40001.0 BOOL, part: 40002 UDINT, product: 40004 UINT}
+        write: {good: coil 10, judged: 40012 UDINT}    # in this order: 'good' is valid once 'judged' equals 'part'
+        maxAge: 5s
+    nextService: {default: [{name: trigger}]}
+  trigger:                             # once for each part
+    readyMade:
+      compute: {keep: {judged: null}, where: ready = true and part != judged, set: {judged: part}}
+    nextService: {default: [{name: camera}]}
+  camera:
+    readyMade: {camera: {url: "http://$(AION_HOST_SIMULATOR):8101/snapshot"}}
+    nextService: {default: [{name: inspect}]}
+  inspect:
+    readyMade: {inspect: {pictures: pictures, product: "{product}"}}
+    nextService: {default: [{name: plc}, {name: parts}, {name: rejects}]}
+
+  rejects:
+    readyMade: {compute: {where: good = false}}
+  parts:
+    readyMade:
+      sql:
+        url: sqlite:parts.db
+        table: parts
+        columns: {part: "{part}", product: "{product}", good: "{good}", score: "{score}"}
+        keep: 90d
+  find:
+    readyMade:
+      sql:
+        url: sqlite:../parts_1/parts.db
+        query: >-
+          select cast(part as integer) as part, iif(good, 'good', 'rejected') as verdict, score, kanban_time as time
+          from parts where {part} = '' or part = {part} order by time desc
+
+  # Stands in for the PLC and the camera, and draws the good pictures. Remove it for real ones.
+  simulator:
+    command: [python3, -uB, $(AION_SERVICES_DIR)/simulator/main.py, "5020", "8101"]
+    startup: yes
+    always: yes
+    withoutKanban: yes
+    fromFolder: yes                    # on Kubernetes, it needs no image
+    ports: [{port: 5020}, {port: 8101}]
+
+pages:
+  station:
+    port: 8100
+    nodePort: 30810                    # on Kubernetes, for all who reach a node
+    access: open
+    title: Inspection
+    show:
+      - {curve: inspect.score, label: Score}
+      - {value: inspect.inspection.limit, label: Limit}
+      - {value: inspect.inspection.taught, label: Good pictures}
+      - {value: inspect.inspection.falseRejects, label: Expected false rejects, unit: "%"}

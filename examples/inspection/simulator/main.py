@@ -1,0 +1,67 @@
+"""main.py PLC_PORT CAMERA_PORT: a station that shows one plate after the other to a camera, and prints what became of each."""
+
+import asyncio
+import contextlib
+import itertools
+import random
+import sys
+import time
+
+import modbus_server
+import plates
+from surroundings import ADDRESS, SERVICES_DIR
+
+PRODUCT = 1
+BAD_SHARE = 0.25
+READY, HOLD, CHANGE = 3.0, 3.0, 1.0  # seconds: it asks for a verdict, waits on for one that is under way, and brings the next part
+GOOD, JUDGED = 10, 11  # addresses that AION writes
+
+
+class Station:
+    def __init__(self) -> None:
+        self._part, self._ready, self._good = 0, False, False
+        self._picture = plates.png(0)
+        self._judged = asyncio.Event()
+
+    def registers(self) -> list[int]:
+        return [self._ready, self._part >> 16, self._part, PRODUCT] + [0] * 9
+
+    def written(self, address: int, data: bytes) -> None:
+        if address == GOOD:
+            self._good = any(data)
+        elif address == JUDGED and int.from_bytes(data) == self._part:
+            self._judged.set()
+
+    async def snapshot(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        with contextlib.closing(writer), contextlib.suppress(asyncio.IncompleteReadError, ConnectionError):
+            await reader.readuntil(b"\r\n\r\n")
+            writer.write(b"HTTP/1.0 200 OK\r\nContent-Type: image/png\r\nContent-Length: %d\r\n\r\n" % len(self._picture) + self._picture)
+
+    async def show(self, part: int, flaw: str) -> None:
+        self._picture = await asyncio.to_thread(plates.png, part, flaw)
+        await asyncio.sleep(CHANGE)
+        self._part, self._ready, began = part, True, time.monotonic()
+        self._judged.clear()
+        for seconds in (READY, HOLD):
+            with contextlib.suppress(TimeoutError):
+                await asyncio.wait_for(self._judged.wait(), seconds)
+            self._ready = False
+        fate = "got no verdict" if not self._judged.is_set() else "passed" if self._good else "was rejected"
+        print(f"Part {part} ({flaw or 'good'}) {fate} after {time.monotonic() - began:.2f} s")
+
+
+async def main(plc_port: int, camera_port: int) -> None:
+    if not (folder := SERVICES_DIR / "pictures" / str(PRODUCT)).exists():
+        (unfinished := folder.with_name(".new")).mkdir(parents=True, exist_ok=True)
+        for number in range(20):
+            (unfinished / f"{number}.png").write_bytes(plates.png(number))
+        unfinished.rename(folder)
+    station = Station()
+    await modbus_server.start(plc_port, station.registers, station.written)
+    await asyncio.start_server(station.snapshot, ADDRESS, camera_port)
+    for part in itertools.count(int(time.time()) % 10**7):  # so that a restart repeats no number
+        await station.show(part, random.choice(plates.FLAWS) if random.random() < BAD_SHARE else "")
+
+
+if __name__ == "__main__":
+    asyncio.run(main(*map(int, sys.argv[1:])))

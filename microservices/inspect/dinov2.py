@@ -1,0 +1,76 @@
+"""DINOv2 (Oquab et al., 2023) in numpy. It describes each patch of a picture by a vector.
+
+Its makers publish no ONNX file, and torch is too large for a device.
+"""
+
+import functools
+import json
+import math
+from pathlib import Path
+
+import numpy as np
+from PIL import Image
+
+PATCH = 14  # pixels
+LAYERS = 6, 12  # the middle one sees edges and texture, and the last one what a thing is
+HEAD = 64  # dimensions of each attention head, in every size of the model
+MEAN, DEVIATION = np.array([[0.485, 0.456, 0.406], [0.229, 0.224, 0.225]], np.float32)  # of ImageNet's colours, as in its training
+
+
+class Dinov2:
+    """Maps the file into memory, so that instances share it."""
+
+    def __init__(self, file: Path) -> None:
+        """Raises OSError, KeyError or ValueError for a file that is not its safetensors in 32 bits."""
+        data = np.asarray(np.memmap(file, mode="r"))
+        start = 8 + int.from_bytes(data[:8].tobytes(), "little")
+        tensors = {name: one for name, one in json.loads(data[8:start].tobytes()).items() if name != "__metadata__"}
+        self._weights = {name: data[start:][slice(*one["data_offsets"])].view("<f4").reshape(one["shape"]) for name, one in tensors.items()}
+        self._positions = functools.lru_cache(4)(self._scaled_positions)
+
+    def patches(self, picture: Image.Image, side: int) -> np.ndarray:
+        """Vectors of length 1, by LAYERS, rows and columns. The picture, in RGB, keeps its shape and gets about `side` x `side` pixels."""
+        rows, columns = (max(round(side / PATCH * (picture.height / picture.width) ** power), 1) for power in (0.5, -0.5))
+        pixels = (np.asarray(picture.resize((columns * PATCH, rows * PATCH), Image.Resampling.BICUBIC), np.float32) / 255 - MEAN) / DEVIATION
+        flat = pixels.reshape(rows, PATCH, columns, PATCH, 3).transpose(0, 2, 4, 1, 3).reshape(rows * columns, -1)
+        tokens = np.concatenate([self._weights["embeddings.cls_token"][0], self._linear(flat, "embeddings.patch_embeddings.projection")])
+        tokens += self._positions(rows, columns)
+        found = []
+        for number in range(max(LAYERS)):
+            layer = f"encoder.layer.{number}"
+            attended = self._attention(self._normal(tokens, f"{layer}.norm1"), f"{layer}.attention")
+            tokens = tokens + attended * self._weights[f"{layer}.layer_scale1.lambda1"]
+            hidden = _gelu(self._linear(self._normal(tokens, f"{layer}.norm2"), f"{layer}.mlp.fc1"))
+            tokens += self._linear(hidden, f"{layer}.mlp.fc2") * self._weights[f"{layer}.layer_scale2.lambda1"]
+            if number + 1 in LAYERS:
+                found.append(self._normal(tokens[1:], "layernorm").reshape(rows, columns, -1))
+        return np.asarray(found / np.linalg.norm(found, axis=-1, keepdims=True), np.float16)
+
+    def _scaled_positions(self, rows: int, columns: int) -> np.ndarray:
+        trained = self._weights["embeddings.position_embeddings"][0]
+        side = math.isqrt(len(trained) - 1)
+        planes = [Image.fromarray(plane.reshape(side, side)).resize((columns, rows), Image.Resampling.BICUBIC) for plane in trained[1:].T]
+        return np.concatenate([trained[:1], np.stack([np.asarray(plane).ravel() for plane in planes], axis=1)])
+
+    def _attention(self, tokens: np.ndarray, name: str) -> np.ndarray:
+        query, key, value = (self._linear(tokens, f"{name}.attention.{part}") for part in ("query", "key", "value"))
+        heads = []
+        for head in (slice(start, start + HEAD) for start in range(0, tokens.shape[1], HEAD)):
+            scores = query[:, head] / math.sqrt(HEAD) @ key[:, head].T
+            scores -= scores.max(axis=1, keepdims=True)
+            np.exp(scores, out=scores)
+            heads.append(scores @ value[:, head] / scores.sum(axis=1, keepdims=True))
+        return self._linear(np.concatenate(heads, axis=1), f"{name}.output.dense")
+
+    def _linear(self, tokens: np.ndarray, name: str) -> np.ndarray:
+        weight = self._weights[f"{name}.weight"]
+        return np.asarray(tokens @ weight.reshape(len(weight), -1).T + self._weights[f"{name}.bias"])
+
+    def _normal(self, tokens: np.ndarray, name: str) -> np.ndarray:
+        scaled = (tokens - tokens.mean(axis=1, keepdims=True)) / np.sqrt(tokens.var(axis=1, keepdims=True) + 1e-6)
+        return np.asarray(scaled * self._weights[f"{name}.weight"] + self._weights[f"{name}.bias"])
+
+
+def _gelu(x: np.ndarray) -> np.ndarray:
+    """The usual approximation, because numpy has no error function."""
+    return np.asarray(0.5 * x * (1 + np.tanh(x * (0.7978846 + 0.0356774 * x * x))))

@@ -1,0 +1,131 @@
+"""Learns from a folder of good pictures, and hands each kanban on with the verdict on its picture."""
+
+import os
+import re
+from pathlib import Path
+from typing import Any, NotRequired, TypedDict
+
+# Further threads would spin on the cores that the rest of the pipeline needs. numpy reads this when it is imported.
+os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
+
+import aion
+import weights
+from aion.payloads import MEMBER
+from aion.store import Seldom
+from dinov2 import PATCH, Dinov2
+from picture_files import keep_reject, keep_taught, marked
+from PIL import Image
+from products import MAX_PICTURES, Product, Products, entries
+from readymade import template
+from readymade.model_input import inputs, picture
+from readymade.retry import one_line
+from readymade.service import Service
+from readymade.settings import load
+
+LOOK = 2.0  # seconds between two looks at the folders
+FOLDER_NAME = re.compile(r"(?!\.)[^/\x00-\x1f\ud800-\udfff]{1,63}")
+
+
+class InspectSettings(TypedDict):
+    pictures: str
+    product: NotRequired[str]
+    tolerance: int
+    pixels: int
+    payload: NotRequired[str]
+    model: NotRequired[str]
+
+
+class Inspection:
+    """One station."""
+
+    def __init__(self, service: Service, settings: InspectSettings, model: Dinov2) -> None:
+        self._service = service
+        self._settings = settings
+        self._model = model
+        # `pictures` may be read-only. All instances share this folder, and a backup takes hidden ones along.
+        self._taught = service.here.data_path.with_name(f"{service.here.service}_1") / ".taught"
+        self._folders = beside_services(settings["pictures"]), self._taught
+        self._products = Products(self._new_product)
+        self._unwritten = Seldom()
+
+    def follow_folders(self) -> None:
+        """Until the process stops."""
+        while not self._service.stopping.is_set():
+            subfolders = (entry.name for folder in self._folders for entry in entries(folder) if entry.is_dir())
+            self._products.learn(list(subfolders) if "product" in self._settings else [""])
+            self._service.stopping.wait(LOOK)
+
+    def handle(self, work: aion.Work) -> None:
+        """One output for each picture of the kanban, unless it teaches them."""
+        metadata, name = work.kanban.metadata, self._product_name(work)
+        pictures = inputs(work, None if "shown" in metadata else self._settings.get("payload"))
+        if metadata.get("teach") in ("good", "bad"):
+            for data, files in pictures:
+                if not any(file.endswith(".marked.jpg") for file in files):
+                    self._teach(name, metadata["teach"], data)
+            return
+        # Without its payloads, so that several services can follow.
+        kept = {key: value for key, value in metadata.items() if key != MEMBER}
+        for data, files in pictures:
+            verdict, reject = self._judge(name, data)
+            work.finish(kept | verdict, success=True, files=reject or files, data_path=work.kanban.data_path)
+
+    def _judge(self, name: str, data: bytes) -> tuple[dict[str, Any], tuple[str, ...]]:
+        seen, product = picture(data), self._products.get(name)
+        facts: dict[str, Any] = {"product": name, "taught": product.taught, "limit": None, "falseRejects": None}
+        good, score, oddness = False, None, None
+        if judge := product.judge:
+            score, oddness = judge.score(self._model.patches(seen, self._settings["pixels"]))
+            good = score <= judge.limit
+            facts |= {"limit": judge.limit, "falseRejects": round(100 * judge.false_rejects)}
+        verdict = {"good": good, "score": score, "inspection": facts}
+        try:
+            return verdict, () if good else keep_reject(self._service.here.data_path / "rejects", data, marked(seen, oddness))
+        except OSError as error:
+            self._unwritten.warning("rejects go on without their pictures, which can't be written: %s", error)
+            return verdict, ()
+
+    def _teach(self, name: str, kind: str, data: bytes) -> None:
+        picture(data)
+        product = self._products.get(name)
+        if len(product.files(kind)) >= MAX_PICTURES:
+            raise aion.GiveUp(f"this product has {MAX_PICTURES} {kind} pictures already; delete some, also in {self._taught / name}")
+        try:
+            keep_taught(self._taught / name, kind, data)
+        except OSError as error:
+            raise aion.GiveUp(f"nothing was taught, because {self._taught} can't be written: {error.strerror}") from None
+        product.learn()
+
+    def _product_name(self, work: aion.Work) -> str:
+        if "product" not in self._settings:
+            return ""
+        # A screen's button sends the kanban whose picture it showed.
+        name = template.fill("{shown.inspection.product?}", work) or template.fill(self._settings["product"], work).strip()
+        if not FOLDER_NAME.fullmatch(name):
+            raise aion.GiveUp(f"its product {name[:70]!r} can't name a folder; that takes 1 to 63 characters, without '/' or a leading '.'")
+        return name
+
+    def _new_product(self, name: str) -> Product:
+        folders, settings = [folder / name for folder in self._folders], self._settings
+        return Product(folders, lambda data: self._model.patches(picture(data), settings["pixels"]), settings["tolerance"] / 100)
+
+
+def beside_services(path: str) -> Path:
+    return Path(os.environ.get("AION_SERVICES_DIR", ""), path)
+
+
+def main() -> None:
+    settings, service = load(__file__, InspectSettings), Service()
+    models = Path(os.environ.get("HF_HOME", service.here.home / "ready-made" / "models"))
+    file = beside_services(settings["model"]) / weights.FILE if "model" in settings else weights.downloaded(models)
+    try:
+        model = Dinov2(file)
+        model.patches(Image.new("RGB", (PATCH, PATCH)), PATCH)  # A wrong model must fail here, or each kanban would go to dead.
+    except (OSError, KeyError, ValueError) as error:
+        raise SystemExit(f"{file} can't be used: {one_line(error)}; replace it with that of {weights.MODEL}") from None
+    inspection = Inspection(service, settings, model)
+    service.run(inspection.handle, inspection.follow_folders)
+
+
+if __name__ == "__main__":
+    main()

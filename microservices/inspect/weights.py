@@ -1,0 +1,29 @@
+"""The model's file, from Hugging Face."""
+
+import logging
+import os
+from pathlib import Path
+
+from readymade.retry import log, one_line
+
+MODEL, FILE = "facebook/dinov2-small", "model.safetensors"
+
+
+def downloaded(models: Path) -> Path:
+    """Its path below `models`. Once that exists, nothing asks Hugging Face again. Ends the process if it can't be had."""
+    file = models / MODEL / FILE
+    if file.exists():
+        return file
+    log.info("downloads %s into %s", MODEL, file.parent)
+    os.environ.update(HF_HOME=str(models), HF_HUB_DISABLE_TELEMETRY="1", HF_HUB_DISABLE_PROGRESS_BARS="1")
+    logging.getLogger("httpx2").setLevel(logging.WARNING)  # It logs each request, with the signatures in its address.
+    import huggingface_hub  # It reads its variables when it is imported.
+
+    try:
+        with open(part := huggingface_hub.hf_hub_download(MODEL, FILE, local_dir=file.parent / ".part"), "rb") as whole:
+            os.fsync(whole.fileno())
+        os.replace(part, file)
+    except Exception as error:  # noqa: BLE001  The hub's client also passes on the errors of its HTTP library.
+        if not file.exists():  # another instance may have been faster
+            raise SystemExit(f"{MODEL} can't be downloaded: {one_line(error)}; without internet, copy its {FILE} here and set 'model'") from None
+    return file
