@@ -4,7 +4,6 @@ The PLC has PORT, the link to the camera the next port, and the camera the one a
 """
 
 import contextlib
-import hashlib
 import itertools
 import os
 import random
@@ -20,6 +19,9 @@ import threading
 import time
 from pathlib import Path
 from typing import NamedTuple
+
+import cv2
+import numpy as np
 
 STATE, PORT, PARTS = Path(sys.argv[1]), int(sys.argv[2]), int(sys.argv[3])
 CALM_PARTS = 20
@@ -77,17 +79,21 @@ def send(service: str, number: int) -> None:
             os.kill(int(process.name), number)
 
 
+def as_frame(png: bytes) -> bytes:
+    """The very bytes that `camera` makes of it."""
+    picture = np.asarray(cv2.imdecode(np.frombuffer(png, np.uint8), cv2.IMREAD_COLOR))
+    return cv2.imencode(".jpg", picture, [cv2.IMWRITE_JPEG_QUALITY, 90])[1].tobytes()
+
+
 def report(parts: list[Part]) -> None:
     with contextlib.closing(sqlite3.connect(STATE / "home/Data/parts_1/parts.db")) as database:
         rows = dict(database.execute("select part, good from parts"))
     png = runpy.run_path(str(STATE / "plant/simulator/plates.py"))["png"]
-    kept = {hashlib.sha256(file.read_bytes()).digest() for file in (STATE / "home/Data/inspect_1/rejects").glob("*.png")}
+    kept = {file.read_bytes() for file in (STATE / "home/Data/inspect_1/rejects").glob("*.jpg")}
     judged, rejected = [one for one in parts if one.fate != "got no verdict"], [one for one in parts if rows.get(one.number) == 0]
     print(f"| disturbed parts with a verdict in time | {len(judged)} of {len(parts)} |")
     print(f"| verdicts in the PLC that differ from the part's row | {sum(rows.get(one.number) != (one.fate == 'passed') for one in judged)} |")
-    print(
-        f"| rejects for another part's picture | {sum(hashlib.sha256(png(one.number, one.flaw)).digest() not in kept for one in rejected[-150:])} |"
-    )
+    print(f"| rejects for another part's picture | {sum(as_frame(png(one.number, one.flaw)) not in kept for one in rejected[-150:])} |")
     print(f"| bad parts that passed | {[one.flaw for one in parts if one.flaw != 'good' and rows.get(one.number)] or 0} |")
     print(f"| good parts rejected | {sum(one.flaw == 'good' for one in rejected)} |")
 

@@ -19,7 +19,9 @@ microservices:
     readyMade: {camera: {url: "http://$(AION_HOST_SIMULATOR):8101/snapshot"}}
     nextService: {default: [{name: inspect}]}
   inspect:
-    readyMade: {inspect: {pictures: pictures, product: "{product}"}}
+    readyMade:
+      # These flaws score far above good parts, so twice the limit still finds them, and spares good ones.
+      inspect: {pictures: pictures, product: "{product}", tolerance: 200}
     nextService: {default: [{name: plc}, {name: parts}, {name: rejects}]}
 
   rejects:

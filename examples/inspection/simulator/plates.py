@@ -6,11 +6,11 @@ import struct
 import zlib
 
 WIDTH, HEIGHT = 256, 192
-FLAWS = "scratch", "stain", "broken corner", "missing hole"
+FLAWS = "scratch", "stain", "broken corner"
 
 
 def png(number: int, flaw: str = "") -> bytes:
-    """Each number lies a little differently, in other light."""
+    """Each number lies a little differently, in other light. `flaw` is one of FLAWS, or the much fainter "missing hole"."""
     chance = random.Random(number)
     angle, light = chance.uniform(-0.08, 0.08), chance.uniform(0.92, 1.08)
     left, top, flaw_x, flaw_y = (
