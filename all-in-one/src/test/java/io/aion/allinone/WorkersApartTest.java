@@ -71,7 +71,12 @@ class WorkersApartTest {
         Service worker = broker("press-1", press, "1200B");
         Service masterLink = sendAnything(master.home(), master, office);
         Service workerLink = sendAnything(worker.home(), worker, press);
-        String code = call(masterLink, "POST", "/api/trust/invitations", "{}").replaceAll("^.*:\"|\"}$", "");
+        // Its port for devices opens a moment after its start.
+        String code = Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .ignoreExceptionsInstanceOf(AssertionError.class)
+                .until(() -> call(masterLink, "POST", "/api/trust/invitations", "{}"), _ -> true)
+                .replaceAll("^.*:\"|\"}$", "");
         assertThat(call(workerLink, "POST", "/api/trust", "{\"code\":\"" + code + "\",\"manage\":true}"))
                 .contains("\"manages\":true");
         await(() -> call(master, "GET", "/api/workers", ""), "\"state\":\"unused\"");
