@@ -35,6 +35,7 @@ check() {
   local why
   # Kinds and fields, as this cluster knows them.
   why=$("$kubectl" create -f "$manifest" --dry-run=client 2>&1 >/dev/null) || fail "This cluster rejects $(shorter "$manifest"):" "$why"
+  storage_fits
   trap end_check EXIT
   trap 'exit 130' INT TERM
   say "  Checking folders and images on node $node ..."
@@ -47,7 +48,23 @@ check() {
     kernel_runs_mongo_8
   fi
   [ -z "$trouble" ] || fail "$trouble" "${advice[@]}"
-  good "Node $node has all images, and all folders in /var/lib/aion/$namespace"
+  good "Node $node has all images$(on_claim || echo ", and all folders in /var/lib/aion/$namespace")"
+}
+
+on_claim() { grep -q 'claimName: aion$' "$manifest"; }
+
+# storage_fits: a forgotten WITH must not start AION on other data.
+storage_fits() {
+  local volumes other=persistentVolumeClaim
+  if on_claim; then
+    other=hostPath
+    "$kubectl" -n "$namespace" get persistentvolumeclaim aion >/dev/null 2>&1 ||
+      fail "Namespace $namespace has no volume claim called aion." "  To create it: docs/kubernetes/failover.md"
+  fi
+  volumes=$("$kubectl" -n "$namespace" get statefulset rabbitmq --ignore-not-found -o 'jsonpath={.spec.template.spec.volumes}')
+  [[ $volumes != *"\"$other\""* ]] ||
+    fail "The AION in namespace $namespace has its data on a $other, and this manifest would start it without them. Nothing was applied." \
+      "  Build it with the same WITH as before. To move the data: docs/kubernetes/failover.md"
 }
 
 # kernel_runs_mongo_8: or ends with what to do. k8s/components/mongo-7.0 has the reason.
@@ -82,7 +99,9 @@ images_in() { sed -n 's/^ *-* image: //p' "$1" | sort -u; }
 
 # check_manifest IMAGES: a container for each; each proves its image, whether or not there is a program `true` in it.
 check_manifest() {
-  local image i=0 broker volumes
+  local image i=0 broker volumes home="hostPath: {path: /var/lib/aion/$namespace, type: Directory}" prepare=:
+  # On a claim the pods make their folders themselves.
+  ! on_claim || home='emptyDir: {}' prepare='mkdir -p config Data volumes/any && touch token'
   volumes=$(sed -n 's#.*path: /var/lib/aion/[^/]*/\(volumes/[a-z]*\)$#\1#p' "$manifest" | sort -u | paste -sd' ' -)
   broker=$(grep -m 1 aion-servicebroker <<<"$1")
   cat <<T
@@ -97,7 +116,7 @@ spec:
   terminationGracePeriodSeconds: 0
   tolerations: [{operator: Exists}]
   securityContext: {runAsNonRoot: true, runAsUser: 10010, runAsGroup: 10010, seccompProfile: {type: RuntimeDefault}}
-  volumes: [{name: home, hostPath: {path: /var/lib/aion/$namespace, type: Directory}}]
+  volumes: [{name: home, $home}]
   containers:
     - name: folders
       image: $broker
@@ -110,6 +129,7 @@ spec:
         - -c
         - |
           cd /home/aion
+          $prepare
           mkdir -p -m 700 audit avis devices notices programs web 2>/dev/null
           for d in . config Data audit avis devices notices programs web volumes/*; do [ -w \$d ] && [ -x \$d ] || echo \$d; done
           for d in config Data $volumes; do [ -d \$d ] || echo \$d; done

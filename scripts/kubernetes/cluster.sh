@@ -80,7 +80,7 @@ ready() {
   until_true "$ready_limit" settled || true
   [ -n "$unready" ] || {
     good "AION is ready in namespace $namespace on node $node"
-    say "  To run an example:  scripts/aionctl -n $namespace apply -f examples/press/services.yml"
+    [ "${overlay:-}" = worker ] || say "  To run an example:  scripts/aionctl -n $namespace apply -f examples/press/services.yml"
     return 0
   }
   local workload
@@ -124,7 +124,7 @@ delete() {
   end_cluster_wide
   end_master_name
   good "Deleted AION from namespace $namespace"
-  say "  Its data stay in /var/lib/aion/$namespace on the node. Namespace and passwords stay too; to delete both:  kubectl delete namespace $namespace"
+  say "  Its data stay in /var/lib/aion/$namespace on the node, or on its volume claim. To delete namespace, passwords and claim:  kubectl delete namespace $namespace"
 }
 
 # end_microservices KINDS: of what the service broker has made; when it is gone itself, since it would make them anew.

@@ -17,6 +17,11 @@ render() {
   built=$(built_images)
   mkdir -p "$folder"
   kustomization "$built" >"$folder/kustomization.yaml"
+  if with_claim; then
+    folder+=.claim
+    mkdir -p "$folder"
+    claim_kustomization "$built" >"$folder/kustomization.yaml"
+  fi
   {
     echo "# Made by scripts/k8s; scripts/k8s apply reads the next line."
     echo "# aion: place=$name namespace=$namespace host=$host"
@@ -63,15 +68,12 @@ kustomization() {
   echo "namespace: $namespace"
   if [ -n "$with" ]; then
     echo "components:"
-    for component in $with; do echo "  - $(relative "components/$component")"; done
+    for component in $with; do [ "$component" = volume-claim ] || echo "  - $(relative "components/$component")"; done
   fi
   # Also what the components bring: by this label it is applied, and found again.
   echo "labels: [{pairs: {app.kubernetes.io/part-of: aion}, includeTemplates: true}]"
   echo "transformers: [$(relative places)]"
-  echo "images:"
-  while read -r image built sum; do
-    echo "  - {name: latonaio/$image, newName: \"${built%:*}\", newTag: \"${built##*:}\"}"
-  done <<<"$1"
+  image_names "$1"
   echo "patches:"
   while read -r image built sum; do
     echo "  - target: {kind: Deployment, name: $image}"
@@ -86,9 +88,37 @@ kustomization() {
       metadata: {name: aion-servicebroker}
       spec: {template: {spec: {containers: [{name: aion-servicebroker, env: [{name: REPOSITORY_PREFIX, value: "$(prefix_of "$1")"}]}]}}}
 T
-  [ -z "$host" ] || cat <<T
+  [ -z "$host" ] || with_claim || cat <<T
   - target: {kind: Deployment|StatefulSet}
     patch: '- {op: add, path: /spec/template/spec/nodeSelector, value: {kubernetes.io/hostname: "$host"}}'
+T
+}
+
+# image_names IMAGES
+image_names() {
+  local image built sum
+  echo "images:"
+  while read -r image built sum; do
+    echo "  - {name: latonaio/$image, newName: \"${built%:*}\", newTag: \"${built##*:}\"}"
+  done <<<"$1"
+}
+
+with_claim() { [[ " $with " == *" volume-claim "* ]]; }
+
+# claim_kustomization IMAGES: the component volume-claim over all else. `host` is then only the node that the pods prefer.
+claim_kustomization() {
+  echo "resources: [../$name]"
+  echo "components: [$(relative components/volume-claim)]"
+  image_names "$1"
+  [ -z "$host" ] || cat <<T
+patches:
+  - target: {kind: Deployment|StatefulSet, labelSelector: app.kubernetes.io/name!=mongo-express}
+    patch: |
+      - op: add
+        path: /spec/template/spec/affinity/nodeAffinity
+        value:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - {weight: 100, preference: {matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: ["$host"]}]}}
 T
 }
 

@@ -65,6 +65,17 @@ test_k8s_renders_what_was_agreed() {
   lacks "$(cat "$own"/generated/*.yml)" amqp://
 }
 
+test_k8s_puts_all_data_on_one_claim() {
+  has_kubectl || return 0
+  images_as_built
+  rendered_with master --host edge "volume-claim mysql tls mongo-express mongo-4.4 backup"
+  lacks "$(cat "$manifest")" hostPath
+  lacks "$(cat "$manifest")" nodeSelector
+  same "$(grep -c 'claimName: aion$' "$manifest")" "$(grep -c ' podAffinity:' "$manifest")"
+  same "$(sed -n 's|.*subPath: volumes/||p' "$manifest" | sort | paste -sd' ' -)" "mongo mysql rabbitmq redis"
+  same "$(grep -o 'image: .*servicebroker.*' "$manifest" | sort -u)" "image: latonaio/aion-servicebroker:1.0"
+}
+
 test_k8s_applies_the_name_that_the_originals_workers_dial() {
   has_kubectl || return 0
   images_as_built

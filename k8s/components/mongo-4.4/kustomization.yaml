@@ -8,4 +8,7 @@ images:
 patches:
   - target: {kind: StatefulSet, name: mongo}
     patch: |-
-      - {op: remove, path: /spec/template/spec/initContainers}
+      apiVersion: apps/v1
+      kind: StatefulSet
+      metadata: {name: mongo}
+      spec: {template: {spec: {initContainers: [{name: processor, $patch: delete}]}}}

@@ -291,12 +291,16 @@ a_master_that_was_deleted_finds_its_data_again() {
   no_forwards
 }
 
-a_worker_joins_and_runs_its_part() {
-  local before tag token
+a_worker_joins() {
   quietly on worker "$here/k8s" directories --host Worker
   quietly aion build-worker HOST=Worker WITH=ferretdb
   quietly aion apply-worker HOST=Worker LOAD="$cluster/load -n worker"
   has "$(cat "$work/said")" "worker has joined the master"
+}
+
+a_worker_joins_and_runs_its_part() {
+  local before tag token
+  a_worker_joins
   same "$("${KUBECTL:-kubectl}" -n worker get pods -o 'jsonpath={.items[*].spec.nodeName}' | tr ' ' '\n' | sort | uniq -c | tr -s ' ')" " $(count_of_pods) worker"
   before=$(on master cat /var/lib/aion/prj/config/services.yml)
   tag=$(sed 's/.*"tags":\["\([^"]*\)".*/\1/' "$images/host-sensor.json")

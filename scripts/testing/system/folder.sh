@@ -3,7 +3,7 @@
 
 folder_limit=${AION_READY_LIMIT:-180}
 
-ctl() { "$here/aionctl" -n prj "$@"; }
+ctl() { "$here/aionctl" -n prj "$@" --timeout 60s; }
 # soon COMMAND...: asks each two seconds, since asking takes the processor that the pods need.
 soon() { until_true "$folder_limit" or_pause "$@" || bad "not in time: $*" "$("${KUBECTL:-kubectl}" get pods -A -o wide)" "$(ctl get services 2>&1)"; }
 or_pause() { "$@" || { sleep 2 && false; }; }
@@ -20,6 +20,8 @@ finished() { [[ $(http_get "$forwarded" "/api/kanban?service=$1&limit=20") == *"
 
 # apply_example NAME: and opens its screen at the address that apply prints.
 apply_example() {
+  # An earlier check may have left the service broker without its Lease.
+  soon exists_ready_and_acts
   quietly ctl apply -f "$project/examples/$1/services.yml"
   lacks "$(cat "$work/said")" "in a pod"
   soon curl -sf --noproxy '*' -m 10 -o /dev/null "$(sed -n 's/^page [^ ]*: //p' "$work/said")"
