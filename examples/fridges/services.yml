@@ -71,7 +71,7 @@ pages:
   fridges:
     port: 8100
     nodePort: 30811                    # on Kubernetes, for all who reach a node
-    access: open                       # with 'viewer', people sign in, and the journal has their names
+    access: open                       # with 'screen', people sign in, and the journal has their names
     title: Fridges
     show:
       - rows: fridge                   # one for each value of this field, those with an alarm first

@@ -68,7 +68,7 @@ export function Screen({ page }: { page: Page }) {
   const alarmed = live && (opened ? opened.thing.alarms.some(isActive) : Boolean(show?.raised));
   const calls: AlarmCalls = {
     see: ({ id }) => page.show.seen([id]),
-    shelve: show?.operator ? ({ id }, minutes, reason) => page.show.shelve(id, minutes, reason) : undefined,
+    shelve: show?.mayShelve ? ({ id }, minutes, reason) => page.show.shelve(id, minutes, reason) : undefined,
   };
   const send = (index: number, value: string) => (opened ? page.show.sendFor(opened.index, opened.thing.name, index, value) : page.show.send(index, value));
   return (

@@ -18,7 +18,7 @@ export function SignInPage({ visitor, refused, children }: { visitor: Visitor; r
     const status = await signInWith({ name: String(form.get("name")), password: String(form.get("password")) });
     if (status === null) return; // The page has taken the place of this one.
     setBusy(false);
-    setFailure(status === 0 || status >= 500 ? words.noAnswer : status === 429 ? words.tooMany : words.wrong);
+    setFailure(status === 0 || status >= 500 ? words.noAnswer : status === 429 ? words.tooMany : status === 409 ? words.onlyScreens : words.wrong);
     password.current?.select();
   };
   return (

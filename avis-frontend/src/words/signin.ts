@@ -5,6 +5,7 @@ export interface SignInWords {
   name: string;
   password: string;
   wrong: string;
+  onlyScreens: string;
   tooMany: string;
   noAnswer: string;
   /** By a code that is no longer valid, or by a provider. */
@@ -25,6 +26,7 @@ export const signInInEnglish: SignInWords = {
   name: "Name",
   password: "Password",
   wrong: "Name or password is wrong.",
+  onlyScreens: "Your role is only for screens. Open the address of your screen.",
   tooMany: "Too many wrong passwords. Try again in a quarter of an hour.",
   noAnswer: "AION does not answer. Try again.",
   refused: "That did not sign you in. An address of `aionctl web` works once, and accounts elsewhere need a role here.",
@@ -46,6 +48,7 @@ export const signInInJapanese: SignInWords = {
   name: "名前",
   password: "パスワード",
   wrong: "名前またはパスワードが違います。",
+  onlyScreens: "このロールは現場の画面専用です。画面のアドレスを開いてください。",
   tooMany: "パスワードの誤りが多すぎます。15 分後にもう一度お試しください。",
   noAnswer: "AION が応答しません。もう一度お試しください。",
   refused: "サインインできませんでした。`aionctl web` のアドレスは一度だけ有効です。外部のアカウントには、ここでの権限が必要です。",

@@ -186,7 +186,7 @@ function connect(options = {}) {
 
   /**
    * @param {{ type: string, position?: number, kanban?: Kanban, age: number, gap?: boolean, flow: string, topic: string, entries: Entry[],
-   *   now: number, operator?: boolean, show: Show & { revision: string },
+   *   now: number, operator?: boolean, mayShelve?: boolean, show: Show & { revision: string },
    *   state: { user: string, maxSize: number, problem: Code | "", detail: string, version?: string, missed?: boolean } }} message
    */
   function receive(message) {
@@ -204,6 +204,7 @@ function connect(options = {}) {
       revision = message.show.revision;
       const show = onOwnClock(message.show, message.now);
       if (message.operator) show.operator = true;
+      if (message.mayShelve) show.mayShelve = true;
       shows.forEach((one) => safely(() => one.listener(show)));
     } else if (message.type === "static") {
       topics.forEach((one) => one.topic === message.topic && safely(() => one.listener(message.entries)));

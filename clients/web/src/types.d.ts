@@ -93,6 +93,8 @@ export interface Show {
   troubles?: string[];
   /** Whether an operator has signed in, who may shelve and forget. */
   operator?: boolean;
+  /** Whether the person has signed in with the role screen or operator. */
+  mayShelve?: boolean;
 }
 
 export type ShowItem = ShowReading | ShowInput | ShowButton | { kind: "alarms" };
@@ -201,7 +203,7 @@ export interface ShowCalls {
   sendFor(index: number, thing: string, item: number, value?: string | number): Promise<{ flow: string }>;
   /** Records that a person has seen these alarms. */
   seen(ids: string[]): Promise<void>;
-  /** Shelves an alarm for so many minutes; 0 ends its shelving. For operators only. */
+  /** Shelves an alarm for so many minutes; 0 ends its shelving. Needs `mayShelve`. */
   shelve(id: string, minutes: number, reason: string): Promise<void>;
   /** Removes a thing of the tiles or rows at `index` with its alarms, until its next kanban. For operators only. */
   forget(index: number, thing: string): Promise<void>;

@@ -16,7 +16,7 @@ async function signIn(phone) {
 }
 
 test.beforeAll(async () => {
-  expect((await api("users/anna", { method: "PUT", body: JSON.stringify({ role: "viewer", password: PASSWORD }) })).status).toBe(200);
+  expect((await api("users/anna", { method: "PUT", body: JSON.stringify({ role: "screen", password: PASSWORD }) })).status).toBe(200);
 });
 
 test("a whole visit by keyboard, without permission for the camera", async ({ page: desk, browser }) => {

@@ -77,6 +77,7 @@ class ElsewhereTest {
     @BeforeEach
     void withoutUsers() throws IOException {
         Files.deleteIfExists(home.resolve("web/users"));
+        Files.deleteIfExists(home.resolve("web/screen-users"));
     }
 
     @Test
@@ -205,6 +206,24 @@ class ElsewhereTest {
         }
         assertProblem(send(manage("DELETE", "/api/users/anna", "")), 404, "no user anna");
         assertProblem(send(far("/api/services")), 401, "sign-in");
+    }
+
+    @Test
+    void theRoleScreenStaysOutAndEarlierReleasesStillReadTheUsers() throws Exception {
+        add("otto", "operator");
+        add("kim", "operator");
+        add("kim", "screen");
+        assertProblem(send(credentials("kim", PASSWORD, "198.51.100.21")), 409, "only for the pages of services.yml");
+        assertThat(Files.readAllLines(home.resolve("web/users"))).singleElement().asString().startsWith("otto:operator:");
+        assertThat(json(service.get("/api/users")).findValuesAsString("role")).containsExactly("screen", "operator");
+    }
+
+    @Test
+    void aRefusedChangeIsAudited() throws Exception {
+        add("vera", "viewer");
+        send(signIn("vera", "198.51.100.22").call("PUT", "/api/file"));
+        send(far("/api/users/vera").DELETE());
+        assertThat(service.audit()).contains("apply, vera, PUT /api/file, refused: status 403", "change, , DELETE /api/users/vera, refused: status 401");
     }
 
     @Test

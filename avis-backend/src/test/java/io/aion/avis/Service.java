@@ -3,6 +3,7 @@ package io.aion.avis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.spring.ServiceProgram;
+import io.aion.spring.audit.AuditLog;
 import io.aion.testing.FreePorts;
 import java.io.IOException;
 import java.net.URI;
@@ -13,6 +14,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -67,6 +69,13 @@ final class Service implements AutoCloseable {
 
     HttpResponse<String> get(String path) throws Exception {
         return send(request(path));
+    }
+
+    /** Action, person, subject and result of each entry of the audit log. */
+    List<String> audit() throws IOException {
+        List<String> entries = new ArrayList<>();
+        bean(AuditLog.class).read(Instant.EPOCH, one -> entries.add(String.join(", ", one.action(), one.person(), one.subject(), one.result())));
+        return entries;
     }
 
     String token() throws IOException {

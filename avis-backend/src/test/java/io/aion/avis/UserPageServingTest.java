@@ -45,6 +45,7 @@ class UserPageServingTest {
     private final int kiosk = FreePorts.next();
     private final int staff = FreePorts.next();
     private final int office = FreePorts.next();
+    private final int admin = FreePorts.next();
     private final int secure = FreePorts.next();
     private Path home;
     private Service service;
@@ -63,7 +64,8 @@ class UserPageServingTest {
                 .ignoreExceptions()
                 .until(() -> send(to(kiosk, "/")).statusCode() == 200
                         && send(to(staff, "/")).statusCode() == 200
-                        && send(to(office, "/")).statusCode() == 200);
+&& send(to(admin, "/")).statusCode() == 200
+&& send(to(office, "/")).statusCode() == 200);
     }
 
     @AfterAll
@@ -185,7 +187,7 @@ class UserPageServingTest {
                 .startsWith("sandbox allow-forms;");
         assertProblem(send(to(staff, "/sub/app.mjs").header("Service-Worker", "script")), 403, "service worker");
         assertThat(send(signIn(staff, "wrong")).body()).contains("Name or password is wrong.");
-        assertThat(send(signIn(office, PASSWORD)).body()).contains("for operators only");
+        assertThat(send(signIn(office, PASSWORD)).body()).contains("for the roles screen and operator only");
         assertThat(send(signIn(staff, PASSWORD).header("X-Forwarded-For", "192.0.2.1"))
                         .body())
                 .contains("not encrypted");
@@ -207,6 +209,21 @@ class UserPageServingTest {
 
         assertThat(send(user("anna").DELETE()).statusCode()).isEqualTo(204);
         assertProblem(send(to(staff, "/aion/static/keys").header("Authorization", bearer)), 401, "sign-in");
+    }
+
+    @Test
+    void theRoleScreenShelvesButDoesNotForget() throws Exception {
+        assertThat(send(to(office, "/aion/sign-in")).body()).contains("aionctl web user add NAME --role screen");
+        send(user("anna").PUT(BodyPublishers.ofString("{\"role\":\"screen\",\"password\":\"" + PASSWORD + "\"}")));
+        assertThat(send(to(office, "/aion/sign-in")).body()).doesNotContain("web user add");
+        assertThat(send(signIn(admin, PASSWORD)).body()).contains("for operators only", "--role operator");
+
+        String bearer = header(send(signIn(office, PASSWORD)), "Location").replace("/#aion-session=", "Bearer ");
+        assertProblem(send(post(office, "/aion/shelve", "{}").header("Authorization", bearer)), 404, "no such alarm");
+        assertProblem(send(post(kiosk, "/aion/shelve", "{}")), 403, "needs a sign-in");
+        assertProblem(send(post(office, "/aion/forget/0", "{}").header("Authorization", bearer)), 403, "only an operator");
+        assertThat(service.audit()).contains("forget, anna, POST /aion/forget/0, refused: status 403");
+        assertThat(send(user("anna").DELETE()).statusCode()).isEqualTo(204);
     }
 
     @Test
@@ -271,8 +288,9 @@ class UserPageServingTest {
                     show: [{curve: vault.bar}, {value: vault.code}, {input: vault.speed}]}
                   staff: {folder: web, port: %d, access: viewer}
                   office: {folder: web, port: %d}
+                  admin: {folder: web, port: %d, access: operator}
                 %s
-                """.formatted(kiosk, staff, office, more));
+                """.formatted(kiosk, staff, office, admin, more));
     }
 
     /** At once, because AION may read the file at any moment. */

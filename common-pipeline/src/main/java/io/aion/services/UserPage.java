@@ -1,6 +1,7 @@
 package io.aion.services;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A web page of the user, an entry of {@code pages}.
@@ -64,6 +65,20 @@ public record UserPage(
                 .toList();
     }
 
+    /** The microservices that it may send to, by {@code sends} or by a control. */
+    public List<String> receivers() {
+        return Stream.concat(sends.stream(), show.stream().flatMap(UserPage::receivers)).distinct().toList();
+    }
+
+    private static Stream<String> receivers(ShowItem item) {
+        return switch (item) {
+            case ShowItem.Input input -> Stream.of(input.field().service());
+            case ShowItem.Button button -> Stream.of(button.service());
+            case ShowItem.Repeat repeat -> repeat.show().stream().flatMap(UserPage::receivers);
+            case ShowItem.Reading _, ShowItem.Alarms _ -> Stream.empty();
+        };
+    }
+
     /** Whether it may read a topic of static kanban. */
     public boolean mayRead(String topic) {
         return reads.contains(topic) || writes.contains(topic);
@@ -75,6 +90,8 @@ public record UserPage(
         OPEN,
         /** Every user who has signed in. */
         VIEWER,
+        /** Users with the role screen, and operators. */
+        SCREEN,
         /** Operators who have signed in. */
         OPERATOR
     }

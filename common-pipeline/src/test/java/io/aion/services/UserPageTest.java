@@ -23,13 +23,14 @@ class UserPageTest {
             microservices:
               reception: {always: yes}
               screen: {withoutKanban: yes}
+              recipe: {always: yes, nextService: {default: [{name: line.press}]}}
               line.press:
                 readyMade: {modbus: {host: plc, read: {bar: 40001 INT}, write: {speed: 40002 INT 0..1500}}}
             pages:
             """;
 
     @Test
-    void byDefaultAPageIsForOperatorsOnThisMachineAndMayDoNothing() {
+    void byDefaultAPageNeedsASignInOnThisMachineAndMayDoNothing() {
         List<String> none = List.of();
         assertThat(file("  desk: {port: 8100}").pages().values())
                 .containsExactly(new UserPage(
@@ -39,7 +40,7 @@ class UserPageTest {
                         "127.0.0.1",
                         0,
                         "",
-                        Access.OPERATOR,
+                        Access.SCREEN,
                         none,
                         none,
                         none,
@@ -93,7 +94,7 @@ class UserPageTest {
                         "'receptoin' is in 'sends' of the page 'a' but not in 'microservices' (did you mean reception?)")
                 .contains("'screen' is in 'sends' of the page 'a' but has 'withoutKanban: yes'")
                 .contains("port 8100 is already taken by the page 'a'")
-                .contains("'folder: ../secrets'", "'folder: .'", "error: unknown key 'public'", "services.yml:10:");
+                .contains("'folder: ../secrets'", "'folder: .'", "error: unknown key 'public'", "services.yml:11:");
     }
 
     @Test
@@ -185,6 +186,20 @@ class UserPageTest {
                         "'station' is in 'show' but not in 'read'",
                         "without its microservice (did you mean desk?)",
                         "'show' has no meaning beside 'value'");
+    }
+
+    @Test
+    void aPageThatLetsAViewerWriteToAMachineGetsAWarning() {
+        Parsed parsed = parse("""
+                  own: {port: 1, access: viewer, sends: [line.press]}
+                  tile: {port: 2, access: viewer, show: [{tiles: n, show: [{value: recipe.n}, {input: recipe.speed}]}]}
+                  wall: {port: 3, access: viewer, sends: [reception], show: [{value: line.press.bar}]}
+                  shift: {port: 4, sends: [line.press]}
+                """);
+        assertThat(parsed.file()).isPresent();
+        assertThat(parsed.faults().toString())
+                .contains("'own' lets every viewer write to the machine 'line.press'", "'tile' lets every viewer")
+                .doesNotContain("'wall'", "'shift'");
     }
 
     private static ServicesFile file(String pages) {

@@ -57,8 +57,8 @@ public final class PageSignIn {
                     "this connection is not encrypted, so others could read the password; give the page a 'certificate' in services.yml");
         }
         SignedInPerson person = passwords.person(name, password, caller);
-        if (!admits(page, person)) {
-            throw Refusal.of(HttpStatus.FORBIDDEN, "this page is for operators only");
+        if (!admits(page, person.role())) {
+            throw Refusal.of(HttpStatus.FORBIDDEN, page.access() == UserPage.Access.OPERATOR ? "this page is for operators only" : "this page is for the roles screen and operator only");
         }
         return of(page).open(person).id();
     }
@@ -70,16 +70,20 @@ public final class PageSignIn {
         }
         return of(page).use(session)
                 .map(Session::person)
-                .filter(person -> admits(page, person))
+                .filter(person -> admits(page, person.role()))
                 .map(SignedInPerson::name);
     }
 
-    /** Whether an operator has this session. Nobody is one on a page that is open to all. */
-    public boolean isOperator(UserPage page, String session) {
-        return page.access() != UserPage.Access.OPEN
-                && of(page).use(session)
-                        .filter(one -> one.person().role() == Role.OPERATOR)
-                        .isPresent();
+    /** The role of who has this session. Nobody has one on a page that is open to all. */
+    public Optional<Role> role(UserPage page, String session) {
+        return page.access() == UserPage.Access.OPEN
+                ? Optional.empty()
+                : of(page).use(session).map(one -> one.person().role());
+    }
+
+    /** Whether a user exists who could sign in to the page. */
+    public boolean hasUsers(UserPage page) {
+        return passwords.anyUserIs(role -> admits(page, role));
     }
 
     /** Ends this session, if there is one. */
@@ -96,7 +100,11 @@ public final class PageSignIn {
         return sessions.computeIfAbsent(page.name(), newSessions);
     }
 
-    private static boolean admits(UserPage page, SignedInPerson person) {
-        return page.access() != UserPage.Access.OPERATOR || person.role() == Role.OPERATOR;
+    private static boolean admits(UserPage page, Role role) {
+        return switch (page.access()) {
+            case OPEN, VIEWER -> true;
+            case SCREEN -> role != Role.VIEWER;
+            case OPERATOR -> role == Role.OPERATOR;
+        };
     }
 }

@@ -2,9 +2,11 @@ package io.aion.avis.signin;
 
 import io.aion.avis.signin.access.Attempts;
 import io.aion.avis.signin.access.Caller;
+import io.aion.avis.signin.access.Role;
 import io.aion.avis.signin.access.SignedInPerson;
 import io.aion.avis.signin.access.User;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
@@ -19,6 +21,10 @@ final class PasswordCheck {
         this.users = users;
         this.passwords = passwords;
         this.attempts = attempts;
+    }
+
+    boolean anyUserIs(Predicate<Role> wanted) {
+        return users.all().stream().map(User::role).anyMatch(wanted);
     }
 
     /** Throws a refusal for a wrong password, and after too many of them. */

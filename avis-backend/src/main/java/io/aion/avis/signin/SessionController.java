@@ -109,7 +109,7 @@ public final class SessionController {
                         shown.name(),
                         caller,
                         "password",
-                        () -> passwords.person(shown.name(), shown.password(), caller))
+                        () -> byPassword(shown, caller))
                 : audit.attempt("", caller, "code", () -> byCode(shown.code()));
         SignedIn.session().ifPresent(sessions::end);
         Sessions.Opened opened = sessions.open(person);
@@ -134,6 +134,14 @@ public final class SessionController {
                             + " aion.avis-backend.sign-in.proxies), or an SSH tunnel to this device;"
                             + " aion.avis-backend.sign-in.plain-text=true allows it all the same");
         }
+    }
+
+    private SignedInPerson byPassword(Credentials shown, Caller caller) {
+        SignedInPerson person = passwords.person(shown.name(), shown.password(), caller);
+        if (person.role() == Role.SCREEN) {
+            throw Problem.conflict("the role screen is only for the pages of services.yml; open the address of your screen");
+        }
+        return person;
     }
 
     private SignedInPerson byCode(String code) {

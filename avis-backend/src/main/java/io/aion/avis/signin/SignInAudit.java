@@ -2,12 +2,16 @@ package io.aion.avis.signin;
 
 import io.aion.avis.signin.access.Caller;
 import io.aion.avis.signin.access.User;
+import io.aion.spring.ApiGuard;
 import io.aion.spring.audit.AuditEntry;
+import io.aion.spring.audit.AuditFilter;
 import io.aion.spring.audit.AuditLog;
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.function.Supplier;
+import org.springframework.http.HttpStatus;
 import org.springframework.web.ErrorResponseException;
 
-/** Records sign-ins in the audit log. */
+/** Records sign-ins, and the changes that the sign-in refuses, in the audit log. */
 final class SignInAudit {
 
     private final AuditLog log;
@@ -35,6 +39,18 @@ final class SignInAudit {
         } catch (ErrorResponseException e) {
             add(person, caller, subject, "refused: " + e.getBody().getDetail());
             throw e;
+        }
+    }
+
+    /** Such a call never reaches {@link AuditFilter}. */
+    void refused(HttpServletRequest request, Caller caller, HttpStatus status) {
+        if (!ApiGuard.isReading(request)) {
+            log.add(
+                    AuditFilter.action(request),
+                    SignedIn.session().map(session -> session.person().name()).orElse(""),
+                    "page " + address(caller),
+                    request.getMethod() + " " + request.getRequestURI(),
+                    "refused: status " + status.value());
         }
     }
 

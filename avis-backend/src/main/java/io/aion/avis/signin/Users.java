@@ -1,5 +1,6 @@
 package io.aion.avis.signin;
 
+import io.aion.avis.signin.access.Role;
 import io.aion.avis.signin.access.User;
 import io.aion.spring.OwnFile;
 import io.aion.spring.Problem;
@@ -8,7 +9,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,14 +23,24 @@ public final class Users {
     private static final int MOST = 1_000;
 
     private final OwnFile file;
+    /** Earlier releases refuse a whole file for one unknown role. A worker that returns to one must still let its operators in. */
+    private final OwnFile screenFile;
 
     /** @param folder for the file, which is made with the first user */
     public Users(Path folder) {
         this.file = OwnFile.secret(folder.resolve("users"));
+        this.screenFile = OwnFile.secret(folder.resolve("screen-users"));
     }
 
     /** All of them, by name. */
     synchronized List<User> all() {
+        Map<String, User> byName = new TreeMap<>();
+        // A name that is in both files was added again by an earlier release.
+        Stream.concat(read(file).stream(), read(screenFile).stream()).forEach(user -> byName.putIfAbsent(user.name(), user));
+        return List.copyOf(byName.values());
+    }
+
+    private static List<User> read(OwnFile file) {
         try {
             return User.read(file.read());
         } catch (IOException | IllegalArgumentException e) {
@@ -68,8 +82,13 @@ public final class Users {
     }
 
     private void write(List<User> users) {
+        write(file, users.stream().filter(user -> user.role() != Role.SCREEN));
+        write(screenFile, users.stream().filter(user -> user.role() == Role.SCREEN));
+    }
+
+    private static void write(OwnFile file, Stream<User> users) {
         try {
-            file.write(users.stream()
+            file.write(users
                     .sorted(Comparator.comparing(User::name))
                     .map(User::line)
                     .collect(Collectors.joining()));

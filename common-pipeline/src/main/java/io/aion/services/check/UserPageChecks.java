@@ -1,16 +1,21 @@
 package io.aion.services.check;
 
+import io.aion.catalog.Trait;
 import io.aion.services.At;
 import io.aion.services.Faults;
+import io.aion.services.Microservice;
+import io.aion.services.ServicesFile;
 import io.aion.services.Spelling;
 import io.aion.services.UserPage;
 import io.aion.services.shape.ScalarReader;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
-/** Pages that share a port, or name microservices that the file does not have. */
+/** Pages that share a port, name microservices that the file does not have, or let a viewer write to a machine. */
 public final class UserPageChecks implements ServicesCheck {
 
     @Override
@@ -26,8 +31,33 @@ public final class UserPageChecks implements ServicesCheck {
             }
             services(draft, page, "sends", page.sends(), faults);
             services(draft, page, "follows", page.follows(), faults);
+            if (page.access() == UserPage.Access.VIEWER) {
+                writtenMachine(draft.file(), page).ifPresent(machine -> faults.warning(
+                        draft.at("pages", page.name(), "access"),
+                        "the page '" + page.name() + "' lets every viewer write to the machine '" + machine + "'",
+                        "write 'access: screen', and give its users the role screen"));
+            }
         }
         new ShowChecks(draft, faults).check();
+    }
+
+    /** The nearest machine with {@code write} that a kanban of the page can reach. */
+    private static Optional<String> writtenMachine(ServicesFile file, UserPage page) {
+        List<String> reached = new ArrayList<>(page.receivers());
+        for (int i = 0; i < reached.size(); i++) {
+            Optional<Microservice> service = file.microservice(reached.get(i));
+            if (service.flatMap(Microservice::readyMade)
+                    .filter(chosen -> chosen.has(Trait.REACHES_MACHINE) && chosen.settings().containsKey("write"))
+                    .isPresent()) {
+                return Optional.of(reached.get(i));
+            }
+            service.stream()
+                    .flatMap(one -> one.nextService().values().stream().flatMap(List::stream))
+                    .map(Microservice.Next::name)
+                    .filter(name -> !reached.contains(name))
+                    .forEach(reached::add);
+        }
+        return Optional.empty();
     }
 
     private static void services(ServicesDraft draft, UserPage page, String key, List<String> names, Faults faults) {

@@ -76,9 +76,9 @@ public final class UserPageKeys {
                             "https"),
                     Key.of(
                             "access",
-                            new Choice(List.of("open", "viewer", "operator")),
-                            "operator",
-                            "who may use it: everybody, every user who signs in, or only operators",
+                            new Choice(List.of("open", "viewer", "screen", "operator")),
+"screen",
+                            "who may use it: everybody, every user who signs in, the roles screen and operator, or only operators",
                             "signIn",
                             "kiosk",
                             "auth"),
@@ -117,7 +117,7 @@ public final class UserPageKeys {
                 (int) Values.whole(fields, "nodePort", 0),
                 Values.text(fields, "certificate").orElse(""),
                 UserPage.Access.valueOf(
-                        Values.text(fields, "access").orElse("operator").toUpperCase(Locale.ROOT)),
+                        Values.text(fields, "access").orElse("screen").toUpperCase(Locale.ROOT)),
                 Values.list(fields, "sends"),
                 Values.list(fields, "follows"),
                 Values.list(fields, "reads"),

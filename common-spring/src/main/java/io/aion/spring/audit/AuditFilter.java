@@ -86,7 +86,8 @@ public final class AuditFilter extends OncePerRequestFilter {
                         : (status < 500 ? "refused" : "failed") + ": status " + status);
     }
 
-    private static String action(HttpServletRequest request) {
+    /** What the audit log calls this request. */
+    public static String action(HttpServletRequest request) {
         String path = path(request);
         if (SEND.matcher(path).matches()) {
             return String.valueOf(request.getQueryString()).contains("replayOf=") ? "replay" : "send";
@@ -94,7 +95,7 @@ public final class AuditFilter extends OncePerRequestFilter {
         if (path.equals("/api/file")) {
             return "apply";
         }
-        return path.startsWith("/api/erasures") ? "erase" : path.contains("/upgrade") ? "upgrade" : "change";
+        return path.startsWith("/api/erasures") ? "erase" : "change";
     }
 
     private static String path(HttpServletRequest request) {

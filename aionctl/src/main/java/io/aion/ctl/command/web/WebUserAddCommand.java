@@ -30,7 +30,8 @@ public final class WebUserAddCommand extends AionCommand {
             names = "--role",
             paramLabel = "ROLE",
             required = true,
-            description = "viewer, who reads, or operator, who also changes.")
+            description = "screen, who uses your pages and shelves their alarms; viewer, who reads; or operator,"
+ + " who may change everything and run any program.")
     @SuppressWarnings("NullAway.Init") // required
     private String role;
 

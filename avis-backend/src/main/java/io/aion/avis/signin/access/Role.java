@@ -6,6 +6,8 @@ import java.util.Optional;
 
 /** What somebody may do who has signed in. */
 public enum Role {
+    /** Uses the pages of services.yml, and shelves their alarms. AION's own page and calls are closed. */
+    SCREEN,
     /** Reads. */
     VIEWER,
     /** Also changes, like whoever has the token. */
@@ -16,6 +18,11 @@ public enum Role {
         return Arrays.stream(values())
                 .filter(role -> role.toString().equals(name))
                 .findFirst();
+    }
+
+    /** Whether it may silence an alarm for a time. */
+    public boolean mayShelve() {
+        return this != VIEWER;
     }
 
     /** As people write it. */

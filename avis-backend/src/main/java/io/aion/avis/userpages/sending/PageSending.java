@@ -3,6 +3,7 @@ package io.aion.avis.userpages.sending;
 import io.aion.avis.signin.Refusal;
 import io.aion.avis.userpages.pipeline.AskedFlow;
 import io.aion.avis.userpages.pipeline.PipelineAccess;
+import io.aion.catalog.Trait;
 import io.aion.kanban.Kanban;
 import io.aion.services.UserPage;
 import io.aion.spring.Problem;
@@ -19,7 +20,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
@@ -58,8 +58,8 @@ public final class PageSending {
         this.pipeline = pipeline;
     }
 
-    /** Returns the flow when RabbitMQ has the kanban. With the parameter {@code ask}, the feed then looks for the flow's answer. */
-    public Map<String, String> send(String service, String user, HttpServletRequest request)
+    /** Returns when RabbitMQ has the kanban. With the parameter {@code ask}, the feed then looks for the flow's answer. */
+    public SentKanban send(String service, String user, HttpServletRequest request)
             throws IOException, InterruptedException {
         if (!page.sends().contains(service)) {
             throw PageMetadata.notListed(page, "sends", service);
@@ -88,14 +88,24 @@ public final class PageSending {
             throw Refusal.of(HttpStatus.TOO_MANY_REQUESTS, AT_ONCE + " kanban of this page are on their way already");
         }
         try {
-            String flow = send(service, number, user, new BufferedInputStream(request.getInputStream()), length);
+            InputStream body = new BufferedInputStream(request.getInputStream());
+            JsonNode head = PageMetadata.parse(firstLine(body));
+            String flow = send(service, number, user, head, body, length);
             if (from != null) {
                 pipeline.feed().expect(page, new AskedFlow(flow, service, number, from));
             }
-            return Map.of("flow", flow);
+            return new SentKanban(flow, service + " " + number + ", flow " + flow + setPoints(service, head));
         } finally {
             turns.release();
         }
+    }
+
+    /** No erasure reaches the audit log, so it gets only the values that go to a machine. */
+    private String setPoints(String service, JsonNode head) {
+        return pipeline.feed().file().microservice(service)
+                .filter(known -> known.has(Trait.REACHES_MACHINE) && known.personalData().isEmpty())
+                .map(_ -> ": " + SentKanban.values(head.path("metadata")))
+                .orElse("");
     }
 
     private int number(String service, String text) {
@@ -111,9 +121,8 @@ public final class PageSending {
         return number;
     }
 
-    private String send(String service, int number, String user, InputStream body, long length)
+    private String send(String service, int number, String user, JsonNode head, InputStream body, long length)
             throws IOException, InterruptedException {
-        JsonNode head = PageMetadata.parse(firstLine(body));
         if (head.path("metadata") instanceof ObjectNode metadata) {
             PageMetadata.sign(metadata, page, user);
         }

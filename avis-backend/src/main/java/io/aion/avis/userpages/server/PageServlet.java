@@ -4,7 +4,6 @@ import io.aion.avis.signin.Refusal;
 import io.aion.avis.userpages.followed.JsonText;
 import io.aion.avis.userpages.pipeline.PageSurroundings;
 import io.aion.avis.userpages.pipeline.PipelineAccess;
-import io.aion.avis.userpages.sending.PageMetadata;
 import io.aion.avis.userpages.sending.PageSending;
 import io.aion.avis.userpages.sending.PageStatics;
 import io.aion.avis.userpages.show.PageShow;
@@ -174,25 +173,13 @@ public final class PageServlet extends HttpServlet {
                                 () -> new PageUpdates(page, pipeline, show, version, surroundings.clock()))
                         .accept(request, response);
             case "GET file", "HEAD file" -> file(request, response);
-            case "POST send/" -> json(response, sending.send(name, writer(request), request));
+            case "POST send/" -> json(response, changes(request).send(sending, name));
             case "GET static/" -> {
                 user(request);
                 json(response, statics.read(name));
             }
-            case "POST static/", "PUT static/" -> {
-                json(
-                        response,
-                        statics.write(
-                                name,
-                                writer(request),
-                                request.getInputStream(),
-                                request.getMethod().equals("PUT")));
-            }
-            case "DELETE static/" -> {
-                writer(request);
-                statics.delete(name, parameter(request, "id"));
-                json(response, Map.of());
-            }
+            case "POST static/", "PUT static/" -> json(response, changes(request).write(statics, name));
+            case "DELETE static/" -> json(response, changes(request).delete(statics, name, parameter(request, "id")));
             case "GET history/" -> {
                 user(request);
                 ShowItem.FieldPath field = new ShowItem.FieldPath(name, parameter(request, "field"));
@@ -204,22 +191,16 @@ public final class PageServlet extends HttpServlet {
                                 parameter(request, "thing"),
                                 parameter(request, "span")));
             }
-            case "POST show/" -> json(response, action(request).send(name));
-            case "POST seen" -> json(response, action(request).seen());
-            case "POST shelve" -> json(response, action(request).shelve());
-            case "POST forget/" -> json(response, action(request).forget(name));
+            case "POST show/" -> json(response, changes(request).set(show, name));
+            case "POST seen" -> json(response, changes(request).seen(show));
+            case "POST shelve" -> json(response, changes(request).shelve(show));
+            case "POST forget/" -> json(response, changes(request).forget(show, name));
             default -> throw Problem.notFound("all below " + OWN + " is AION's, and it has no such call");
         }
     }
 
-    private ScreenAction action(HttpServletRequest request) throws IOException {
-        return new ScreenAction(
-                show,
-                surroundings.audit(),
-                writer(request),
-                surroundings.signIn().isOperator(page, session(request)),
-                request.getRemoteAddr() + ", page " + page.name(),
-                PageMetadata.parse(request.getInputStream()));
+    private PageChanges changes(HttpServletRequest request) {
+        return new PageChanges(page.name(), surroundings.audit(), writer(request), surroundings.signIn().role(page, session(request)), request);
     }
 
     private String user(HttpServletRequest request) {

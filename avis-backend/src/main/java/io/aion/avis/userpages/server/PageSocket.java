@@ -1,5 +1,6 @@
 package io.aion.avis.userpages.server;
 
+import io.aion.avis.signin.access.Role;
 import io.aion.avis.userpages.pipeline.PageSurroundings;
 import io.aion.avis.userpages.pipeline.PipelineAccess;
 import io.aion.services.UserPage;
@@ -146,10 +147,10 @@ final class PageSocket extends Endpoint {
                     beat = System.nanoTime();
                     socket.getBasicRemote().sendPing(ByteBuffer.allocate(0));
                 }
-                boolean operator = surroundings
+                Optional<Role> role = surroundings
                         .signIn()
-                        .isOperator(page, now.path("session").asString(""));
-                if (updates.send(now, user.get(), operator, beats, socket.getBasicRemote()::sendText)) {
+                        .role(page, now.path("session").asString(""));
+                if (updates.send(now, user.get(), role, beats, socket.getBasicRemote()::sendText)) {
                     Thread.sleep(gather());
                 }
             }

@@ -1,5 +1,6 @@
 package io.aion.avis.userpages.server;
 
+import io.aion.avis.signin.access.Role;
 import io.aion.avis.userpages.followed.FollowedKanban;
 import io.aion.avis.userpages.followed.JsonText;
 import io.aion.avis.userpages.followed.PageMemory;
@@ -31,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
  * <ul>
  *   <li>{@code {type: "kanban", position, gap, age, kanban}}
  *   <li>{@code {type: "latest", age, kanban}}: the newest of a microservice, which the browser may have had
- *   <li>{@code {type: "show", now, operator, show}}
+ *   <li>{@code {type: "show", now, operator, mayShelve, show}}
  *   <li>{@code {type: "answer", flow, age, kanban}}, without the last two if the flow had no answer
  *   <li>{@code {type: "static", topic, entries}}
  *   <li>{@code {type: "state", position, state: {user, maxSize, problem, detail, version, missed}}} after a change, and as the heartbeat
@@ -78,7 +79,7 @@ final class PageUpdates implements AutoCloseable {
     }
 
     /** Sends all that is new. Returns whether more kanban may gather now: it sent some, and the browser waits for no answer. */
-    boolean send(JsonNode wanted, String user, boolean operator, boolean heartbeat, Frames out)
+    boolean send(JsonNode wanted, String user, Optional<Role> role, boolean heartbeat, Frames out)
             throws IOException, InterruptedException {
         problem = "";
         detail = "";
@@ -100,7 +101,7 @@ final class PageUpdates implements AutoCloseable {
         topics(names(wanted, "topics"), out);
         boolean followed = current && kanban(wanted, out);
         if (wanted.path("show").asBoolean(false)) {
-            show(operator, heartbeat, out);
+            show(role, heartbeat, out);
         }
         String now = JsonMapper.shared()
                 .createObjectNode()
@@ -152,12 +153,14 @@ final class PageUpdates implements AutoCloseable {
         }
     }
 
-    private void show(boolean operator, boolean heartbeat, Frames out) throws IOException {
+    private void show(Optional<Role> role, boolean heartbeat, Frames out) throws IOException {
         String now = show.current();
         if (heartbeat || !now.equals(shown)) {
             shown = now;
+            boolean operator = role.equals(Optional.of(Role.OPERATOR));
+            boolean mayShelve = role.filter(Role::mayShelve).isPresent();
             add(
-                    "{\"type\":\"show\",\"now\":" + clock.millis() + ",\"operator\":" + operator + ",\"show\":" + shown
+                    "{\"type\":\"show\",\"now\":" + clock.millis() + ",\"operator\":" + operator + ",\"mayShelve\":" + mayShelve + ",\"show\":" + shown
                             + "}",
                     out);
         }

@@ -6,6 +6,7 @@ import io.aion.spring.Problem;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,9 +41,14 @@ final class SignInForm {
               <label>Name <input name="name" autocomplete="username" autocapitalize="none" required></label>
               <label>Password <input name="password" type="password" autocomplete="current-password" required></label>
               <button>Sign in</button>
-              <p role="alert">%2$s</p>
+              <p role="alert">%2$s</p>%3$s
             </form>
             </html>
+            """;
+
+    private static final String NO_USERS = """
+            <p>Nobody can sign in yet. On the device, run <code>aionctl web user add NAME --role %s</code>.
+            Or give this page <code>access: open</code> in services.yml.</p>
             """;
 
     private final UserPage page;
@@ -55,11 +61,12 @@ final class SignInForm {
 
     void show(HttpServletResponse response, String problem) throws IOException {
         checkNeeded();
+        String advice = signIn.hasUsers(page) ? "" : NO_USERS.formatted(page.access().name().toLowerCase(Locale.ROOT));
         response.setHeader(
                 "Content-Security-Policy",
                 "sandbox allow-forms; default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'");
         response.setContentType("text/html;charset=UTF-8");
-        response.getWriter().write(HTML.formatted(HtmlUtils.htmlEscape(page.name()), HtmlUtils.htmlEscape(problem)));
+        response.getWriter().write(HTML.formatted(HtmlUtils.htmlEscape(page.name()), HtmlUtils.htmlEscape(problem), advice));
     }
 
     /** The session goes back in the fragment, which no server and no log sees. */

@@ -5,6 +5,7 @@ import io.aion.avis.signin.Refusal;
 import io.aion.avis.userpages.followed.Thing;
 import io.aion.avis.userpages.followed.ThingField;
 import io.aion.avis.userpages.pipeline.PipelineAccess;
+import io.aion.avis.userpages.sending.SentKanban;
 import io.aion.services.ShowItem;
 import io.aion.services.UserPage;
 import io.aion.spring.Problem;
@@ -59,7 +60,7 @@ public final class PageShow {
     }
 
     /** Uses a control: {@code {revision, value}}, and within tiles or rows also {@code {thing, item}}. */
-    public SentControl send(String index, JsonNode body, String user) throws InterruptedException {
+    public SentKanban send(String index, JsonNode body, String user) throws InterruptedException {
         ShowItem item = entry(index, body);
         ShowControls.Control control = item instanceof ShowItem.Repeat repeat
                 ? new ShowControls.Control(

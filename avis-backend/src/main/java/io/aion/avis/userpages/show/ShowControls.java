@@ -4,7 +4,7 @@ import io.aion.avis.userpages.followed.Thing;
 import io.aion.avis.userpages.pipeline.AskedFlow;
 import io.aion.avis.userpages.pipeline.PipelineAccess;
 import io.aion.avis.userpages.sending.PageMetadata;
-import io.aion.services.Secrets;
+import io.aion.avis.userpages.sending.SentKanban;
 import io.aion.services.ShowItem;
 import io.aion.services.UserPage;
 import io.aion.spring.Problem;
@@ -15,7 +15,6 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import org.springframework.web.ErrorResponseException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -62,7 +61,7 @@ final class ShowControls {
     }
 
     /** Returns when RabbitMQ has the kanban. */
-    SentControl send(Control control, String typed, String user) throws InterruptedException {
+    SentKanban send(Control control, String typed, String user) throws InterruptedException {
         ObjectNode metadata = JsonMapper.shared().createObjectNode();
         String service = switch (control.item()) {
             case ShowItem.Input input -> {
@@ -85,10 +84,7 @@ final class ShowControls {
                         metadata,
                         new ShowItem.FieldPath(service, by),
                         JsonMapper.shared().readTree(thing.json())));
-        String subject = metadata.propertyStream()
-                .map(field -> field.getKey() + "="
-                        + Secrets.mask(field.getKey(), field.getValue().toString()))
-                .collect(Collectors.joining(" ", service + " ", ""));
+        String subject = service + " " + SentKanban.values(metadata);
         pipeline.plant().away(service).ifPresent(reason -> {
             throw Problem.unavailable(service + " is away, so nothing was sent: " + reason);
         });
@@ -103,7 +99,7 @@ final class ShowControls {
         }
         writes.put(control, new Write(flow, "sent", clock.millis(), ""));
         Thread.ofVirtual().name("page write " + page.name()).start(() -> follow(control, flow));
-        return new SentControl(flow, subject);
+        return new SentKanban(flow, subject);
     }
 
     private void put(ObjectNode metadata, ShowItem.FieldPath field, Object value) {

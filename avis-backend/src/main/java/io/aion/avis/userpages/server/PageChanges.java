@@ -1,0 +1,117 @@
+package io.aion.avis.userpages.server;
+
+import io.aion.avis.signin.Refusal;
+import io.aion.avis.signin.access.Role;
+import io.aion.avis.userpages.sending.PageMetadata;
+import io.aion.avis.userpages.sending.PageSending;
+import io.aion.avis.userpages.sending.PageStatics;
+import io.aion.avis.userpages.sending.SentKanban;
+import io.aion.avis.userpages.show.PageShow;
+import io.aion.spring.audit.AuditEntry;
+import io.aion.spring.audit.AuditLog;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.ErrorResponseException;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The calls by which a person at a page changes something. Each method records its call in the audit log, also a refused one, and
+ * returns the browser's answer.
+ *
+ * @param page its name
+ * @param role empty on an open page
+ */
+record PageChanges(String page, AuditLog audit, String user, Optional<Role> role, HttpServletRequest request) {
+
+    private static final String SENT = "sent";
+
+    private interface Change {
+        Object make() throws IOException, InterruptedException;
+    }
+
+    Object send(PageSending sending, String service) throws IOException, InterruptedException {
+        return attempt("send", () -> sent("send", sending.send(service, user, request)));
+    }
+
+    Object set(PageShow show, String index) throws IOException, InterruptedException {
+        return attempt("set", () -> sent("set", show.send(index, body(), user)));
+    }
+
+    Object write(PageStatics statics, String topic) throws IOException, InterruptedException {
+        return attempt("static", () -> {
+            Object answer = statics.write(topic, user, request.getInputStream(), request.getMethod().equals("PUT"));
+            note("static", call(), AuditEntry.DONE);
+            return answer;
+        });
+    }
+
+    Object delete(PageStatics statics, String topic, String id) throws IOException, InterruptedException {
+        return attempt("static", () -> {
+            statics.delete(topic, id);
+            note("static", call(), AuditEntry.DONE);
+            return Map.of();
+        });
+    }
+
+    Object seen(PageShow show) throws IOException, InterruptedException {
+        return attempt("seen", () -> {
+            show.alarms().seen(body(), user).forEach(id -> note("seen", id, SENT));
+            return Map.of();
+        });
+    }
+
+    Object shelve(PageShow show) throws IOException, InterruptedException {
+        return attempt("shelve", () -> {
+            if (role.filter(Role::mayShelve).isEmpty()) {
+                throw Refusal.of(HttpStatus.FORBIDDEN, "shelving needs a sign-in with the role screen or operator");
+            }
+            JsonNode body = body();
+            show.alarms().shelve(body, user);
+            note(body.path("minutes").asString("").equals("0") ? "unshelve" : "shelve", body.path("id").asString(), SENT);
+            return Map.of();
+        });
+    }
+
+    /** Unlike shelving, this has no end: nobody misses a forgotten thing. */
+    Object forget(PageShow show, String index) throws IOException, InterruptedException {
+        return attempt("forget", () -> {
+            if (!role.equals(Optional.of(Role.OPERATOR))) {
+                throw Refusal.of(HttpStatus.FORBIDDEN, "only an operator who has signed in may forget; use Alarms on AION's own page");
+            }
+            JsonNode body = body();
+            show.forget(index, body, user);
+            note("forget", body.path("thing").asString(), SENT);
+            return Map.of();
+        });
+    }
+
+    private Object attempt(String action, Change change) throws IOException, InterruptedException {
+        try {
+            return change.make();
+        } catch (ErrorResponseException e) {
+            String outcome = e.getStatusCode().is4xxClientError() ? "refused" : "failed";
+            note(action, call(), outcome + ": status " + e.getStatusCode().value());
+            throw e;
+        }
+    }
+
+    private Object sent(String action, SentKanban kanban) {
+        note(action, kanban.subject(), SENT);
+        return Map.of("flow", kanban.flow());
+    }
+
+    private JsonNode body() throws IOException {
+        return PageMetadata.parse(request.getInputStream());
+    }
+
+    private String call() {
+        return request.getMethod() + " " + request.getRequestURI();
+    }
+
+    private void note(String action, String subject, String result) {
+        audit.add(action, user, request.getRemoteAddr() + ", page " + page, subject, result);
+    }
+}
