@@ -27,9 +27,24 @@ export function shownAlarm({ device, service, number, state, priority = "normal"
   };
 }
 
-/** The active ones first, then by priority, then the newest. */
-export const byUrgency = (one: ShowAlarm, other: ShowAlarm) =>
-  Number(isActive(other)) - Number(isActive(one)) || PRIORITIES.indexOf(one.priority) - PRIORITIES.indexOf(other.priority) || other.since - one.since;
+/** A list waits so many milliseconds after the last Seen, so that no other alarm's button moves under the finger. */
+const AT_REST = 3_000;
+
+/** The time from which on Seen does not change the order of these alarms yet. */
+export const answeringSince = (alarms: readonly ShowAlarm[], now: number) =>
+  alarms
+    .flatMap(({ seen }) => (seen && seen.at < now + AT_REST ? seen.at : []))
+    .sort((one, other) => other - one)
+    .reduce((since, at) => (Math.min(since, now) - at < AT_REST ? at : since), Infinity);
+
+/** Lower is more urgent: the active ones first, then the unseen, then by priority. */
+export function urgencyOf(alarm: ShowAlarm, answering = Infinity) {
+  const seen = alarm.seen !== undefined && alarm.seen.at < answering;
+  return (2 * Number(!isActive(alarm)) + Number(seen)) * PRIORITIES.length + PRIORITIES.indexOf(alarm.priority);
+}
+
+/** By `urgencyOf`, then the newest. */
+export const byUrgency = (one: ShowAlarm, other: ShowAlarm, answering = Infinity) => urgencyOf(one, answering) - urgencyOf(other, answering) || other.since - one.since;
 
 /** Since when it is raised, and what became of it. */
 export function timesOf({ since, seen, cleared, shelved }: ShowAlarm, now: number, { screen, alarms, format }: Words) {

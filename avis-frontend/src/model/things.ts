@@ -1,5 +1,5 @@
 import type { Show, ShowItem, ShowReading, ShowRepeat, ShowThing } from "@aion/page";
-import { isActive, PRIORITIES } from "./alarms";
+import { answeringSince, isActive, urgencyOf } from "./alarms";
 
 type Entry = Show["items"][number];
 
@@ -26,12 +26,12 @@ export function lookOf(thing: ShowThing, live: boolean): "raised" | "seen" | "ol
 
 const names = new Intl.Collator("en", { numeric: true });
 
-/** Seen does not count, so that no other alarm's button moves under the finger. */
-const rankOf = ({ alarms }: ShowThing) => Math.min(PRIORITIES.length + 1, ...alarms.map((alarm) => (isActive(alarm) ? PRIORITIES.indexOf(alarm.priority) : PRIORITIES.length)));
-
-/** Tiles keep their place, with m2 before m10. Rows put alarms first. */
-export const inOrder = ({ kind, things }: ShowRepeat) =>
-  [...things].sort((one, other) => (kind === "rows" && rankOf(one) - rankOf(other)) || names.compare(one.name, other.name));
+/** Tiles keep their place, with m2 before m10. Rows put the most urgent alarms first. */
+export function inOrder({ kind, things }: ShowRepeat, now: number) {
+  const answering = answeringSince(things.flatMap(({ alarms }) => alarms), now);
+  const rankOf = ({ alarms }: ShowThing) => Math.min(Number.MAX_SAFE_INTEGER, ...alarms.map((alarm) => urgencyOf(alarm, answering)));
+  return [...things].sort((one, other) => (kind === "rows" && rankOf(one) - rankOf(other)) || names.compare(one.name, other.name));
+}
 
 /** The address that opens one thing of the entry at `index`. */
 export const toThing = (index: number, name: string) => `#${new URLSearchParams({ [index]: name })}`;

@@ -9,7 +9,7 @@ import { useWords, type Words } from "../words";
 type Sentence = [mark: Mark | null, strong: string, quiet: string];
 
 function sentenceOf(show: Show, hasAlarms: boolean, now: number, words: Words): Sentence {
-  const silent = show.items.filter(isRepeat).flatMap((repeat) => inOrder({ ...repeat, things: repeat.things.filter((thing) => silentSince(thing) !== null) }));
+  const silent = show.items.filter(isRepeat).flatMap((repeat) => inOrder({ ...repeat, things: repeat.things.filter((thing) => silentSince(thing) !== null) }, now));
   const quiet = silent[0] ? words.alarms.silent(visible(silent[0].name), silent.length - 1) : "";
   const [first] = show.alarms ?? [];
   if (first?.thing) return ["failed", words.screen.alarm(textOf(first), (show.raised ?? 1) - 1), quiet];

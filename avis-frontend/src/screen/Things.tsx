@@ -26,7 +26,7 @@ type ThingProps = ThingsProps & { thing: ShowThing };
 export function Things(props: ThingsProps) {
   const { alarms, format } = useWords();
   const { kind, field, label, items, full } = props.repeat;
-  const things = inOrder(props.repeat);
+  const things = inOrder(props.repeat, props.now);
   const columns = items.filter(isReading);
   if (things.length === 0) return <p className="quiet">{alarms.noThings(visible(field))}</p>;
   return (

@@ -1,6 +1,6 @@
 import type { ShowAlarm } from "@aion/page";
 import * as calls from "../api/alarms";
-import { byUrgency, shownAlarm } from "../model/alarms";
+import { answeringSince, byUrgency, shownAlarm } from "../model/alarms";
 import { visible } from "../model/readable";
 import { useWords } from "../words";
 import { AlarmLine, type AlarmCalls } from "./AlarmLine";
@@ -26,7 +26,9 @@ export function AlarmsPage({ workers, changes, now }: AlarmsPageProps & { worker
   const silent = useAsked("silent things", calls.silentThings, EVERY).value ?? [];
   const fleet = useAsked(`alarms of ${workers.length} workers`, async () => (workers.length > 0 ? calls.ofWorkers() : null), WORKERS_EVERY);
   const unknown = workers.filter((name) => fleet.failure !== undefined || fleet.value?.answered.includes(name) === false);
-  const alarms = [...(value ?? []), ...(fleet.value?.alarms ?? [])].map((listed) => ({ listed, alarm: shownAlarm(listed) })).sort((one, other) => byUrgency(one.alarm, other.alarm));
+  const alarms = [...(value ?? []), ...(fleet.value?.alarms ?? [])].map((listed) => ({ listed, alarm: shownAlarm(listed) }));
+  const answering = answeringSince(alarms.map(({ alarm }) => alarm), now);
+  alarms.sort((one, other) => byUrgency(one.alarm, other.alarm, answering));
   return (
     <main>
       <div className="alarm-list">

@@ -10,6 +10,7 @@ class AlarmCommandsTest extends CommandTest {
     void aMasterListsAllDevicesTheMostUrgentFirstAndNamesOneThatIsAway() {
         aion.on("GET /api/workers/*/api/board/alarms?all=true", 200, """
                 [{"device":"office","status":200,"body":[
+                  {"service":"door","state":"raised","priority":"high","text":"Open","by":{},"seen":{"user":"bo"}},
                   {"service":"warm","state":"shelved","priority":"high","text":"Warm","by":{"fridge":7},"seen":{"user":"ann"},
                    "shelved":{"until":"2026-11-22T14:00:00.000Z","reason":"Repair"}}]},
                  {"device":"older","status":200,"body":[{"service":"silent","text":"No values","by":{}}]},
@@ -20,6 +21,7 @@ class AlarmCommandsTest extends CommandTest {
         assertThat(result.out().replaceAll(" +", " "))
                 .containsSubsequence(
                         "older silent - raised normal",
+"office door - raised high",
                         "office warm 7 shelved high",
                         "ann Warm (until 2026-11-22T14:00:00.000Z: Repair)");
         assertThat(result.err()).contains("shop-2 is away");

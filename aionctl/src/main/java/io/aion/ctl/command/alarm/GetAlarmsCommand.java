@@ -24,6 +24,7 @@ public final class GetAlarmsCommand extends ShowCommand {
 
     private static final String PATH = "/api/board/alarms?all=true";
     private static final Comparator<Json> URGENT_FIRST = ranked("state", "raised", "cleared", "shelved")
+            .thenComparing(alarm -> !alarm.at("seen").isNull())
             .thenComparing(ranked("priority", "high", "normal", "low"))
             .thenComparing(alarm -> alarm.at("since").text());
 
