@@ -10,6 +10,7 @@ from columns import Column, Kind
 from readymade.retry import TIMEOUT, one_line
 
 MAX_ROWS = 10_000  # of one result; a kanban would hardly hold more
+CREATED = "aion_created_"  # begins the name of the constraint that marks a table which AION may alter
 STATEMENT_LIMIT = TIMEOUT - 5  # seconds; the database ends a statement before its connection is given up
 
 
@@ -123,8 +124,16 @@ class Database(ABC):
     def create_provisional(self, table: str, columns: Sequence[str]) -> None:
         """Gives queries an empty table until the first row tells the types. Does nothing where a column needs a type."""
 
-    def drop_provisional(self, table: str) -> None:
-        """Makes room for the real table."""
+    def drop_provisional(self, table: str) -> list[str]:
+        """Makes room for the real table. Returns the columns that it had."""
+        return []
+
+    def add_provisional(self, table: str, columns: Sequence[str]) -> None:
+        """Like `create_provisional`, for those of the columns that a table of AION's lacks."""
+
+    def drop_provisional_column(self, layout: Layout, column: Column) -> bool:
+        """Makes room for the column with its type. Returns whether it is gone."""
+        return False
 
     @abstractmethod
     def parameter(self, number: int) -> str:

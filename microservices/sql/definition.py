@@ -1,10 +1,10 @@
-"""Finds the table of the settings, and creates it if it is missing."""
+"""Finds the table of the settings, creates it if it is missing, and adds missing columns to a table that AION has created."""
 
 import zlib
 from collections.abc import Mapping, Sequence
 
 from columns import Kind, kind_for
-from database import Database, DatabaseError, Fault, Layout
+from database import CREATED, Database, DatabaseError, Fault, Layout
 
 ID, TIME = "kanban_id", "kanban_time"
 Row = Mapping[str, object]
@@ -17,44 +17,56 @@ class Definition:
         self._database = database
         self._name = name
         self._key = key
+        self._created = f"{CREATED}{zlib.crc32(name.rpartition('.')[2].lower().encode()):08x}"
 
     def layout_for(self, rows: Sequence[Row]) -> Layout:
         """The table as it is now. A column that has no type yet gets that of its first value in these rows."""
         kinds = {name: next((kind for row in rows if (kind := kind_for(row[name])) is not Kind.UNTYPED), Kind.UNTYPED) for name in rows[0]}
-        layout = self._read()
-        if changes := [self._creation(kinds)] if layout is None else self._typings(layout, kinds):
-            with self._database.transaction():
-                for change in changes:
-                    self._database.run(change)
+        database = self._database
+        with database.transaction():
+            announced = database.drop_provisional(self._name)
+            if (layout := self._read()) is None:
+                database.run(self._creation(kinds))
+                database.add_provisional(self._name, announced)
+            elif self._created in layout.constraints:
+                self._add_columns(layout, kinds)
+            for typing in self._typings(layout, kinds) if layout else ():
+                database.run(typing)
             layout = self._read()
         if layout is None:
             raise DatabaseError(Fault.OTHER, "its user can't see the table's columns")
         return layout
 
     def _read(self) -> Layout | None:
-        with self._database.transaction():
-            self._database.drop_provisional(self._name)
-            layout = self._database.layout(self._name.split("."))
-            if layout is None:
-                return None
-            if self._key and not self._database.can_replace(layout, [one.name for name in self._key if (one := layout.column(name))]):
-                raise DatabaseError(Fault.NO_KEY, "")
+        layout = self._database.layout(self._name.split("."))
+        if layout is None:
+            return None
+        if self._key and not self._database.can_replace(layout, [one.name for name in self._key if (one := layout.column(name))]):
+            raise DatabaseError(Fault.NO_KEY, "")
         return layout._replace(
             columns=[one._replace(kind=Kind.UNTYPED) if self._untyped(one.name) in layout.constraints else one for one in layout.columns]
         )
 
     def _creation(self, kinds: Mapping[str, Kind]) -> str:
         database = self._database
-        parts = [self._column(name, kind) for name, kind in ({TIME: Kind.TIME} | dict(kinds)).items() if name != ID]
+        parts = [part for name, kind in ({TIME: Kind.TIME} | dict(kinds)).items() if name != ID for part in self._column(name, kind)]
+        parts.append(f"CONSTRAINT {self._created} CHECK (1 = 1)")
         key = ", ".join(map(database.identifier, self._key or [ID]))
         return f"CREATE TABLE {database.identifier(*self._name.split('.'))} ({ID} VARCHAR(255), {', '.join(parts)}, PRIMARY KEY ({key}))"
 
-    def _column(self, column: str, kind: Kind) -> str:
+    def _add_columns(self, layout: Layout, kinds: Mapping[str, Kind]) -> None:
+        """So several microservices can fill one row, whichever of them has created the table."""
+        database = self._database
+        for name, kind in kinds.items():
+            if not (found := layout.column(name)) or (kind is not Kind.UNTYPED and database.drop_provisional_column(layout, found)):
+                database.run(f"{database.alter} {database.identifier(*layout.path)} ADD {', ADD '.join(self._column(name, kind))}")
+
+    def _column(self, column: str, kind: Kind) -> list[str]:
         """Null has no type. On a server, a constraint marks such a column until its first value comes."""
         database, name = self._database, self._database.identifier(column)
         if kind is Kind.UNTYPED:
-            return f"{name} {database.types[Kind.TEXT]}, CONSTRAINT {self._untyped(column)} CHECK ({name} IS NULL)" if database.retype else name
-        return f"{name} {database.text_in_key if kind is Kind.TEXT and column in self._key else database.types[kind].format(name)}"
+            return [f"{name} {database.types[Kind.TEXT]}", f"CONSTRAINT {self._untyped(column)} CHECK ({name} IS NULL)"] if database.retype else [name]
+        return [f"{name} {database.text_in_key if kind is Kind.TEXT and column in self._key else database.types[kind].format(name)}"]
 
     def _typings(self, layout: Layout, kinds: Mapping[str, Kind]) -> list[str]:
         database, statements = self._database, []

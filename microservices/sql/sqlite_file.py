@@ -11,13 +11,15 @@ from pathlib import Path
 from typing import ClassVar
 
 from columns import Column, Kind
-from database import MAX_ROWS, STATEMENT_LIMIT, Database, DatabaseError, Fault, Layout, Result
+from database import CREATED, MAX_ROWS, STATEMENT_LIMIT, Database, DatabaseError, Fault, Layout, Result
 
 # "Determination Of Column Affinity" in SQLite's manual: the first word that the declared type has.
 AFFINITIES = {"INT": Kind.INTEGER_OR_DOUBLE, "CHAR": Kind.TEXT, "CLOB": Kind.TEXT, "TEXT": Kind.TEXT, "BLOB": Kind.OTHER}
 AFFINITIES |= dict.fromkeys(("REAL", "FLOA", "DOUB"), Kind.DOUBLE)
+MAX_REWRITTEN = 200_000  # rows; to drop a column rewrites them all, which must end within STATEMENT_LIMIT on an SD card
 STEPS = 100_000  # of a statement between two looks at the clock
 PROVISIONAL = "CONSTRAINT aion_provisional CHECK (1)"  # marks a table that was made before its first row
+PROVISIONAL_COLUMN = "CONSTRAINT aion_announced DEFAULT NULL"  # not a CHECK, for which SQLite would read all rows
 
 
 class Sqlite(Database):
@@ -77,20 +79,46 @@ class Sqlite(Database):
 
     def layout(self, path: Sequence[str]) -> Layout | None:
         found = self.run("SELECT name, upper(type) FROM pragma_table_info(?, ?)", (path[-1], path[0] if len(path) > 1 else "main")).rows
-        return Layout(tuple(path), [Column(name, _kind(declared), declared) for name, declared in found]) if found else None
+        columns = [Column(name, _kind(declared), declared) for name, declared in found]
+        return Layout(tuple(path), columns, frozenset(re.findall(rf"{CREATED}\w+", self._definition(path[-1])))) if found else None
 
     def create_provisional(self, table: str, columns: Sequence[str]) -> None:
         self.connect()
         with self.transaction():
-            self.drop_provisional(table)
-            self.run(f"CREATE TABLE IF NOT EXISTS {self.identifier(*table.split('.'))} ({', '.join(map(self.identifier, columns))}, {PROVISIONAL})")
+            names = {name.lower(): self.identifier(name) for name in (*self.drop_provisional(table), *columns)}
+            self.run(f"CREATE TABLE IF NOT EXISTS {self.identifier(*table.split('.'))} ({', '.join(names.values())}, {PROVISIONAL})")
+            self.add_provisional(table, columns)
 
-    def drop_provisional(self, table: str) -> None:
+    def drop_provisional(self, table: str) -> list[str]:
         name = table.rpartition(".")[2]
         parts = self.run("SELECT sql FROM sqlite_master WHERE tbl_name = ? COLLATE NOCASE", [name]).rows
         # With somebody's index, trigger or row, it is theirs.
-        if len(parts) == 1 and PROVISIONAL in parts[0][0] and not self.run(f"SELECT 1 FROM {self.identifier(name)} LIMIT 1").rows:
+        if len(parts) == 1 and PROVISIONAL in parts[0][0] and not (first := self.run(f"SELECT * FROM {self.identifier(name)} LIMIT 1")).rows:
             self.run(f"DROP TABLE {self.identifier(name)}")
+            return first.names
+        return []
+
+    def add_provisional(self, table: str, columns: Sequence[str]) -> None:
+        if (layout := self.layout(table.split("."))) and layout.constraints:
+            for name in columns:
+                if not layout.column(name):
+                    self.run(f"ALTER TABLE {self.identifier(*layout.path)} ADD {self.identifier(name)} {PROVISIONAL_COLUMN}")
+
+    def drop_provisional_column(self, layout: Layout, column: Column) -> bool:
+        table, name = self.identifier(*layout.path), self.identifier(column.name)
+        if f"{name} {PROVISIONAL_COLUMN}" not in self._definition(layout.path[-1]):
+            return False
+        rows, values = self.run(f"SELECT count(*), count({name}) FROM (SELECT {name} FROM {table} LIMIT {MAX_REWRITTEN})").rows[0]
+        if values or rows == MAX_REWRITTEN:
+            return False
+        try:
+            self.run(f"ALTER TABLE {table} DROP COLUMN {name}")
+        except DatabaseError:
+            return False  # somebody's index or view has it, and it works without a type
+        return True
+
+    def _definition(self, table: str) -> str:
+        return "".join(row[0] for row in self.run("SELECT sql FROM sqlite_master WHERE type = 'table' AND name = ? COLLATE NOCASE", [table]).rows)
 
     def _checkpoint(self, mode: str) -> None:
         """Copies the rows of the write-ahead log into the file."""

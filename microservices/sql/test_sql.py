@@ -271,6 +271,23 @@ def test_with_a_key_a_later_row_replaces_the_earlier_one_and_a_query_reads_them(
         assert hand(query.run, {"schedule": {"previous": since}}).outputs[0].metadata == {"schedule": {"previous": since}, "rows": expected}
 
 
+def test_several_microservices_fill_their_columns_of_one_row(database, opened):
+    press, gauge, packer = (
+        opened(key=["serial"], columns={name: f"{{{name}?}}" for name in ("serial", *own)}) for own in (["kn"], ["mm", "fault"], ["box"])
+    )
+    press.announce()
+    gauge.announce()
+    assert write(press, {"serial": "001", "kn": 12.5}) == [""]
+    packer.announce()
+    if database.kind == "sqlite":
+        assert database.run("SELECT kn, mm, box FROM $TABLE") == [(12.5, None, None)]
+        database.run("CREATE INDEX boxes ON $TABLE (box)")
+    assert write(gauge, {"serial": "001", "mm": 9}) + write(gauge, {"serial": "002", "mm": 9.9, "fault": 7}) == ["", ""]
+    assert write(press, {"serial": "002", "kn": 13}) + write(packer, {"serial": "001", "box": "007"}) == ["", ""]
+    assert database.run("SELECT serial, kn, mm, fault, box FROM $TABLE ORDER BY 1") == [("001", 12.5, 9, None, "007"), ("002", 13, 9.9, 7, None)]
+    assert "refuses its row" in write(gauge, {"serial": "001", "mm": "wide"})[0]
+
+
 def test_a_key_needs_its_unique_index_and_replaces_no_other_row(database, opened):
     database.run("CREATE TABLE $TABLE (id INTEGER, code INTEGER UNIQUE, n INTEGER)")
     table = opened(key=["id"], columns={name: f"{{{name}}}" for name in ("id", "code", "n")})
