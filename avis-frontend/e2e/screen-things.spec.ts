@@ -40,9 +40,9 @@ const measure = (id: string | number, level: number | string) => send("tanks", 1
 const headline = (page: Page) => page.getByRole("heading", { level: 1 });
 const thing = (page: Page, name: string) => page.locator(".thing", { has: page.getByRole("link", { name, exact: true }) });
 
-async function enterOffice(page: Page) {
+async function enterOffice(page: Page, user = "yard-operator") {
   await page.goto(rows);
-  await page.getByLabel("Name").fill("yard-operator");
+  await page.getByLabel("Name").fill(user);
   await page.getByLabel("Password").fill(PASSWORD);
   await page.getByRole("button", { name: "Sign in" }).click();
 }
@@ -122,6 +122,23 @@ test("an operator shelves an alarm and forgets a thing, on a screen and on AION'
   await forget.click();
   await forget.click();
   await expect(thing(page, "sold")).toBeHidden();
+});
+
+test("the role screen shelves an alarm, but can't forget a thing", async ({ page }) => {
+  await api("PUT", "users/yard-shift", JSON.stringify({ role: "screen", password: PASSWORD }), "application/json");
+  await measure(10, 1);
+  await enterOffice(page, "yard-shift");
+  await page.getByRole("link", { name: "10", exact: true }).click();
+  await page.getByRole("button", { name: "Shelve" }).click();
+  await page.getByLabel("Reason").pressSequentially("Cleaning\n");
+  await expect(page.getByText(/Shelved until .* by yard-shift/)).toBeVisible();
+  await expect(page.getByRole("button", { name: "Forget" })).toBeHidden();
+  await page.getByRole("button", { name: "End shelving" }).click();
+  await expect(headline(page)).toContainText("Only 1 % left");
+  await page.getByRole("button", { name: "Seen" }).click();
+  await measure(10, 70);
+  await expect(headline(page)).toContainText("No alarm.");
+  await api("DELETE", "users/yard-shift");
 });
 
 test("does not say 'No alarm' while the rule gives up all that it gets", async ({ page }) => {

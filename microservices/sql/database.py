@@ -2,7 +2,7 @@
 
 import contextlib
 from abc import ABC, abstractmethod
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from enum import Enum, auto
 from typing import Any, ClassVar, NamedTuple
 
@@ -32,6 +32,14 @@ class DatabaseError(Exception):
     def __init__(self, fault: Fault, text: object) -> None:
         super().__init__(one_line(text))
         self.fault = fault
+
+
+class Enough(Exception):
+    """Raised by the reader of a result that wants no further row."""
+
+
+RowReader = Callable[[list[str], Sequence[Any]], None]
+"""Gets the names of the columns, and one row."""
 
 
 class Result(NamedTuple):
@@ -102,8 +110,26 @@ class Database(ABC):
 
     def run(self, statement: str, values: Sequence[object] = ()) -> Result:
         """A result of more than MAX_ROWS is an error."""
-        with self._judged():
-            return self._run(statement, values)
+        rows: list[Sequence[Any]] = []
+
+        def keep(_: list[str], row: Sequence[Any]) -> None:
+            if len(rows) == MAX_ROWS:
+                raise Enough
+            rows.append(row)
+
+        try:
+            return Result(self.stream(statement, values, keep), rows)
+        except Enough:
+            raise DatabaseError(Fault.VALUES, f"the result has more than {MAX_ROWS} rows; narrow the query, or give it a LIMIT") from None
+
+    def stream(self, statement: str, values: Sequence[object], read: RowReader) -> list[str]:
+        """Holds no row in memory. Returns the names of the columns. Passes on Enough, which ends the connection."""
+        try:
+            with self._judged():
+                return self._run(statement, values, read)
+        except Enough:
+            self.close()  # the rest is never read
+            raise
 
     def identifier(self, *path: str) -> str:
         """The names in quotes, joined by points."""
@@ -150,20 +176,16 @@ class Database(ABC):
     def _begin(self) -> None: ...
 
     @abstractmethod
-    def _run(self, statement: str, values: Sequence[object]) -> Result: ...
+    def _run(self, statement: str, values: Sequence[object], read: RowReader) -> list[str]: ...
 
     @abstractmethod
     def _judge(self, error: Exception) -> DatabaseError: ...
-
-    def _too_many_rows(self) -> DatabaseError:
-        self.close()  # the rest is never read
-        return DatabaseError(Fault.VALUES, f"the result has more than {MAX_ROWS} rows; narrow the query, or give it a LIMIT")
 
     @contextlib.contextmanager
     def _judged(self) -> Iterator[None]:
         try:
             yield
-        except DatabaseError:
+        except (DatabaseError, Enough):
             raise
         except Exception as error:  # noqa: BLE001
             raise self._judge(error) from None

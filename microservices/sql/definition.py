@@ -65,7 +65,9 @@ class Definition:
         """Null has no type. On a server, a constraint marks such a column until its first value comes."""
         database, name = self._database, self._database.identifier(column)
         if kind is Kind.UNTYPED:
-            return [f"{name} {database.types[Kind.TEXT]}", f"CONSTRAINT {self._untyped(column)} CHECK ({name} IS NULL)"] if database.retype else [name]
+            return (
+                [f"{name} {database.types[Kind.TEXT]}", f"CONSTRAINT {self._untyped(column)} CHECK ({name} IS NULL)"] if database.retype else [name]
+            )
         return [f"{name} {database.text_in_key if kind is Kind.TEXT and column in self._key else database.types[kind].format(name)}"]
 
     def _typings(self, layout: Layout, kinds: Mapping[str, Kind]) -> list[str]:

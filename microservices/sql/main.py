@@ -3,6 +3,7 @@
 from pathlib import Path
 
 from database import Database
+from lookup import Lookup
 from query import Query
 from readymade.service import Service
 from readymade.settings import load
@@ -36,7 +37,7 @@ def main() -> None:
         raise SystemExit(f"'key' takes names of 'columns', which has no {', '.join(unknown)}")
     database = database_of(settings, service.here.data_path)
     if "query" in settings:
-        service.run(deliver=Query(database, settings["query"]).run)
+        service.run(deliver=Lookup(Query(database, settings["query"]), service.here.data_path).run)
         return
     table, retention = Table(database, settings), None
     table.announce()

@@ -6,7 +6,7 @@ from typing import Any, ClassVar
 
 import pymysql
 from columns import Kind
-from database import MAX_ROWS, STATEMENT_LIMIT, DatabaseError, Fault, Layout, Result
+from database import STATEMENT_LIMIT, DatabaseError, Fault, Layout, RowReader
 from readymade.retry import TIMEOUT
 from server import IDLE_LIMIT, Server
 from settings import SqlSettings
@@ -75,17 +75,20 @@ class Mariadb(Server):
     def _begin(self) -> None:
         """Without autocommit, the first statement begins a transaction."""
 
-    def _run(self, statement: str, values: Sequence[object]) -> Result:
+    def _run(self, statement: str, values: Sequence[object], read: RowReader) -> list[str]:
         if math.inf in values or -math.inf in values:
             raise DatabaseError(Fault.VALUES, "MariaDB and MySQL have no number for Infinity")
         cursor = self._connection.cursor(pymysql.cursors.SSCursor)  # the usual one reads a whole result into memory
         cursor.execute(statement, tuple(values))
-        result = Result([column[0] for column in cursor.description or ()], cursor.fetchmany(MAX_ROWS + 1))
-        if len(result.rows) > MAX_ROWS:
-            self._connection._result.unbuffered_active = False  # or the driver tries to read the rest, when it frees the cursor
-            raise self._too_many_rows()
+        names = [column[0] for column in cursor.description or ()]
+        unread = self._connection._result
+        try:
+            for row in cursor:
+                read(names, row)
+        finally:
+            unread.unbuffered_active = False  # or the driver tries to read the rest, when it frees the cursor
         cursor.close()
-        return result
+        return names
 
     def _schemas(self) -> list[str]:
         return [str(self._login["database"])]

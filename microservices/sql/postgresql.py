@@ -5,23 +5,20 @@ from typing import Any, ClassVar
 
 import pg8000.native
 from columns import Kind
-from database import MAX_ROWS, STATEMENT_LIMIT, DatabaseError, Fault, Result
+from database import STATEMENT_LIMIT, DatabaseError, Fault, RowReader
 from readymade.retry import TIMEOUT
 from server import IDLE_LIMIT, Server
 from settings import SqlSettings
 
 
-class _TooManyRows(Exception):
-    pass
-
-
 class _Connection(pg8000.native.Connection):
     """pg8000 reads a whole result into memory before it returns."""
 
+    read: RowReader
+
     def handle_DATA_ROW(self, data: bytes, context: Any) -> None:
-        if len(context.rows) >= MAX_ROWS:
-            raise _TooManyRows
         super().handle_DATA_ROW(data, context)
+        self.read([column["name"] for column in context.columns], context.rows.pop())
 
 
 class Postgresql(Server):
@@ -53,10 +50,11 @@ class Postgresql(Server):
         limits = f"SET LOCAL statement_timeout = '{STATEMENT_LIMIT:.0f}s'; SET LOCAL idle_in_transaction_session_timeout = '{IDLE_LIMIT}s'"
         self.run(f"BEGIN; {limits}")
 
-    def _run(self, statement: str, values: Sequence[object]) -> Result:
+    def _run(self, statement: str, values: Sequence[object], read: RowReader) -> list[str]:
+        self._connection.read = read
         # Not `run` of pg8000: it would take a colon in a user's query for a parameter. Without values, one round trip is enough.
         context = self._connection.execute_unnamed(statement, values) if values else self._connection.execute_simple(statement)
-        return Result([column["name"] for column in context.columns or ()], context.rows or [])
+        return [column["name"] for column in context.columns or ()]
 
     def _schemas(self) -> list[str]:
         return [row[0] for row in self.run("SELECT unnest(current_schemas(false))").rows]
@@ -65,8 +63,6 @@ class Postgresql(Server):
         return super()._same_name(column, f"{parameter}::name")  # cut to 63 bytes, as a table's name is
 
     def _judge(self, error: Exception) -> DatabaseError:
-        if isinstance(error, _TooManyRows):
-            return self._too_many_rows()
         fields = error.args[0] if error.args and isinstance(error.args[0], dict) else {}
         state = fields.get("C", "")
         # SQLSTATE: 21 cardinality, 22 data exception, 23 constraint, 54 program limit, P0001 raised by a trigger.

@@ -3,12 +3,13 @@
 import base64
 import math
 import re
+from collections.abc import Sequence
 from datetime import UTC, date, datetime, time, timedelta
 from decimal import Decimal
 
 import aion
 import columns
-from database import Database, DatabaseError, Fault
+from database import Database, DatabaseError, Fault, RowReader
 from readymade import numerals, template
 from readymade.retry import TryLater
 
@@ -28,14 +29,12 @@ class Query:
     def run(self, work: aion.Work) -> None:
         """Commits only when the rows fit into a kanban."""
         database, kanban = self._database, work.kanban
-        values = [self._bound(template.value(one, work)) for one in self._placeholders]
+        values = self._values(work)
         try:
             database.connect()
             with database.transaction():
                 names, found = database.run(self._statement, values)
-                if len(set(names)) < len(names):
-                    raise TryLater(f"two columns of 'query' have the name '{max(names, key=names.count)}'; give one another with AS")
-                rows = [dict(zip(names, map(plain, row), strict=True)) for row in found]
+                rows = [named(names, row) for row in found]
                 work.finish({**kanban.metadata, "rows": rows}, success=True, files=kanban.file_list, data_path=kanban.data_path)
         except aion.Refused as refusal:
             raise aion.GiveUp(f"the rows do not fit into a kanban ({refusal}); narrow the query, or give it a LIMIT") from None
@@ -44,6 +43,19 @@ class Query:
             if error.fault in (Fault.VALUES, Fault.NULL):
                 raise aion.GiveUp(f"{database.name} refuses its query: {error}") from None
             raise TryLater(f"{database.name} does not run the query: {error}") from None
+
+    def stream(self, work: aion.Work, read: RowReader) -> list[str]:
+        """As `Database.stream`. It keeps no connection, which a server may drop before the next person asks."""
+        database = self._database
+        try:
+            database.connect()
+            with database.transaction():
+                return database.stream(self._statement, self._values(work), read)
+        finally:
+            database.close()
+
+    def _values(self, work: aion.Work) -> list[object]:
+        return [self._bound(template.value(one, work)) for one in self._placeholders]
 
     def _part(self, part: re.Match[str]) -> str:
         if part["quoted"] and (inner := _IN_QUOTES.search(part["quoted"])):
@@ -60,6 +72,14 @@ class Query:
         # A server drops the offset when it compares with a time that has no zone.
         moment = columns.zoned(text) if self._database.has_times else None
         return plain(moment) if moment and moment.utcoffset() else text
+
+
+def named(names: list[str], row: Sequence[object]) -> dict[str, object]:
+    """A row as a kanban has it. Raises TryLater."""
+    values = dict(zip(names, map(plain, row), strict=True))
+    if len(values) < len(names):
+        raise TryLater(f"two columns of 'query' have the name '{max(names, key=names.count)}'; give one another with AS")
+    return values
 
 
 def plain(value: object) -> object:

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import ClassVar
 
 from columns import Column, Kind
-from database import CREATED, MAX_ROWS, STATEMENT_LIMIT, Database, DatabaseError, Fault, Layout, Result
+from database import CREATED, STATEMENT_LIMIT, Database, DatabaseError, Fault, Layout, RowReader
 
 # "Determination Of Column Affinity" in SQLite's manual: the first word that the declared type has.
 AFFINITIES = {"INT": Kind.INTEGER_OR_DOUBLE, "CHAR": Kind.TEXT, "CLOB": Kind.TEXT, "TEXT": Kind.TEXT, "BLOB": Kind.OTHER}
@@ -149,17 +149,19 @@ class Sqlite(Database):
         # One that reads first would not wait for its turn to write.
         self.run("BEGIN IMMEDIATE" if self._create else "BEGIN")
 
-    def _run(self, statement: str, values: Sequence[object]) -> Result:
+    def _run(self, statement: str, values: Sequence[object], read: RowReader) -> list[str]:
         if statement == "ROLLBACK" and not self._connection.in_transaction:  # a trigger has done it
-            return Result([], [])
+            return []
         with contextlib.closing(self._connection.execute(statement, values)) as cursor:
-            result = Result([column[0] for column in cursor.description or ()], cursor.fetchmany(MAX_ROWS + 1))
-        if len(result.rows) > MAX_ROWS:
-            raise self._too_many_rows()
-        return result
+            names = [column[0] for column in cursor.description or ()]
+            for row in cursor:
+                read(names, row)
+        return names
 
     def _judge(self, error: Exception) -> DatabaseError:
         code = getattr(error, "sqlite_errorname", "")
+        if code == "SQLITE_INTERRUPT":
+            return DatabaseError(Fault.OTHER, f"the statement was interrupted after {STATEMENT_LIMIT:.0f} s")
         if code == "SQLITE_CONSTRAINT_NOTNULL":
             return DatabaseError(Fault.NULL, error)
         if typed := re.match(r'CHECK constraint failed: typeof\("(.*)"\) IN \(.*\'real\'', str(error)):

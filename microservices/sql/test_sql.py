@@ -1,6 +1,7 @@
 """Against SQLite, PostgreSQL and MariaDB."""
 
 import contextlib
+import csv
 import json
 import os
 import secrets
@@ -13,6 +14,7 @@ from decimal import Decimal
 from types import SimpleNamespace
 
 import aion
+import lookup
 import main
 import pg8000.dbapi
 import pg8000.native
@@ -314,6 +316,37 @@ def test_a_query_binds_its_values_and_its_rows_have_a_limit(database, opened):
     assert isinstance(hand(opened(query="select nothing_such from $TABLE").run).failure, TryLater)
     with pytest.raises(SystemExit, match="{name} stands in quotes"):
         opened(query="select * from $TABLE where name like '%{name}%'")
+
+
+def look_up(query, folder, form, **fields):
+    [answer] = hand(lookup.Lookup(query, folder).run, fields | {"aionPage": {"lookup": form}}).outputs
+    if not answer.file_list:
+        return answer.metadata
+    with open(answer.file_list[0], encoding="utf-8-sig", newline="") as file:
+        return list(csv.reader(file))
+
+
+def test_a_lookup_gives_its_own_rows_or_the_fault_and_no_cell_is_a_formula(database, opened, tmp_path, monkeypatch):
+    monkeypatch.setenv("AION_TIME_ZONE", "Asia/Tokyo")
+    query = opened(query="select serial, mm, note, at from $TABLE where serial = {serial}")
+    assert database.settings["table"] in look_up(query, tmp_path, "table", serial="1")["error"]
+    part = {"serial": "001002", "mm": -3, "note": '=1+1,"北";@x', "at": "2026-03-04T00:30:00.000Z"}
+    write(opened(columns={name: f"{{{name}}}" for name in part}), part)
+    assert look_up(query, tmp_path, "table", serial="001002") == {"columns": list(part), "rows": [part], "more": False}
+    assert look_up(query, tmp_path, "table", serial="1002")["rows"] == []
+    assert look_up(query, tmp_path, "csv", serial="001002") == [list(part), ["001002", "-3", "'=1+1,\"北\";'@x", "2026-03-04 09:30:00.000+09:00"]]
+    assert [look_up(query, tmp_path, "csv", serial="") for _ in range(5)] == [[list(part)]] * 5
+    assert len(list(tmp_path.glob("received/*"))) == lookup.FILES_KEPT
+
+
+def test_a_lookup_shows_the_first_rows_and_downloads_all_or_none(opened, tmp_path, monkeypatch):
+    query = opened(query="with recursive c (n) as (select 0 union all select n + 1 from c where n < 319) select 320 * a.n + b.n as n from c a, c b")
+    table = look_up(query, tmp_path, "table")
+    assert (len(table["rows"]), table["more"]) == (200, True)
+    assert sorted(int(n) for [n] in look_up(query, tmp_path, "csv")[1:]) == list(range(102_400))
+    monkeypatch.setattr(lookup, "FILE_BYTES", 10_000)
+    assert "ask for fewer rows" in look_up(query, tmp_path, "csv")["error"]
+    assert len(list(tmp_path.glob("received/*"))) == 1
 
 
 @pytest.mark.parametrize("database", ["sqlite"], indirect=True)

@@ -17,7 +17,28 @@ export function shownValue(json: string, decimals: number | undefined, words: Wo
     return decimals === undefined ? words.format.measure(value) : fixed(words.language, decimals).format(value);
   }
   if (typeof value === "boolean") return value ? words.screen.on : words.screen.off;
-  return value === null ? null : visible(typeof value === "string" ? value : json);
+  return value === null ? null : exactValue(json, words);
+}
+
+const TIME = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)$/;
+const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|true|false|null|[,:]/g;
+
+/** A value of a record, from its JSON text: times in the browser's zone, lists without quotes, and numbers with all their digits. */
+export function exactValue(json: string, { format, screen }: Words): string {
+  const plain: Record<string, string> = { true: screen.yes, false: screen.no, null: "–", ",": ", ", ":": ": " };
+  const text = (value: string) => (TIME.test(value) && !Number.isNaN(Date.parse(value)) ? format.dated(Date.parse(value)) : visible(value));
+  return (/^[[{]/.test(json) ? json.slice(1, -1) : json).replace(TOKEN, (token) => plain[token] ?? text(JSON.parse(token) as string));
+}
+
+/** The same for a cell of a query's row. A database gives a list or an object as JSON in a text. */
+export const cellValue = (value: unknown, words: Words) => exactValue(typeof value === "string" && isNested(value) ? value : JSON.stringify(value ?? null), words);
+
+function isNested(text: string) {
+  try {
+    return /^[[{].*[\]}]$/s.test(text) && typeof JSON.parse(text) === "object";
+  } catch {
+    return false;
+  }
 }
 
 /**

@@ -53,6 +53,7 @@ export function Control({ item, live, now, send }: ControlProps) {
           <label htmlFor={id}>{label}</label>
           <input
             id={id}
+            className={input.text ? "text" : undefined}
             value={typed}
             disabled={off}
             // The keypad of a phone has no minus.

@@ -11,6 +11,8 @@ import { SureButton } from "../view/SureButton";
 import { useWords } from "../words";
 import { Control } from "./Control";
 import { Headline, OtherAlarms } from "./Headline";
+import { Lookup } from "./Lookup";
+import { Picture } from "./Picture";
 import { CurveRow, PlainValue } from "./Readings";
 import { Things } from "./Things";
 
@@ -45,7 +47,7 @@ function useShow(page: Page) {
   return shown;
 }
 
-/** A page's `show`: alarms at the top, tiles and rows, curves, other values, and controls at the bottom. An opened thing looks the same. */
+/** A page's `show`: alarms at the top, tiles and rows, curves, other values, pictures and look-ups, and controls at the bottom. An opened thing looks the same. */
 export function Screen({ page }: { page: Page }) {
   const words = useWords();
   const status = useSyncExternalStore(page.onStatus, () => page.status);
@@ -60,6 +62,7 @@ export function Screen({ page }: { page: Page }) {
   const all = show?.items ?? [];
   const opened = openedBy(useHash(), all);
   const items = opened ? itemsOf(opened.repeat, opened.thing) : all;
+  const panels = opened ? [] : (show?.panels ?? []);
   const thing = opened ? { field: opened.repeat.field, name: opened.thing.name } : undefined;
   const readings = (kind: ShowReading["kind"]) => items.filter((item): item is ShowReading => item.kind === kind);
   const [curves, values] = [readings("curve"), readings("value")];
@@ -114,6 +117,15 @@ export function Screen({ page }: { page: Page }) {
             ))}
           </dl>
         )}
+        <div className="panels">
+          {panels.map((item) =>
+            item.kind === "picture" ? (
+              <Picture key={item.index} item={item} live={live} now={now} send={(id) => page.show.send(item.index, id)} />
+            ) : (
+              <Lookup key={JSON.stringify(item)} item={item} live={live} now={now} ask={(question, csv) => page.show.lookUp(item.index, question, { csv })} />
+            ),
+          )}
+        </div>
       </main>
       {controls.length > 0 && (
         <footer key={thing?.name}>

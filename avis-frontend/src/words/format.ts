@@ -21,6 +21,8 @@ export interface Format {
   exact: (at: number) => string;
   /** Day and time, with seconds. */
   stamp: (at: number) => string;
+  /** The same with the year, for a record that is kept for years. */
+  dated: (at: number) => string;
   /** 40 s, 3 min, 2 h, 5 d: an age or an estimate, rounded down. */
   span: (milliseconds: number) => string;
   /** 40 s, 2 min 30 s, 14 min, 2 h 5 min: a length of time that was measured. */
@@ -61,6 +63,7 @@ export function formatOf(language: string, units: { ms: string; s: string; min: 
   const seconds = dates({ hour: "2-digit", minute: "2-digit", second: "2-digit", hourCycle: "h23" });
   const exact = dates({ hour: "2-digit", minute: "2-digit", second: "2-digit", fractionalSecondDigits: 3, hourCycle: "h23" });
   const day = dates({ month: "short", day: "numeric" });
+  const date = dates({ dateStyle: "medium" });
   const span = (milliseconds: number, withRest = false) => {
     const total = Math.max(0, Math.round(milliseconds / 1_000));
     /** Below 10 of a unit, the rest is more than a tenth of the whole. */
@@ -85,6 +88,7 @@ export function formatOf(language: string, units: { ms: string; s: string; min: 
     exact: (at) => exact.format(at),
     when: (at, now = Date.now()) => (Math.abs(now - at) < NEAR ? "" : `${day.format(at)} `) + seconds.format(at),
     stamp: (at) => `${day.format(at)} ${seconds.format(at)}`,
+    dated: (at) => `${date.format(at)} ${seconds.format(at)}`,
     span: (milliseconds) => span(milliseconds),
     lasting: (milliseconds) => span(milliseconds, true),
     time: (milliseconds) => {

@@ -39,6 +39,17 @@ export interface ScreenWords {
   unsure: string;
   away: (service: string) => string;
 
+  yes: string;
+  no: string;
+  find: string;
+  searching: string;
+  /** `asked` is what the person has typed, and may be empty. */
+  found: (rows: number, more: boolean, asked: string) => string;
+  queryFailed: (reason: string) => string;
+  download: string;
+  noPicture: string;
+  noPictureFile: string;
+
   alarm: (text: string, more: number) => string;
   notServed: (page: string, more: number) => string;
 }
@@ -78,6 +89,16 @@ export const screenInEnglish: ScreenWords = {
   refused: (time, reason) => `Refused at ${time}: ${reason}`,
   unsure: "Not confirmed. Check whether it has arrived.",
   away: (service) => `${service} is away.`,
+
+  yes: "yes",
+  no: "no",
+  find: "Find",
+  searching: "Searching…",
+  found: (rows, more, asked) => `${more ? "The first " : ""}${rows === 0 ? "Nothing found" : rows === 1 ? "1 row" : `${rows} rows`}${asked && ` for ${asked}`}.${more ? " The download has all." : ""}`,
+  queryFailed: (reason) => `The query failed: ${reason}`,
+  download: "Download CSV",
+  noPicture: "No picture yet.",
+  noPictureFile: "The file of this picture is missing.",
 
   alarm: (text, more) => (more > 0 ? `${text.replace(/\.$/, "")}, and ${more} more ${more === 1 ? "alarm" : "alarms"}.` : /[.!?。]$/.test(text) ? text : `${text}.`),
   notServed: (page, more) => `The page ${page}${more > 0 ? ` and ${more} more` : ""} can't be served.`,
@@ -127,6 +148,16 @@ export const screenInJapanese: ScreenWords = {
   refused: (time, reason) => `${time} に拒否されました: ${reason}`,
   unsure: "確認が取れません。届いたかどうか確かめてください。",
   away: (service) => `${service} は応答していません。`,
+
+  yes: "はい",
+  no: "いいえ",
+  find: "検索",
+  searching: "検索中…",
+  found: (rows, more, asked) => `${asked && `${asked}: `}${rows === 0 ? "該当なし" : more ? `先頭の ${rows} 件 (全件はダウンロードできます)` : `${rows} 件`}`,
+  queryFailed: (reason) => `検索に失敗しました: ${reason}`,
+  download: "CSV をダウンロード",
+  noPicture: "画像はまだありません。",
+  noPictureFile: "この画像のファイルがありません。",
 
   alarm: (text, more) => (more > 0 ? `${text} (ほか ${more} 件のアラーム)` : text),
   notServed: (page, more) => `ページ ${page} ${more > 0 ? `ほか ${more} 件` : ""}を配信できません`,

@@ -255,6 +255,22 @@ function connect(options = {}) {
   /** @param {object} value */
   const bodyOf = (value) => new TextEncoder().encode(JSON.stringify(value));
 
+  /** @param {string} flow @param {number} timeout @returns {Promise<Kanban | null>} */
+  async function answerOf(flow, timeout) {
+    let limit;
+    try {
+      return await new Promise((resolve, reject) => {
+        limit = setTimeout(() => reject(failure("timeout", `aionctl trace ${flow} shows where the flow is`)), timeout);
+        flows.set(flow, resolve);
+        tell();
+      });
+    } finally {
+      clearTimeout(limit);
+      flows.delete(flow);
+      tell();
+    }
+  }
+
   /** @param {string} method @param {string} topic @param {object} metadata */
   const write = async (method, topic, metadata) => (await call(method, `static/${encodeURIComponent(topic)}`, bodyOf(metadata))).id;
 
@@ -275,18 +291,7 @@ function connect(options = {}) {
     send: (service, metadata = {}, options = {}) => send(service, metadata, options),
     async ask(service, metadata = {}, options = {}) {
       const { flow } = await send(service, metadata, options, `&ask=${encodeURIComponent(options.from ?? "")}`);
-      let limit;
-      try {
-        return await new Promise((resolve, reject) => {
-          limit = setTimeout(() => reject(failure("timeout", `aionctl trace ${flow} shows where the flow is`)), options.timeout ?? 30000);
-          flows.set(flow, resolve);
-          tell();
-        });
-      } finally {
-        clearTimeout(limit);
-        flows.delete(flow);
-        tell();
-      }
+      return answerOf(flow, options.timeout ?? 30000);
     },
     follow: (service, listener) => follow(services, { service, listener }),
     latest(service, listener) {
@@ -306,6 +311,12 @@ function connect(options = {}) {
       },
       send: (index, value = "") => call("POST", `show/${index}`, bodyOf({ revision, value: String(value) })),
       sendFor: (index, thing, item, value = "") => call("POST", `show/${index}`, bodyOf({ revision, thing, item, value: String(value) })),
+      async lookUp(index, fields = {}, { csv = false } = {}) {
+        const { flow } = await call("POST", `lookup/${index}`, bodyOf({ revision, fields, csv }));
+        // A statement may take 25 s, and may wait for that of another browser.
+        const answer = await answerOf(flow, 60000);
+        return { columns: [], rows: [], more: false, error: "", ...answer?.metadata, file: answer?.files[0] };
+      },
       seen: async (ids) => void (await call("POST", "seen", bodyOf(ids))),
       shelve: async (id, minutes, reason) => void (await call("POST", "shelve", bodyOf({ id, minutes, reason }))),
       forget: async (index, thing) => void (await call("POST", `forget/${index}`, bodyOf({ revision, thing }))),

@@ -77,8 +77,10 @@ export interface HistoryOptions {
 /** The page's `show` as it is now. Times are on this browser's `Date.now()`. */
 export interface Show {
   title: string;
-  /** In the order of `show`. */
+  /** In the order of `show`, without `panels`. */
   items: (ShowItem | ShowRepeat)[];
+  /** The look-ups and pictures. */
+  panels?: (ShowLookup | ShowPicture)[];
   /** Raised and not shelved: the unseen, then by priority, then the newest. Up to 50 of things and 50 others. Missing while AION does not know them. */
   alarms?: ShowAlarm[];
   /** How many are raised. */
@@ -166,6 +168,37 @@ export interface ShowButton {
   write?: ShowWrite;
 }
 
+export interface ShowLookup {
+  kind: "lookup";
+  index: number;
+  label: string;
+  fields: { name: string; label: string }[];
+}
+
+export interface LookupAnswer {
+  /** In the order of the query. */
+  columns: string[];
+  /** Up to 200. */
+  rows: Metadata[];
+  /** Whether the query has further rows. */
+  more: boolean;
+  /** With `csv`: all rows, in place of `rows`. Fetch it at once. */
+  file: KanbanFile | undefined;
+  /** Why the query failed; else empty. */
+  error: string;
+}
+
+export interface ShowPicture {
+  kind: "picture";
+  index: number;
+  label: string;
+  /** Of the newest kanban; missing before the first. `url` is empty if it has no picture among its files. */
+  shown?: { id: string; at: number; url: string; caption: { field: string; json: string }[] };
+  /** Use it with `send(index, shown.id)`. */
+  button?: ShowButton;
+  write?: ShowWrite;
+}
+
 /** The last use of an input or a button, on any screen of the page. */
 export interface ShowWrite {
   flow: string;
@@ -201,6 +234,8 @@ export interface ShowCalls {
   send(index: number, value?: string | number): Promise<{ flow: string }>;
   /** The same for `item` within the tiles or rows at `index`. The kanban also gets the thing's value. */
   sendFor(index: number, thing: string, item: number, value?: string | number): Promise<{ flow: string }>;
+  /** Asks the `lookup` with this `index`. Only this browser gets the answer. Fails with `timeout` after a minute. */
+  lookUp(index: number, fields?: Record<string, string>, options?: { csv?: boolean }): Promise<LookupAnswer>;
   /** Records that a person has seen these alarms. */
   seen(ids: string[]): Promise<void>;
   /** Shelves an alarm for so many minutes; 0 ends its shelving. Needs `mayShelve`. */

@@ -21,7 +21,7 @@ class AlarmCommandsTest extends CommandTest {
         assertThat(result.out().replaceAll(" +", " "))
                 .containsSubsequence(
                         "older silent - raised normal",
-"office door - raised high",
+                        "office door - raised high",
                         "office warm 7 shelved high",
                         "ann Warm (until 2026-11-22T14:00:00.000Z: Repair)");
         assertThat(result.err()).contains("shop-2 is away");

@@ -214,7 +214,10 @@ class ElsewhereTest {
         add("kim", "operator");
         add("kim", "screen");
         assertProblem(send(credentials("kim", PASSWORD, "198.51.100.21")), 409, "only for the pages of services.yml");
-        assertThat(Files.readAllLines(home.resolve("web/users"))).singleElement().asString().startsWith("otto:operator:");
+        assertThat(Files.readAllLines(home.resolve("web/users")))
+                .singleElement()
+                .asString()
+                .startsWith("otto:operator:");
         assertThat(json(service.get("/api/users")).findValuesAsString("role")).containsExactly("screen", "operator");
     }
 
@@ -223,7 +226,10 @@ class ElsewhereTest {
         add("vera", "viewer");
         send(signIn("vera", "198.51.100.22").call("PUT", "/api/file"));
         send(far("/api/users/vera").DELETE());
-        assertThat(service.audit()).contains("apply, vera, PUT /api/file, refused: status 403", "change, , DELETE /api/users/vera, refused: status 401");
+        assertThat(service.audit())
+                .contains(
+                        "apply, vera, PUT /api/file, refused: status 403",
+                        "change, , DELETE /api/users/vera, refused: status 401");
     }
 
     @Test

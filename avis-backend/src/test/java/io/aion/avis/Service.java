@@ -74,7 +74,10 @@ final class Service implements AutoCloseable {
     /** Action, person, subject and result of each entry of the audit log. */
     List<String> audit() throws IOException {
         List<String> entries = new ArrayList<>();
-        bean(AuditLog.class).read(Instant.EPOCH, one -> entries.add(String.join(", ", one.action(), one.person(), one.subject(), one.result())));
+        bean(AuditLog.class)
+                .read(
+                        Instant.EPOCH,
+                        one -> entries.add(String.join(", ", one.action(), one.person(), one.subject(), one.result())));
         return entries;
     }
 

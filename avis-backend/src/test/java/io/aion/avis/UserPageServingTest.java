@@ -64,8 +64,8 @@ class UserPageServingTest {
                 .ignoreExceptions()
                 .until(() -> send(to(kiosk, "/")).statusCode() == 200
                         && send(to(staff, "/")).statusCode() == 200
-&& send(to(admin, "/")).statusCode() == 200
-&& send(to(office, "/")).statusCode() == 200);
+                        && send(to(admin, "/")).statusCode() == 200
+                        && send(to(office, "/")).statusCode() == 200);
     }
 
     @AfterAll
@@ -221,7 +221,8 @@ class UserPageServingTest {
         String bearer = header(send(signIn(office, PASSWORD)), "Location").replace("/#aion-session=", "Bearer ");
         assertProblem(send(post(office, "/aion/shelve", "{}").header("Authorization", bearer)), 404, "no such alarm");
         assertProblem(send(post(kiosk, "/aion/shelve", "{}")), 403, "needs a sign-in");
-        assertProblem(send(post(office, "/aion/forget/0", "{}").header("Authorization", bearer)), 403, "only an operator");
+        assertProblem(
+                send(post(office, "/aion/forget/0", "{}").header("Authorization", bearer)), 403, "only an operator");
         assertThat(service.audit()).contains("forget, anna, POST /aion/forget/0, refused: status 403");
         assertThat(send(user("anna").DELETE()).statusCode()).isEqualTo(204);
     }

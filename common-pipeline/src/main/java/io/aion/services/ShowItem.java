@@ -29,8 +29,35 @@ public sealed interface ShowItem {
         }
     }
 
-    /** Sends what a person types as this one field. */
-    record Input(FieldPath field, String label, String unit) implements ShowItem {}
+    /**
+     * Sends what a person types as this one field.
+     *
+     * @param text whether it sends a text even if that looks like a number
+     */
+    record Input(FieldPath field, String label, String unit, boolean text) implements ShowItem {}
+
+    /**
+     * Asks a microservice, and shows the rows of its answer to the browser that asked.
+     *
+     * @param fields the label of each field of the question, whose values are texts
+     */
+    record Lookup(String service, String label, Map<String, String> fields) implements ShowItem {
+        public Lookup {
+            fields = Ordered.copy(fields);
+        }
+    }
+
+    /**
+     * The first picture among the files of a microservice's newest kanban.
+     *
+     * @param caption fields of that kanban
+     * @param button also sends the kanban whose picture the person saw
+     */
+    record Picture(String service, String label, List<String> caption, Optional<Button> button) implements ShowItem {
+        public Picture {
+            caption = List.copyOf(caption);
+        }
+    }
 
     /**
      * Sends a fixed kanban.

@@ -65,15 +65,27 @@ public record UserPage(
                 .toList();
     }
 
+    /** The microservices whose newest kanban AION keeps for it, by {@code follows} or for a picture. */
+    public List<String> followed() {
+        return Stream.concat(
+                        follows.stream(),
+                        ShowItem.only(ShowItem.Picture.class, show).stream().map(ShowItem.Picture::service))
+                .toList();
+    }
+
     /** The microservices that it may send to, by {@code sends} or by a control. */
     public List<String> receivers() {
-        return Stream.concat(sends.stream(), show.stream().flatMap(UserPage::receivers)).distinct().toList();
+        return Stream.concat(sends.stream(), show.stream().flatMap(UserPage::receivers))
+                .distinct()
+                .toList();
     }
 
     private static Stream<String> receivers(ShowItem item) {
         return switch (item) {
             case ShowItem.Input input -> Stream.of(input.field().service());
             case ShowItem.Button button -> Stream.of(button.service());
+            case ShowItem.Lookup lookup -> Stream.of(lookup.service());
+            case ShowItem.Picture picture -> picture.button().stream().map(ShowItem.Button::service);
             case ShowItem.Repeat repeat -> repeat.show().stream().flatMap(UserPage::receivers);
             case ShowItem.Reading _, ShowItem.Alarms _ -> Stream.empty();
         };

@@ -24,6 +24,8 @@ class UserPageTest {
               reception: {always: yes}
               screen: {withoutKanban: yes}
               recipe: {always: yes, nextService: {default: [{name: line.press}]}}
+              find: {readyMade: {sql: {url: "sqlite:a.db", query: "select * from parts where serial = {serial}"}}}
+              scrap: {readyMade: {sql: {url: "sqlite:a.db", query: delete from parts}}}
               line.press:
                 readyMade: {modbus: {host: plc, read: {bar: 40001 INT}, write: {speed: 40002 INT 0..1500}}}
             pages:
@@ -94,7 +96,7 @@ class UserPageTest {
                         "'receptoin' is in 'sends' of the page 'a' but not in 'microservices' (did you mean reception?)")
                 .contains("'screen' is in 'sends' of the page 'a' but has 'withoutKanban: yes'")
                 .contains("port 8100 is already taken by the page 'a'")
-                .contains("'folder: ../secrets'", "'folder: .'", "error: unknown key 'public'", "services.yml:11:");
+                .contains("'folder: ../secrets'", "'folder: .'", "error: unknown key 'public'", "services.yml:13:");
     }
 
     @Test
@@ -120,7 +122,7 @@ class UserPageTest {
                                 "bar",
                                 Optional.of(new BigDecimal("180.5")),
                                 OptionalInt.of(1)),
-                        new ShowItem.Input(new FieldPath("line.press", "speed"), "speed", ""),
+                        new ShowItem.Input(new FieldPath("line.press", "speed"), "speed", "", false),
                         new ShowItem.Button(
                                 "Call",
                                 "reception",
@@ -186,6 +188,33 @@ class UserPageTest {
                         "'station' is in 'show' but not in 'read'",
                         "without its microservice (did you mean desk?)",
                         "'show' has no meaning beside 'value'");
+    }
+
+    @Test
+    void aLookupOnlyReadsAndGetsAllFieldsOfItsQuery() {
+        assertThat(file("  wall: {port: 1, show: [{lookup: find, fields: {serial: Serial}}]}")
+                        .pages()
+                        .get("wall"))
+                .extracting(UserPage::show)
+                .isEqualTo(List.of(new ShowItem.Lookup("find", "find", Map.of("serial", "Serial"))));
+        Parsed parsed = parse("""
+                  wall:
+                    port: 1
+                    show:
+                      - {lookup: find, fields: {seriel: Serial}}
+                      - {lookup: scrap}
+                      - {lookup: line.press, fields: {speed: Speed}}
+                      - {picture: receptoin, send: {reception: {good: true}}}
+                      - {picture: reception, button: Good, send: {line.press: {good: true}}}
+                """);
+        assertThat(parsed.faults().toString())
+                .contains(
+                        "its query needs {serial}",
+                        "'scrap' is a 'lookup', but reads no rows",
+                        "'line.press' is a 'lookup', but reads no rows",
+                        "did you mean reception?",
+                        "needs both 'button' and 'send'",
+                        "'good' is in 'show' but not in 'write'");
     }
 
     @Test

@@ -58,7 +58,11 @@ public final class PageSignIn {
         }
         SignedInPerson person = passwords.person(name, password, caller);
         if (!admits(page, person.role())) {
-            throw Refusal.of(HttpStatus.FORBIDDEN, page.access() == UserPage.Access.OPERATOR ? "this page is for operators only" : "this page is for the roles screen and operator only");
+            throw Refusal.of(
+                    HttpStatus.FORBIDDEN,
+                    page.access() == UserPage.Access.OPERATOR
+                            ? "this page is for operators only"
+                            : "this page is for the roles screen and operator only");
         }
         return of(page).open(person).id();
     }

@@ -30,7 +30,12 @@ import org.springframework.security.web.firewall.StrictHttpFirewall;
 class SecurityConfiguration {
 
     @Bean
-    SecurityFilterChain signedIn(HttpSecurity http, Sessions sessions, ObjectProvider<OpenIdLogin> providers, SignInAudit audit, Callers callers) {
+    SecurityFilterChain signedIn(
+            HttpSecurity http,
+            Sessions sessions,
+            ObjectProvider<OpenIdLogin> providers,
+            SignInAudit audit,
+            Callers callers) {
         providers.ifAvailable(login -> login.addTo(http));
         return http.securityContext(context -> context.securityContextRepository(new SessionContexts(sessions)))
                 .csrf(csrf -> csrf.csrfTokenRepository(new SessionCsrf())
@@ -42,15 +47,14 @@ class SecurityConfiguration {
                         .hasAnyRole(Role.VIEWER.name(), Role.OPERATOR.name())
                         .anyRequest()
                         .hasRole(Role.OPERATOR.name()))
-                .exceptionHandling(
-                        refusals -> refusals.authenticationEntryPoint((request, response, _) -> {
-audit.refused(request, callers.of(request), HttpStatus.UNAUTHORIZED);
-askForSignIn(response);
-})
-                                .accessDeniedHandler((request, response, reason) -> {
-audit.refused(request, callers.of(request), HttpStatus.FORBIDDEN);
-refuse(response, reason);
-}))
+                .exceptionHandling(refusals -> refusals.authenticationEntryPoint((request, response, _) -> {
+                            audit.refused(request, callers.of(request), HttpStatus.UNAUTHORIZED);
+                            askForSignIn(response);
+                        })
+                        .accessDeniedHandler((request, response, reason) -> {
+                            audit.refused(request, callers.of(request), HttpStatus.FORBIDDEN);
+                            refuse(response, reason);
+                        }))
                 // How long a browser must insist on https is up to who runs the name, and may concern other devices.
                 .headers(headers -> headers.httpStrictTransportSecurity(HeadersConfigurer.HstsConfig::disable))
                 .sessionManagement(management -> management.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
@@ -87,13 +91,14 @@ refuse(response, reason);
     }
 
     private static void askForSignIn(HttpServletResponse response) throws IOException {
-        Refusal.write(response, HttpStatus.UNAUTHORIZED,
+        Refusal.write(
+                response,
+                HttpStatus.UNAUTHORIZED,
                 "from another machine this needs a sign-in on the web page, or the token in"
                         + " AION_HOME/token as 'Authorization: Bearer TOKEN'");
     }
 
-    private static void refuse(HttpServletResponse response, AccessDeniedException reason)
-            throws IOException {
+    private static void refuse(HttpServletResponse response, AccessDeniedException reason) throws IOException {
         Refusal.write(
                 response,
                 HttpStatus.FORBIDDEN,

@@ -105,11 +105,7 @@ public final class SessionController {
         }
         refusePlainText(caller, settings);
         SignedInPerson person = shown.code().isEmpty()
-                ? audit.attempt(
-                        shown.name(),
-                        caller,
-                        "password",
-                        () -> byPassword(shown, caller))
+                ? audit.attempt(shown.name(), caller, "password", () -> byPassword(shown, caller))
                 : audit.attempt("", caller, "code", () -> byCode(shown.code()));
         SignedIn.session().ifPresent(sessions::end);
         Sessions.Opened opened = sessions.open(person);
@@ -139,7 +135,8 @@ public final class SessionController {
     private SignedInPerson byPassword(Credentials shown, Caller caller) {
         SignedInPerson person = passwords.person(shown.name(), shown.password(), caller);
         if (person.role() == Role.SCREEN) {
-            throw Problem.conflict("the role screen is only for the pages of services.yml; open the address of your screen");
+            throw Problem.conflict(
+                    "the role screen is only for the pages of services.yml; open the address of your screen");
         }
         return person;
     }

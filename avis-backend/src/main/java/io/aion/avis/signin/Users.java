@@ -36,7 +36,8 @@ public final class Users {
     synchronized List<User> all() {
         Map<String, User> byName = new TreeMap<>();
         // A name that is in both files was added again by an earlier release.
-        Stream.concat(read(file).stream(), read(screenFile).stream()).forEach(user -> byName.putIfAbsent(user.name(), user));
+        Stream.concat(read(file).stream(), read(screenFile).stream())
+                .forEach(user -> byName.putIfAbsent(user.name(), user));
         return List.copyOf(byName.values());
     }
 
@@ -88,8 +89,7 @@ public final class Users {
 
     private static void write(OwnFile file, Stream<User> users) {
         try {
-            file.write(users
-                    .sorted(Comparator.comparing(User::name))
+            file.write(users.sorted(Comparator.comparing(User::name))
                     .map(User::line)
                     .collect(Collectors.joining()));
         } catch (IOException e) {

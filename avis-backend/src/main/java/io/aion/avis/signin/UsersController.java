@@ -66,8 +66,9 @@ public final class UsersController {
                 .orElseThrow(() -> Problem.badRequest(
                         "a name has up to 64 letters and figures, and may have . _ - and @ among them"));
         Role role = Role.named(asked.role())
-                .orElseThrow(() -> Problem.badRequest("the role must be screen, who only uses your pages, viewer, who reads, or"
- + " operator, who may change everything; it is '" + asked.role() + "'"));
+                .orElseThrow(() ->
+                        Problem.badRequest("the role must be screen, who only uses your pages, viewer, who reads, or"
+                                + " operator, who may change everything; it is '" + asked.role() + "'"));
         User user = new User(known, role, passwords.hash(asked.password()));
         users.put(user);
         sessions.endOf(known);

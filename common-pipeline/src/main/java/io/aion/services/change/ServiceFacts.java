@@ -68,7 +68,13 @@ final class ServiceFacts {
                 one.kind() + " " + one.by() + " as " + one.label() + " "
                         + one.show().stream().map(ServiceFacts::shown).toList();
             case ShowItem.Alarms one -> "alarms " + one.services();
-            case ShowItem.Input one -> "input " + one.field() + " as " + (one.label() + " " + one.unit()).strip();
+            case ShowItem.Input one ->
+                "input " + one.field() + " as " + (one.label() + " " + one.unit()).strip()
+                        + (one.text() ? " with a text" : "");
+            case ShowItem.Lookup one -> "lookup " + one.service() + " as " + one.label() + " " + one.fields();
+            case ShowItem.Picture one ->
+                "picture " + one.service() + " as " + one.label() + " " + one.caption()
+                        + one.button().map(button -> " with " + shown(button)).orElse("");
             case ShowItem.Button one ->
                 "button " + one.label() + " to " + one.service() + " "
                         + one.metadata().entrySet().stream()

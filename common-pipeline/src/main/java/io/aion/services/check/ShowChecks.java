@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Entries of {@code show} that mix their keys, or name what can never have a value or take a write. */
@@ -23,7 +24,8 @@ final class ShowChecks {
     /** The history of one curve takes 114 KB of memory. */
     private static final int MAX_CURVES = 100;
 
-    private static final List<String> KINDS = List.of("value", "curve", "alarms", "input", "button", "tiles", "rows");
+    private static final List<String> KINDS =
+            List.of("value", "curve", "alarms", "input", "button", "lookup", "picture", "tiles", "rows");
     private static final Map<String, List<String>> OPTIONS = Map.of(
             "value",
             List.of("label", "unit", "limit", "decimals"),
@@ -32,14 +34,21 @@ final class ShowChecks {
             "alarms",
             List.of(),
             "input",
-            List.of("label", "unit"),
+            List.of("label", "unit", "text"),
+            "lookup",
+            List.of("label", "fields"),
+            "picture",
+            List.of("label", "caption", "button", "send"),
             "button",
             List.of("send"),
             "tiles",
             List.of("show"),
             "rows",
             List.of("show", "label"));
-    /** Their settings list all that they read and write. */
+    private static final Pattern CHANGES_ROWS = Pattern.compile("(?i)\\s*(insert|update|delete|replace|merge)\\b");
+    /** Only plain names: braces in a statement may also be JSON or an array. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("(?U)(?<!\\$)\\{([^\\W\\d]\\w*)}");
+
     private final ServicesDraft draft;
 
     private final Faults faults;
@@ -68,8 +77,10 @@ final class ShowChecks {
     }
 
     private void entry(Fields entry) {
-        List<String> kinds =
-                KINDS.stream().filter(kind -> Values.has(entry, kind)).toList();
+        List<String> kinds = KINDS.stream()
+                .filter(kind -> Values.has(entry, kind))
+                .filter(kind -> !(kind.equals("button") && Values.has(entry, "picture")))
+                .toList();
         if (kinds.size() != 1) {
             faults.error(
                     entry.at(),
@@ -83,6 +94,12 @@ final class ShowChecks {
                 faults.error(field.keyAt(), "'" + key + "' has no meaning beside '" + kind + "'", "remove it");
             }
         });
+        if (kind.equals("picture") && Values.has(entry, "button") != Values.has(entry, "send")) {
+            faults.error(
+                    entry.at(),
+                    "a picture needs both 'button' and 'send', or neither",
+                    "as in: button: Good, send: {judge: {good: true}}");
+        }
         Values.groups(entry, "show").forEach(this::entry);
         Optional<ShowItem> item = ShowKeys.item(entry, draft.names("microservices"));
         if (item.isPresent()) {
@@ -98,6 +115,12 @@ final class ShowChecks {
                 service(reading.field().service(), at)
                         .ifPresent(service -> read(service, reading.field().path(), at));
             case ShowItem.Repeat repeat -> repeat(repeat, at);
+            case ShowItem.Lookup lookup ->
+                service(lookup.service(), at).ifPresent(service -> lookup(lookup, service, at));
+            case ShowItem.Picture picture -> {
+                service(picture.service(), at);
+                picture.button().ifPresent(button -> item(button, at));
+            }
             case ShowItem.Alarms alarms ->
                 alarms.services().forEach(name -> service(name, at).ifPresent(service -> alarm(service, at)));
             case ShowItem.Input input ->
@@ -108,6 +131,31 @@ final class ShowChecks {
                 service(button.service(), at)
                         .ifPresent(service -> written(service, button.metadata().keySet(), at));
         }
+    }
+
+    /** A question is not audited, and a download repeats it. So it must change nothing. */
+    private void lookup(ShowItem.Lookup lookup, Microservice service, At at) {
+        String said = "'" + service.name() + "' is a 'lookup', but ";
+        String query = service.readyMade()
+                .filter(chosen -> chosen.has(Trait.WRITES_ROWS))
+                .map(chosen -> chosen.values().get("query"))
+                .orElse("");
+        if (draft.sound(service, "readyMade")
+                && (query.isEmpty() || CHANGES_ROWS.matcher(query).lookingAt())) {
+            faults.error(at, said + "reads no rows", "name a microservice with readyMade: {sql: {query: select ...}}");
+        } else if (service.nextService().values().stream().anyMatch(next -> !next.isEmpty())) {
+            faults.error(at, said + "has a 'nextService'", "give the screen a query of its own");
+        }
+        PLACEHOLDER
+                .matcher(query)
+                .results()
+                .map(found -> found.group(1))
+                .distinct()
+                .filter(name -> !lookup.fields().containsKey(name))
+                .forEach(name -> faults.error(
+                        at,
+                        said + "its query needs {" + name + "}",
+                        "add it to 'fields', as in: fields: {" + name + ": Its label}"));
     }
 
     private void repeat(ShowItem.Repeat repeat, At at) {

@@ -32,10 +32,12 @@ public final class UserPageChecks implements ServicesCheck {
             services(draft, page, "sends", page.sends(), faults);
             services(draft, page, "follows", page.follows(), faults);
             if (page.access() == UserPage.Access.VIEWER) {
-                writtenMachine(draft.file(), page).ifPresent(machine -> faults.warning(
-                        draft.at("pages", page.name(), "access"),
-                        "the page '" + page.name() + "' lets every viewer write to the machine '" + machine + "'",
-                        "write 'access: screen', and give its users the role screen"));
+                writtenMachine(draft.file(), page)
+                        .ifPresent(machine -> faults.warning(
+                                draft.at("pages", page.name(), "access"),
+                                "the page '" + page.name() + "' lets every viewer write to the machine '" + machine
+                                        + "'",
+                                "write 'access: screen', and give its users the role screen"));
             }
         }
         new ShowChecks(draft, faults).check();
@@ -47,7 +49,8 @@ public final class UserPageChecks implements ServicesCheck {
         for (int i = 0; i < reached.size(); i++) {
             Optional<Microservice> service = file.microservice(reached.get(i));
             if (service.flatMap(Microservice::readyMade)
-                    .filter(chosen -> chosen.has(Trait.REACHES_MACHINE) && chosen.settings().containsKey("write"))
+                    .filter(chosen -> chosen.has(Trait.REACHES_MACHINE)
+                            && chosen.settings().containsKey("write"))
                     .isPresent()) {
                 return Optional.of(reached.get(i));
             }

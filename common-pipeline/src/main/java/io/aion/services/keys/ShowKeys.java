@@ -6,6 +6,7 @@ import io.aion.services.TextRule;
 import io.aion.services.shape.Item.Fields;
 import io.aion.services.shape.Item.Leaf;
 import io.aion.services.shape.Key;
+import io.aion.services.shape.Shape.Bool;
 import io.aion.services.shape.Shape.Group;
 import io.aion.services.shape.Shape.ListOf;
 import io.aion.services.shape.Shape.MapOf;
@@ -28,6 +29,7 @@ public final class ShowKeys {
 
     private static final int MAX_ITEMS = 50;
     private static final int MAX_REPEATED_ITEMS = 20;
+    private static final int MAX_FIELDS = 5;
 
     private static final Text FIELD = new Text(TextRule.of(
             "[^.\\u0000]+(\\.[^.\\u0000]+)+", 300, "a microservice, a dot and a field of its kanban", "press.speed"));
@@ -43,7 +45,7 @@ public final class ShowKeys {
     private static final Group REPEATED_ITEM = new Group(
             "a repeated item",
             List.of(
-                    Key.of("value", FIELD, "none", "shows the newest value of this field", "text", "number"),
+                    Key.of("value", FIELD, "none", "shows the newest value of this field", "number"),
                     Key.of("curve", FIELD, "none", "the same, beside its curve of up to 7 days", "chart", "trend"),
                     Key.of(
                             "alarms",
@@ -51,6 +53,7 @@ public final class ShowKeys {
                             "none",
                             "shows the raised alarms of these `alarm` rules at the top"),
                     Key.of("input", FIELD, "none", "sends what a person types as this field", "setpoint"),
+                    Key.of("text", new Bool(), "no", "the `input` sends a text, such as `001002`, and no number"),
                     Key.of("button", WORDS, "none", "a button with this text, which sends `send`"),
                     Key.of(
                             "send",
@@ -65,7 +68,7 @@ public final class ShowKeys {
                             "label",
                             WORDS,
                             "the field",
-                            "what a `value`, `curve`, `input` or the first column of `rows` is called",
+                            "what the entry, or the first column of `rows`, is called",
                             "name",
                             "title"),
                     Key.of("unit", WORDS, "none", "stands behind its number"),
@@ -79,18 +82,42 @@ public final class ShowKeys {
                             "precision")),
             true);
 
-    private static final List<Key> REPEAT_KEYS = List.of(
+    private static final List<Key> UNREPEATED_KEYS = List.of(
+            Key.of(
+                    "lookup",
+                    new Text(TextRules.SERVICE_NAME),
+                    "none",
+                    "asks this `sql` with a `query`, and shows the rows as a table with a download",
+                    "query",
+                    "search"),
+            Key.of(
+                    "fields",
+                    new MapOf(SENT_FIELD, WORDS, MAX_FIELDS, "serial: Serial number"),
+                    "none",
+                    "for a `lookup`: the fields that a person types, each with its label"),
+            Key.of(
+                    "picture",
+                    new Text(TextRules.SERVICE_NAME),
+                    "none",
+                    "shows the picture of this microservice's newest kanban. It may have a `button`",
+                    "image"),
+            Key.of(
+                    "caption",
+                    new ListOf(THING, MAX_FIELDS, "- serial"),
+                    "none",
+                    "for a `picture`: fields of its kanban that stand beside it"),
             Key.of("tiles", THING, "none", "a tile for each value of this field, in the order of their names", "cards"),
             Key.of("rows", THING, "none", "a row for each value of this field, those with an alarm first", "table"),
             Key.of(
                     "show",
                     new ListOf(REPEATED_ITEM, MAX_REPEATED_ITEMS, "- {value: line.state}"),
                     "none",
-                    "what each tile or row has: any show items but `tiles` and `rows`"));
+                    "what each tile or row has: any show items but `lookup`, `picture`, `tiles` and `rows`"));
 
     public static final Group ITEM = new Group(
             "a show item",
-            Stream.concat(REPEATED_ITEM.keys().stream(), REPEAT_KEYS.stream()).toList(),
+            Stream.concat(REPEATED_ITEM.keys().stream(), UNREPEATED_KEYS.stream())
+                    .toList(),
             true);
 
     static final ListOf SHOW = new ListOf(ITEM, MAX_ITEMS, "- {value: press.strokes}");
@@ -109,11 +136,22 @@ public final class ShowKeys {
                     .map(by -> new ShowItem.Repeat(
                             kind, by, Values.text(entry, "label").orElse(""), items(entry, services)));
         }
+        if (Values.has(entry, "lookup")) {
+            return Values.text(entry, "lookup").map(service -> lookup(entry, service));
+        }
+        if (Values.has(entry, "picture")) {
+            return Values.text(entry, "picture")
+                    .map(service -> new ShowItem.Picture(
+                            service,
+                            Values.text(entry, "label").orElse(service),
+                            Values.list(entry, "caption"),
+                            Values.text(entry, "button").flatMap(_ -> button(entry))));
+        }
         if (entry.fields().containsKey("alarms")) {
             return Optional.of(new ShowItem.Alarms(Values.list(entry, "alarms")));
         }
         if (entry.fields().containsKey("button")) {
-            return button(entry);
+            return button(entry).map(ShowItem.class::cast);
         }
         return Values.text(entry, "value")
                 .or(() -> Values.text(entry, "curve"))
@@ -132,7 +170,7 @@ public final class ShowKeys {
         String label = Values.text(entry, "label").orElse(field.path());
         String unit = Values.text(entry, "unit").orElse("");
         if (Values.has(entry, "input")) {
-            return new ShowItem.Input(field, label, unit);
+            return new ShowItem.Input(field, label, unit, Values.yes(entry, "text"));
         }
         int decimals = (int) Values.whole(entry, "decimals", -1);
         return new ShowItem.Reading(
@@ -144,7 +182,17 @@ public final class ShowKeys {
                 decimals < 0 ? OptionalInt.empty() : OptionalInt.of(decimals));
     }
 
-    private static Optional<ShowItem> button(Fields entry) {
+    private static ShowItem lookup(Fields entry, String service) {
+        Map<String, String> labels = new LinkedHashMap<>();
+        for (Fields fields : Values.groups(entry, "fields")) {
+            fields.fields()
+                    .keySet()
+                    .forEach(name -> labels.put(name, Values.text(fields, name).orElseThrow()));
+        }
+        return new ShowItem.Lookup(service, Values.text(entry, "label").orElse(service), labels);
+    }
+
+    private static Optional<ShowItem.Button> button(Fields entry) {
         return Values.groups(entry, "send").stream()
                 .flatMap(send -> send.fields().entrySet().stream())
                 .findFirst()

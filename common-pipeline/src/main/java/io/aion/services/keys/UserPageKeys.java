@@ -77,7 +77,7 @@ public final class UserPageKeys {
                     Key.of(
                             "access",
                             new Choice(List.of("open", "viewer", "screen", "operator")),
-"screen",
+                            "screen",
                             "who may use it: everybody, every user who signs in, the roles screen and operator, or only operators",
                             "signIn",
                             "kiosk",

@@ -36,8 +36,9 @@ class UserPagesTest {
                 microservices:
                   front: {startup: yes, always: yes, command: %1$s, nextService: {default: [{name: back}]}}
                   back: {startup: yes, always: yes, command: %1$s}
+                  press: {command: [sleep, "1000"], readyMade: {modbus: {host: 127.0.0.1, write: {speed: 40006 INT}}}}
                 pages:
-                  desk: {port: %2$d, access: open, sends: [front], follows: [front], writes: [choice, large, guests], maxRate: 1000}
+                  desk: {port: %2$d, access: open, sends: [front, press], follows: [front], writes: [choice, large, guests], maxRate: 1000}
                   other: {port: %3$d, access: open, sends: [front], follows: [back], maxRate: 1}
                 """.formatted(Programs.part("Echo"), desk, other));
         // The first kanban of each microservice has passed when this one has.
@@ -82,6 +83,18 @@ class UserPagesTest {
             assertThat(stranger.awaitProblem("forbidden").at("/state/detail").asString())
                     .contains("'front' is not in 'follows'");
             assertThat(stranger.all("answer")).as("the answer of another page").isEmpty();
+        }
+    }
+
+    @Test
+    void theAuditLogHasWhatAPageSendsButOnlyTheValuesForAMachine() throws Exception {
+        try (PageBrowser browser = new PageBrowser(desk)) {
+            browser.call("POST", "/aion/send/press", "{'metadata':{'speed':1234}}");
+            String flow =
+                    answer(browser, "{'metadata':{'name':'Kim'}}").path("flow").asString();
+            assertThat(device.change("GET", "/api/audit", "").findValuesAsString("subject"))
+                    .contains("front 1, flow " + flow)
+                    .anyMatch(subject -> subject.matches("press 1, flow .*: speed=1234"));
         }
     }
 

@@ -31,7 +31,7 @@ public final class WebUserAddCommand extends AionCommand {
             paramLabel = "ROLE",
             required = true,
             description = "screen, who uses your pages and shelves their alarms; viewer, who reads; or operator,"
- + " who may change everything and run any program.")
+                    + " who may change everything and run any program.")
     @SuppressWarnings("NullAway.Init") // required
     private String role;
 

@@ -44,6 +44,9 @@ public record FieldValue(String json, long at, long pause) {
 
     /** Empty if the path leads nowhere. A key may have dots itself, as in {@code DB1.speed}. */
     static Optional<Found> find(@Nullable Object within, String path) {
+        if (within instanceof List<?> list && isBeyond(list, path.split("\\.", 2)[0])) {
+            return Optional.of(new Found(null));
+        }
         for (int end = path.length(); end > 0; end = path.lastIndexOf('.', end - 1)) {
             Optional<Found> step = step(within, path.substring(0, end));
             if (step.isPresent()) {
@@ -53,11 +56,16 @@ public record FieldValue(String json, long at, long pause) {
         return Optional.empty();
     }
 
+    /** A query that finds no row must not leave the row of the query before it on the screen. */
+    private static boolean isBeyond(List<?> list, String key) {
+        return key.matches("[0-9]{1,9}") && Integer.parseInt(key) >= list.size();
+    }
+
     private static Optional<Found> step(@Nullable Object within, String key) {
         if (within instanceof Map<?, ?> map && map.containsKey(key)) {
             return Optional.of(new Found(map.get(key)));
         }
-        if (within instanceof List<?> list && key.matches("[0-9]{1,9}") && Integer.parseInt(key) < list.size()) {
+        if (within instanceof List<?> list && key.matches("[0-9]{1,9}")) {
             return Optional.of(new Found(list.get(Integer.parseInt(key))));
         }
         return Optional.empty();

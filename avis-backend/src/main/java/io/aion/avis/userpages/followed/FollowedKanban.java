@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -81,7 +82,7 @@ public final class FollowedKanban {
 
     /** Keeps what the pages of this file need. Returns whether they need anything. */
     public synchronized boolean follow(ServicesFile now) {
-        services = all(now, UserPage::follows);
+        services = all(now, UserPage::followed);
         fields = all(
                 now,
                 page -> page.readings().stream().map(ShowItem.Reading::field).toList());
@@ -220,6 +221,15 @@ public final class FollowedKanban {
     public synchronized Optional<PageMemory.Newest> newest(String service) {
         return memory.newest(service)
                 .map(one -> new PageMemory.Newest(one.position(), one.kanban().withFreshLinks(links, clock)));
+    }
+
+    /** The newest kanban of a microservice, and then its recent ones from the newest on. */
+    public synchronized List<ShownKanban> recent(String service) {
+        return Stream.concat(
+                        memory.newest(service).map(PageMemory.Newest::kanban).stream(),
+                        recent.since(0).items().reversed().stream()
+                                .filter(one -> one.service().equals(service)))
+                .toList();
     }
 
     public synchronized Optional<FieldValue> value(FieldPath field) {

@@ -22,6 +22,12 @@ public record ShownKanban(String service, String json, long finished) {
         return "/aion/file" + link.substring(link.indexOf('?'));
     }
 
+    /** The path of an entry of {@code files}: absolute, or below {@code AION_HOME/Data}. */
+    static String path(JsonNode file) {
+        return URLDecoder.decode(
+                file.path("url").asString().replaceFirst(".*?path=([^&]*).*", "$1"), StandardCharsets.UTF_8);
+    }
+
     /** The members of a message about it. A browser gets an age, because its clock may be wrong. */
     public String members(Clock clock) {
         return "\"age\":" + Math.max(0, clock.millis() - finished) + ",\"kanban\":" + json;
@@ -34,8 +40,7 @@ public record ShownKanban(String service, String json, long finished) {
         }
         JsonNode kanban = JsonMapper.shared().readTree(json);
         for (JsonNode file : kanban.path("files")) {
-            String path = file.path("url").asString().replaceFirst(".*?path=([^&]*).*", "$1");
-            ((ObjectNode) file).put("url", url(links, URLDecoder.decode(path, StandardCharsets.UTF_8)));
+            ((ObjectNode) file).put("url", url(links, path(file)));
         }
         return new ShownKanban(service, kanban.toString(), finished);
     }

@@ -42,9 +42,9 @@ public final class PageMetadata {
         }
     }
 
-    /** Says who has sent it, in place of whatever the page wrote there. */
-    public static void sign(ObjectNode metadata, UserPage page, String user) {
-        metadata.putObject(SENDER).put("name", page.name()).put("user", user);
+    /** Says who has sent it, in place of whatever the page wrote there. Returns that field. */
+    public static ObjectNode sign(ObjectNode metadata, UserPage page, String user) {
+        return metadata.putObject(SENDER).put("name", page.name()).put("user", user);
     }
 
     public static Kanban kanban(JsonNode metadata) {

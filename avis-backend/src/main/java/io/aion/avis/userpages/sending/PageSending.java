@@ -102,8 +102,11 @@ public final class PageSending {
 
     /** No erasure reaches the audit log, so it gets only the values that go to a machine. */
     private String setPoints(String service, JsonNode head) {
-        return pipeline.feed().file().microservice(service)
-                .filter(known -> known.has(Trait.REACHES_MACHINE) && known.personalData().isEmpty())
+        return pipeline.feed()
+                .file()
+                .microservice(service)
+                .filter(known ->
+                        known.has(Trait.REACHES_MACHINE) && known.personalData().isEmpty())
                 .map(_ -> ": " + SentKanban.values(head.path("metadata")))
                 .orElse("");
     }

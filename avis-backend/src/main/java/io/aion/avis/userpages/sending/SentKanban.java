@@ -15,7 +15,8 @@ public record SentKanban(String flow, String subject) {
     public static String values(JsonNode metadata) {
         return metadata.propertyStream()
                 .filter(field -> !field.getKey().equals(PageMetadata.SENDER))
-                .map(field -> field.getKey() + "=" + Secrets.mask(field.getKey(), field.getValue().toString()))
+                .map(field -> field.getKey() + "="
+                        + Secrets.mask(field.getKey(), field.getValue().toString()))
                 .collect(Collectors.joining(" "));
     }
 }

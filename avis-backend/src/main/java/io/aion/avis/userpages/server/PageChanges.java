@@ -42,7 +42,8 @@ record PageChanges(String page, AuditLog audit, String user, Optional<Role> role
 
     Object write(PageStatics statics, String topic) throws IOException, InterruptedException {
         return attempt("static", () -> {
-            Object answer = statics.write(topic, user, request.getInputStream(), request.getMethod().equals("PUT"));
+            Object answer = statics.write(
+                    topic, user, request.getInputStream(), request.getMethod().equals("PUT"));
             note("static", call(), AuditEntry.DONE);
             return answer;
         });
@@ -70,7 +71,10 @@ record PageChanges(String page, AuditLog audit, String user, Optional<Role> role
             }
             JsonNode body = body();
             show.alarms().shelve(body, user);
-            note(body.path("minutes").asString("").equals("0") ? "unshelve" : "shelve", body.path("id").asString(), SENT);
+            note(
+                    body.path("minutes").asString("").equals("0") ? "unshelve" : "shelve",
+                    body.path("id").asString(),
+                    SENT);
             return Map.of();
         });
     }
@@ -79,7 +83,9 @@ record PageChanges(String page, AuditLog audit, String user, Optional<Role> role
     Object forget(PageShow show, String index) throws IOException, InterruptedException {
         return attempt("forget", () -> {
             if (!role.equals(Optional.of(Role.OPERATOR))) {
-                throw Refusal.of(HttpStatus.FORBIDDEN, "only an operator who has signed in may forget; use Alarms on AION's own page");
+                throw Refusal.of(
+                        HttpStatus.FORBIDDEN,
+                        "only an operator who has signed in may forget; use Alarms on AION's own page");
             }
             JsonNode body = body();
             show.forget(index, body, user);

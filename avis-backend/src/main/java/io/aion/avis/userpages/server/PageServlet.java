@@ -4,6 +4,7 @@ import io.aion.avis.signin.Refusal;
 import io.aion.avis.userpages.followed.JsonText;
 import io.aion.avis.userpages.pipeline.PageSurroundings;
 import io.aion.avis.userpages.pipeline.PipelineAccess;
+import io.aion.avis.userpages.sending.PageMetadata;
 import io.aion.avis.userpages.sending.PageSending;
 import io.aion.avis.userpages.sending.PageStatics;
 import io.aion.avis.userpages.show.PageShow;
@@ -78,7 +79,7 @@ public final class PageServlet extends HttpServlet {
         folder = new PageFolder(surroundings.servicesDir().resolve(page.folder()));
         sending = new PageSending(page, surroundings.home().data(), pipeline);
         statics = new PageStatics(page, pipeline);
-        show = new PageShow(page, pipeline, surroundings.clock());
+        show = new PageShow(page, surroundings.home().data(), pipeline, surroundings.clock());
         version = page.folder().isEmpty()
                 ? () -> surroundings.built().version(SCREEN)
                 : new PageVersion(surroundings.servicesDir().resolve(page.folder()))::current;
@@ -178,7 +179,8 @@ public final class PageServlet extends HttpServlet {
                 user(request);
                 json(response, statics.read(name));
             }
-            case "POST static/", "PUT static/" -> json(response, changes(request).write(statics, name));
+            case "POST static/", "PUT static/" ->
+                json(response, changes(request).write(statics, name));
             case "DELETE static/" -> json(response, changes(request).delete(statics, name, parameter(request, "id")));
             case "GET history/" -> {
                 user(request);
@@ -192,6 +194,10 @@ public final class PageServlet extends HttpServlet {
                                 parameter(request, "span")));
             }
             case "POST show/" -> json(response, changes(request).set(show, name));
+            case "POST lookup/" -> {
+                String user = writer(request);
+                json(response, Map.of("flow", show.lookUp(name, PageMetadata.parse(request.getInputStream()), user)));
+            }
             case "POST seen" -> json(response, changes(request).seen(show));
             case "POST shelve" -> json(response, changes(request).shelve(show));
             case "POST forget/" -> json(response, changes(request).forget(show, name));
@@ -200,7 +206,12 @@ public final class PageServlet extends HttpServlet {
     }
 
     private PageChanges changes(HttpServletRequest request) {
-        return new PageChanges(page.name(), surroundings.audit(), writer(request), surroundings.signIn().role(page, session(request)), request);
+        return new PageChanges(
+                page.name(),
+                surroundings.audit(),
+                writer(request),
+                surroundings.signIn().role(page, session(request)),
+                request);
     }
 
     private String user(HttpServletRequest request) {

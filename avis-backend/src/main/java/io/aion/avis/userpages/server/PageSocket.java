@@ -147,9 +147,8 @@ final class PageSocket extends Endpoint {
                     beat = System.nanoTime();
                     socket.getBasicRemote().sendPing(ByteBuffer.allocate(0));
                 }
-                Optional<Role> role = surroundings
-                        .signIn()
-                        .role(page, now.path("session").asString(""));
+                Optional<Role> role =
+                        surroundings.signIn().role(page, now.path("session").asString(""));
                 if (updates.send(now, user.get(), role, beats, socket.getBasicRemote()::sendText)) {
                     Thread.sleep(gather());
                 }

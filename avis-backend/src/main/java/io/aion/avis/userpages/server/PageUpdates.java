@@ -160,8 +160,8 @@ final class PageUpdates implements AutoCloseable {
             boolean operator = role.equals(Optional.of(Role.OPERATOR));
             boolean mayShelve = role.filter(Role::mayShelve).isPresent();
             add(
-                    "{\"type\":\"show\",\"now\":" + clock.millis() + ",\"operator\":" + operator + ",\"mayShelve\":" + mayShelve + ",\"show\":" + shown
-                            + "}",
+                    "{\"type\":\"show\",\"now\":" + clock.millis() + ",\"operator\":" + operator + ",\"mayShelve\":"
+                            + mayShelve + ",\"show\":" + shown + "}",
                     out);
         }
     }

@@ -61,12 +61,15 @@ final class SignInForm {
 
     void show(HttpServletResponse response, String problem) throws IOException {
         checkNeeded();
-        String advice = signIn.hasUsers(page) ? "" : NO_USERS.formatted(page.access().name().toLowerCase(Locale.ROOT));
+        String advice = signIn.hasUsers(page)
+                ? ""
+                : NO_USERS.formatted(page.access().name().toLowerCase(Locale.ROOT));
         response.setHeader(
                 "Content-Security-Policy",
                 "sandbox allow-forms; default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'");
         response.setContentType("text/html;charset=UTF-8");
-        response.getWriter().write(HTML.formatted(HtmlUtils.htmlEscape(page.name()), HtmlUtils.htmlEscape(problem), advice));
+        response.getWriter()
+                .write(HTML.formatted(HtmlUtils.htmlEscape(page.name()), HtmlUtils.htmlEscape(problem), advice));
     }
 
     /** The session goes back in the fragment, which no server and no log sees. */

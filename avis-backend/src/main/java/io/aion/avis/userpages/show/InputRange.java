@@ -2,6 +2,7 @@ package io.aion.avis.userpages.show;
 
 import io.aion.services.Microservice;
 import io.aion.services.ReadyMade;
+import io.aion.services.ShowItem;
 import io.aion.spring.Problem;
 import java.math.BigDecimal;
 import java.util.Locale;
@@ -11,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What an {@code input} takes. The address in a machine's {@code write} says it; any other microservice gets a number.
+ * What an {@code input} takes. The address in a machine's {@code write} says it; any other microservice gets a number, unless the input has {@code text}.
  *
  * @param text whether it sends a text
  * @param min as written in the address; empty without limits, as is {@code max}
@@ -21,12 +22,13 @@ record InputRange(boolean text, String min, String max) {
     private static final String NUMBER = "-?[0-9]{1,40}(?:\\.[0-9]{1,40})?";
     private static final Pattern LIMITS = Pattern.compile("\\s(" + NUMBER + ")\\s*\\.\\.\\s*(" + NUMBER + ")\\s*$");
 
-    static InputRange of(Optional<Microservice> service, String field) {
-        String address = address(service, field).orElse("");
+    static InputRange of(Optional<Microservice> service, ShowItem.Input input) {
+        String address = address(service, input.field().path()).orElse("");
         Matcher limits = LIMITS.matcher(address);
         return limits.find()
                 ? new InputRange(false, limits.group(1), limits.group(2))
-                : new InputRange(address.toUpperCase(Locale.ROOT).contains("STRING["), "", "");
+                : new InputRange(
+                        input.text() || address.toUpperCase(Locale.ROOT).contains("STRING["), "", "");
     }
 
     /** The entry of a machine's {@code write}. */

@@ -9,6 +9,7 @@ import io.aion.avis.userpages.sending.SentKanban;
 import io.aion.services.ShowItem;
 import io.aion.services.UserPage;
 import io.aion.spring.Problem;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -33,11 +34,11 @@ public final class PageShow {
     private String json = "";
     private long written = System.nanoTime() - SHARED_FOR.toNanos();
 
-    public PageShow(UserPage page, PipelineAccess pipeline, Clock clock) {
+    public PageShow(UserPage page, Path data, PipelineAccess pipeline, Clock clock) {
         this.page = page;
         this.pipeline = pipeline;
         this.clock = clock;
-        controls = new ShowControls(page, pipeline, clock);
+        controls = new ShowControls(page, data, pipeline, clock);
         alarms = new ShowAlarms(page, pipeline);
         revision = Integer.toHexString(page.show().toString().hashCode());
     }
@@ -62,12 +63,23 @@ public final class PageShow {
     /** Uses a control: {@code {revision, value}}, and within tiles or rows also {@code {thing, item}}. */
     public SentKanban send(String index, JsonNode body, String user) throws InterruptedException {
         ShowItem item = entry(index, body);
+        if (item instanceof ShowItem.Picture picture) {
+            return controls.send(picture, body.path("value").asString(""), user);
+        }
         ShowControls.Control control = item instanceof ShowItem.Repeat repeat
                 ? new ShowControls.Control(
                         at(repeat.show(), body.path("item").asString("")),
                         Map.of(repeat.by(), named(things(repeat), body)))
                 : ShowControls.Control.single(item);
         return controls.send(control, body.path("value").asString(""), user);
+    }
+
+    /** Asks a look-up: {@code {revision, fields, csv}}. Returns the flow. */
+    public String lookUp(String index, JsonNode body, String user) throws InterruptedException {
+        if (!(entry(index, body) instanceof ShowItem.Lookup lookup)) {
+            throw Problem.badRequest("entry " + index + " of 'show' is no lookup");
+        }
+        return controls.ask(lookup, body.path("fields"), body.path("csv").asBoolean(false), user);
     }
 
     /** Forgets a thing of tiles or rows: {@code {revision, thing}}. */
@@ -98,7 +110,7 @@ public final class PageShow {
         if (!body.path("revision").asString("").equals(revision)) {
             throw Problem.badRequest("'show' of the page has changed since this browser got it; nothing was sent");
         }
-        return at(page.show(), index);
+        return at(ShowJson.indexed(page), index);
     }
 
     private ShownThings things(ShowItem.Repeat repeat) {

@@ -1,13 +1,16 @@
 package io.aion.avis.userpages.show;
 
+import io.aion.avis.userpages.followed.PictureKanban;
 import io.aion.avis.userpages.followed.Thing;
 import io.aion.avis.userpages.pipeline.AskedFlow;
 import io.aion.avis.userpages.pipeline.PipelineAccess;
 import io.aion.avis.userpages.sending.PageMetadata;
 import io.aion.avis.userpages.sending.SentKanban;
+import io.aion.kanban.Kanban;
 import io.aion.services.ShowItem;
 import io.aion.services.UserPage;
 import io.aion.spring.Problem;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Collections;
@@ -16,10 +19,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.web.ErrorResponseException;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Sends the kanban of one page's inputs and buttons, and finds out what became of each. A browser chooses only an input's value. */
+/** Sends the kanban of one page's controls, and finds out what became of each. A browser chooses only what a person types. */
 final class ShowControls {
 
     /** A machine gives up a write after 30 s by default. */
@@ -30,6 +34,7 @@ final class ShowControls {
     private static final int MAX_WRITES = 1_000;
 
     private final UserPage page;
+    private final Path data;
     private final PipelineAccess pipeline;
     private final Clock clock;
     private final Map<Control, Write> writes = new ConcurrentHashMap<>();
@@ -50,8 +55,9 @@ final class ShowControls {
         }
     }
 
-    ShowControls(UserPage page, PipelineAccess pipeline, Clock clock) {
+    ShowControls(UserPage page, Path data, PipelineAccess pipeline, Clock clock) {
         this.page = page;
+        this.data = data;
         this.pipeline = pipeline;
         this.clock = clock;
     }
@@ -66,17 +72,14 @@ final class ShowControls {
         String service = switch (control.item()) {
             case ShowItem.Input input -> {
                 var target = pipeline.feed().file().microservice(input.field().service());
-                put(
-                        metadata,
-                        input.field(),
-                        InputRange.of(target, input.field().path()).value(typed));
+                put(metadata, input.field(), InputRange.of(target, input).value(typed));
                 yield input.field().service();
             }
             case ShowItem.Button button -> {
                 button.metadata().forEach(metadata::putPOJO);
                 yield button.service();
             }
-            case ShowItem.Reading _, ShowItem.Alarms _, ShowItem.Repeat _ ->
+            case ShowItem.Reading _, ShowItem.Alarms _, ShowItem.Repeat _, ShowItem.Lookup _, ShowItem.Picture _ ->
                 throw Problem.badRequest("this entry of 'show' is no input and no button");
         };
         control.thing()
@@ -85,21 +88,57 @@ final class ShowControls {
                         new ShowItem.FieldPath(service, by),
                         JsonMapper.shared().readTree(thing.json())));
         String subject = service + " " + SentKanban.values(metadata);
+        PageMetadata.sign(metadata, page, user);
+        return new SentKanban(write(control, service, PageMetadata.kanban(metadata)), subject);
+    }
+
+    /** Uses the button of a picture. The browser names the kanban that it showed, because a newer one may have come. */
+    SentKanban send(ShowItem.Picture picture, String id, String user) throws InterruptedException {
+        ShowItem.Button button = picture.button().orElseThrow(() -> Problem.badRequest("this picture has no button"));
+        PictureKanban shown = pipeline.followed().recent(picture.service()).stream()
+                .map(PictureKanban::new)
+                .filter(one -> one.id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> Problem.notFound("AION no longer has the kanban of this picture; nothing was sent"));
+        ObjectNode metadata = JsonMapper.shared().createObjectNode();
+        button.metadata().forEach(metadata::putPOJO);
+        String subject = button.service() + " " + SentKanban.values(metadata) + ", picture of kanban " + id;
+        PageMetadata.sign(metadata.set("shown", shown.metadata()), page, user);
+        Kanban kanban = PageMetadata.kanban(metadata).withFiles("", shown.files(data));
+        return new SentKanban(write(Control.single(picture), button.service(), kanban), subject);
+    }
+
+    /** Sends the question of a look-up, and returns its flow. Only the browser that knows the flow gets the answer. */
+    String ask(ShowItem.Lookup lookup, JsonNode typed, boolean csv, String user) throws InterruptedException {
+        ObjectNode metadata = JsonMapper.shared().createObjectNode();
+        lookup.fields()
+                .keySet()
+                .forEach(field -> metadata.put(field, typed.path(field).asString("")));
+        PageMetadata.sign(metadata, page, user).put("lookup", csv ? "csv" : "table");
+        String flow = deliver(lookup.service(), PageMetadata.kanban(metadata));
+        pipeline.feed().expect(page, new AskedFlow(flow, lookup.service(), 1, ""));
+        return flow;
+    }
+
+    private String deliver(String service, Kanban kanban) throws InterruptedException {
         pipeline.plant().away(service).ifPresent(reason -> {
             throw Problem.unavailable(service + " is away, so nothing was sent: " + reason);
         });
         if (!pipeline.feed().awaitReading()) {
             throw Problem.unavailable("RabbitMQ does not answer; nothing was sent");
         }
-        PageMetadata.sign(metadata, page, user);
-        String flow = pipeline.calls().send(service, 1, PageMetadata.kanban(metadata));
+        return pipeline.calls().send(service, 1, kanban);
+    }
+
+    private String write(Control control, String service, Kanban kanban) throws InterruptedException {
+        String flow = deliver(service, kanban);
         pipeline.feed().expect(page, AskedFlow.firstStep(flow, service));
         if (writes.size() >= MAX_WRITES) {
             writes.values().remove(Collections.min(writes.values(), Comparator.comparingLong(Write::at)));
         }
         writes.put(control, new Write(flow, "sent", clock.millis(), ""));
         Thread.ofVirtual().name("page write " + page.name()).start(() -> follow(control, flow));
-        return new SentKanban(flow, subject);
+        return flow;
     }
 
     private void put(ObjectNode metadata, ShowItem.FieldPath field, Object value) {

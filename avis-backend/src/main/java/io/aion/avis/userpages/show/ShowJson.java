@@ -1,11 +1,13 @@
 package io.aion.avis.userpages.show;
 
 import io.aion.avis.userpages.followed.FieldValue;
+import io.aion.avis.userpages.followed.PictureKanban;
 import io.aion.avis.userpages.followed.Thing;
 import io.aion.avis.userpages.pipeline.PipelineAccess;
 import io.aion.avis.userpages.pipeline.PlantAlarm;
 import io.aion.services.ShowItem;
 import io.aion.services.UserPage;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +37,10 @@ final class ShowJson {
     ObjectNode of(UserPage page) {
         ObjectNode show = JsonMapper.shared().createObjectNode().put("title", page.title());
         ArrayNode items = show.putArray("items");
-        for (ShowItem item : page.show()) {
-            ObjectNode json = items.addObject();
+        ArrayNode panels = show.putArray("panels");
+        for (ShowItem item : indexed(page)) {
+            int index = items.size() + panels.size();
+            ObjectNode json = isPanel(item) ? panels.addObject().put("index", index) : items.addObject();
             describe(json, item);
             if (item instanceof ShowItem.Reading reading) {
                 pipeline.followed()
@@ -48,6 +52,17 @@ final class ShowJson {
         }
         current.ifPresent(all -> alarms.write(show, all, alarmsOfThings));
         return show;
+    }
+
+    /** The entries as a browser counts them. Panels have a list of their own, because users' programs know all kinds of items. */
+    static List<ShowItem> indexed(UserPage page) {
+        return page.show().stream()
+                .sorted(Comparator.comparing(ShowJson::isPanel))
+                .toList();
+    }
+
+    private static boolean isPanel(ShowItem item) {
+        return item instanceof ShowItem.Lookup || item instanceof ShowItem.Picture;
     }
 
     private void describe(ObjectNode json, ShowItem item) {
@@ -65,9 +80,7 @@ final class ShowJson {
             case ShowItem.Input input -> {
                 String service = input.field().service();
                 field(json.put("kind", "input"), input.field(), input.label(), input.unit());
-                InputRange range = InputRange.of(
-                        pipeline.feed().file().microservice(service),
-                        input.field().path());
+                InputRange range = InputRange.of(pipeline.feed().file().microservice(service), input);
                 json.put("text", range.text())
                         .put("min", range.min())
                         .put("max", range.max())
@@ -78,8 +91,24 @@ final class ShowJson {
                         .put("label", button.label())
                         .put("service", button.service())
                         .put("away", isAway(button.service()));
+            case ShowItem.Lookup lookup -> {
+                ArrayNode fields =
+                        json.put("kind", "lookup").put("label", lookup.label()).putArray("fields");
+                lookup.fields()
+                        .forEach((name, label) ->
+                                fields.addObject().put("name", name).put("label", label));
+            }
+            case ShowItem.Picture picture -> picture(json, picture);
             case ShowItem.Repeat repeat -> repeat(json, repeat);
         }
+    }
+
+    private void picture(ObjectNode json, ShowItem.Picture picture) {
+        json.put("kind", "picture").put("label", picture.label());
+        picture.button().ifPresent(button -> describe(json.putObject("button"), button));
+        pipeline.followed()
+                .newest(picture.service())
+                .ifPresent(newest -> json.set("shown", new PictureKanban(newest.kanban()).shown(picture.caption())));
     }
 
     private void repeat(ObjectNode json, ShowItem.Repeat repeat) {

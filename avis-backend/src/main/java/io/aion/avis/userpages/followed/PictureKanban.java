@@ -1,0 +1,67 @@
+package io.aion.avis.userpages.followed;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The kanban behind a {@code picture} of a screen. */
+public final class PictureKanban {
+
+    private static final Pattern PICTURE = Pattern.compile("(?is).*\\.(jpe?g|png|gif|webp|avif|bmp)");
+
+    private final JsonNode json;
+    private final long finished;
+
+    public PictureKanban(ShownKanban kanban) {
+        json = JsonMapper.shared().readTree(kanban.json());
+        finished = kanban.finished();
+    }
+
+    public String id() {
+        return json.path("id").asString();
+    }
+
+    public JsonNode metadata() {
+        return json.path("metadata");
+    }
+
+    /** The absolute paths of its files. */
+    public List<String> files(Path data) {
+        return json.path("files")
+                .valueStream()
+                .map(ShownKanban::path)
+                .map(path -> path.startsWith("/") ? path : data + "/" + path)
+                .toList();
+    }
+
+    /** What a browser gets: the first picture and the fields of the caption, and no other part of the kanban. */
+    public ObjectNode shown(List<String> caption) {
+        ObjectNode shown = JsonMapper.shared()
+                .createObjectNode()
+                .put("id", id())
+                .put("at", finished)
+                .put("url", url().orElse(""));
+        Object metadata = JsonMapper.shared().treeToValue(metadata(), Object.class);
+        ArrayNode fields = shown.putArray("caption");
+        for (String field : caption) {
+            FieldValue.find(metadata, field)
+                    .ifPresent(found -> fields.addObject()
+                            .put("field", field)
+                            .put("json", FieldValue.of(found, finished, null).json()));
+        }
+        return shown;
+    }
+
+    private Optional<String> url() {
+        return json.path("files")
+                .valueStream()
+                .filter(file -> PICTURE.matcher(file.path("name").asString()).matches())
+                .map(file -> file.path("url").asString())
+                .findFirst();
+    }
+}

@@ -1,0 +1,123 @@
+import { PageError, type LookupAnswer, type ShowLookup } from "@aion/page";
+import { memo, useRef, useState, type FormEvent } from "react";
+import { visible } from "../model/readable";
+import { cellValue } from "../model/screen";
+import { useWords } from "../words";
+
+type Question = Record<string, string>;
+
+interface LookupProps {
+  item: ShowLookup;
+  live: boolean;
+  now: number;
+  ask: (question: Question, csv: boolean) => Promise<LookupAnswer>;
+}
+
+/** The fields of a question, and the rows that answer it. Rows never stand below another question than their own. */
+export function Lookup({ item, live, now, ask }: LookupProps) {
+  const { screen, format } = useWords();
+  const [found, setFound] = useState<{ question: Question; answer: LookupAnswer; at: number } | null>(null);
+  const [waiting, setWaiting] = useState(false);
+  const [failure, setFailure] = useState("");
+  const epoch = useRef(0);
+
+  function clear() {
+    epoch.current++;
+    setFound(null);
+    setWaiting(false);
+    setFailure("");
+  }
+
+  /** Null after a failure, and if the person has gone on to another question. */
+  async function answerTo(question: Question, csv: boolean) {
+    const own = epoch.current;
+    setWaiting(true);
+    setFailure("");
+    const answer = await ask(question, csv).then(
+      (given) => (given.error ? screen.queryFailed(visible(given.error)) : given),
+      (reason: unknown) => (reason instanceof PageError ? reason.message : String(reason)),
+    );
+    if (own !== epoch.current) return null;
+    setWaiting(false);
+    if (typeof answer !== "string") return answer;
+    setFailure(answer);
+    return null;
+  }
+
+  async function find(event: FormEvent<HTMLFormElement>) {
+    event.preventDefault();
+    const inputs = [...event.currentTarget.querySelectorAll("input")];
+    const question = Object.fromEntries(item.fields.map(({ name }, place) => [name, inputs[place]?.value.trim() ?? ""]));
+    // A scanner types a code and Enter. Its next code then replaces this one.
+    inputs.find((input) => input === document.activeElement)?.select();
+    clear();
+    const answer = await answerTo(question, false);
+    if (answer) setFound({ question, answer, at: Date.now() });
+  }
+
+  async function download(question: Question) {
+    const file = (await answerTo(question, true))?.file;
+    if (file) Object.assign(document.createElement("a"), { href: file.url, download: file.name }).click();
+  }
+
+  const summary = found && (
+    <>
+      <b>{screen.found(found.answer.rows.length, found.answer.more, visible(Object.values(found.question).filter(Boolean).join(", ")))}</b>{" "}
+      <span className="quiet">{format.when(found.at, now)}</span>
+    </>
+  );
+  const filled = found && found.answer.rows.length > 0;
+  return (
+    <section className="lookup">
+      <h2>{visible(item.label)}</h2>
+      <form onSubmit={(event) => void find(event)} onInput={clear}>
+        {item.fields.map(({ name, label }) => (
+          <label key={name}>
+            {visible(label)}
+            <input autoComplete="off" autoCapitalize="none" autoCorrect="off" spellCheck={false} enterKeyHint="search" />
+          </label>
+        ))}
+        <button disabled={!live}>{screen.find}</button>
+        <button type="button" className="plain" disabled={!live || waiting || !filled} onClick={() => found && void download(found.question)}>
+          {screen.download}
+        </button>
+      </form>
+      <p role="status" className={failure ? "bad" : undefined}>
+        {waiting ? screen.searching : failure || summary}
+      </p>
+      {filled && <Table answer={found.answer} label={visible(item.label)} />}
+    </section>
+  );
+}
+
+/** The screen draws itself each second, and these cells do not change. */
+const Table = memo(function Table({ answer: { columns, rows }, label }: { answer: LookupAnswer; label: string }) {
+  const words = useWords();
+  const looks = columns.map((column) => (rows.some((row) => typeof row[column] === "number") ? "number" : undefined));
+  return (
+    <div className="found" role="group" aria-label={label} tabIndex={0}>
+      <table>
+        <thead>
+          <tr>
+            {columns.map((column, place) => (
+              <th key={column} scope="col" className={looks[place]}>
+                {visible(column)}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row, line) => (
+            <tr key={line}>
+              {columns.map((column, place) => (
+                <td key={column} className={looks[place]}>
+                  {cellValue(row[column], words)}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+});
