@@ -47,6 +47,13 @@ final class AlarmEntry {
     /** The last kanban, while a raised alarm waits for {@code clearAfter}. */
     @Nullable
     Kanban clearing;
+    /** When that wait began; {@link Long#MIN_VALUE} in the state of an earlier release. */
+    long clearingSince;
+
+    /** See {@link Expiry}. The copies go with their series. */
+    @Nullable
+    Object expiry;
+
     /** Whether it was raised while shelved, so that no kanban has said so. */
     boolean muted;
     /** Who has seen it. On a shelved copy: who has shelved it. */
@@ -66,6 +73,8 @@ final class AlarmEntry {
         kanban = kanban(value);
         sender = text(value, "sender");
         clearing = value.get("clearing") == null ? null : kanban(Metadata.object(value.get("clearing")));
+        clearingSince = Metadata.whole(value, "clearingSince", Long.MIN_VALUE);
+        expiry = value.get(Expiry.KEY);
         muted = value.containsKey("muted");
         seen = value.containsKey("seenAt") ? new ListedAlarm.Seen(text(value, "user"), text(value, "seenAt")) : null;
         reason = text(value, "reason");
@@ -89,10 +98,26 @@ final class AlarmEntry {
         text = "";
     }
 
+    /**
+     * Gives a wait that has begun the length of these settings, and returns when it is due then. A wait that is too long already ends
+     * now: an output from the past would be late for the next rule.
+     */
+    long adjustWait(AlarmSettings settings, long due, long now) {
+        long begun = phase == Phase.PENDING ? since : clearingSince;
+        if (!waits() || begun == Long.MIN_VALUE) {
+            return due;
+        }
+        long wanted = begun + (phase == Phase.PENDING ? settings.delay : settings.clearAfter);
+        long shift = Math.max(wanted - deadline, Math.min(0, now - due));
+        deadline += shift;
+        return due + shift;
+    }
+
     /** Follows a clock that has jumped to this time. A wait keeps what is left of it. */
     void jumpTo(long time) {
         deadline += time - latest;
         since += phase == Phase.PENDING ? time - latest : 0;
+        clearingSince += clearingSince == Long.MIN_VALUE ? 0 : time - latest;
         latest = time;
         acted = Long.MIN_VALUE;
     }
@@ -101,6 +126,7 @@ final class AlarmEntry {
         AlarmEntry copy = new AlarmEntry(value());
         copy.phase = as;
         copy.clearing = null;
+        copy.expiry = null;
         return copy;
     }
 
@@ -114,6 +140,7 @@ final class AlarmEntry {
         Map<String, @Nullable Object> value = new HashMap<>();
         value.put("phase", phase.word());
         value.put("latest", latest);
+        value.put(Expiry.KEY, expiry);
         value.put(SourceClock.KEY, clock.isEmpty() ? null : clock);
         value.put("acted", acted > latest ? acted : null);
         if (phase != Phase.NORMAL) {
@@ -124,6 +151,7 @@ final class AlarmEntry {
             value.putAll(stored(kanban));
             value.put("sender", sender);
             value.put("clearing", clearing == null ? null : stored(clearing));
+            value.put("clearingSince", clearing == null ? null : clearingSince);
             value.put("muted", muted ? true : null);
             value.put("user", seen == null ? null : seen.user());
             value.put("seenAt", seen == null ? null : seen.at());

@@ -3,8 +3,10 @@ package io.aion.rules;
 import io.aion.kanban.Kanban;
 import io.aion.rules.AlarmEntry.Phase;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -31,19 +33,30 @@ final class AlarmRule implements Rule {
         return settings.delay + settings.clearAfter;
     }
 
-    /** Clears the alarms that these settings can't follow. A silence without {@code by} also counts before the first kanban. */
+    /** Clears the alarms that these settings can't follow, and gives the others their times. */
     @Override
     public Step start(RuleState state, long now) {
-        Step dropped = drop(state, name -> !name.startsWith(settings.mode() + series.prefix()), now, Map.of());
-        String name = settings.mode() + series.name(Map.of());
-        if (!settings.isSilence()
-                || !series.by().isEmpty()
-                || !state.value(name).isEmpty()) {
-            return dropped;
+        String prefix = settings.mode() + series.prefix();
+        Step dropped = drop(state, name -> !name.startsWith(prefix), now, Map.of());
+        Map<String, StateEntry> written = new HashMap<>();
+        state.entries().forEach((name, entry) -> {
+            if (name.startsWith(prefix)) {
+                AlarmEntry alarm = new AlarmEntry(entry.value());
+                long due = alarm.adjustWait(settings, entry.due(), now);
+                alarm.expiry = settings.expiry.adjusted(entry.value(), now);
+                if (due != entry.due()
+                        || !Objects.equals(alarm.expiry, entry.value().get(Expiry.KEY))) {
+                    written.put(name, alarm.entry(due));
+                }
+            }
+        });
+        // A silence without 'by' also counts before the first kanban.
+        if (settings.isSilence() && series.by().isEmpty() && state.value(prefix).isEmpty()) {
+            AlarmEntry alarm = new AlarmEntry(Map.of());
+            alarm.begin(now, settings.delay);
+            written.put(prefix, alarm.entry(alarm.deadline));
         }
-        AlarmEntry alarm = new AlarmEntry(Map.of());
-        alarm.begin(now, settings.delay);
-        return new Step(dropped.outputs(), Map.of(name, alarm.entry(alarm.deadline)), dropped.removed());
+        return new Step(dropped.outputs(), written, dropped.removed());
     }
 
     @Override
@@ -98,8 +111,8 @@ final class AlarmRule implements Rule {
                 .toList();
     }
 
-    private Map<String, Object> group(String name) {
-        return series.groupOf(name.substring(settings.mode().length()));
+    private static Map<String, Object> group(String name) {
+        return Series.groupOf(name.substring(name.indexOf('\n') + 1));
     }
 
     /** Removes all entries of the series with these names. */

@@ -23,6 +23,7 @@ final class AlarmSettings {
     final long delay;
 
     final long clearAfter;
+    final Expiry expiry;
     /** Empty if it is not given. */
     final String priority;
 
@@ -42,6 +43,13 @@ final class AlarmSettings {
             settings.fault("'silence' must be longer than 0", "as in: 30s", "silence");
         }
         clearAfter = settings.span("clearAfter", 0);
+        expiry = Expiry.of(settings);
+        if (expiry.after() > 0 && expiry.after() <= delay) {
+            settings.fault(
+                    "'forgetAfter' would forget a thing before its alarm is raised",
+                    "make it longer than '" + (silence ? "silence" : "for") + "'",
+                    Expiry.SETTING);
+        }
         priority = settings.text("priority");
         hasText = settings.has("text");
         String condition = silence ? "No kanban for " + settings.text("silence") : settings.text("when");

@@ -60,6 +60,7 @@ final class AlarmStep {
         passDeadlines(time, input.time());
         alarm.group = group;
         alarm.latest = time;
+        alarm.expiry = settings.expiry.renewed(now);
         try {
             judge(input, new Scope(own, input.sender(), settings.context.zone()), time);
         } catch (Refusal e) {
@@ -73,6 +74,11 @@ final class AlarmStep {
     }
 
     Step wake(String entry) {
+        if (Expiry.at(state.value(entry)) < state.due(entry)) {
+            drop(alarm.latest + Expiry.silence(state.value(name)), Map.of("reason", "forgotten"));
+            List.of(name, UNSEEN + name, SHELF + name).forEach(this::remove);
+            return new Step(outputs, written, removed);
+        }
         if (shelf != null && entry.startsWith(SHELF)) {
             unshelve(shelf, shelf.deadline, Map.of());
         } else {
@@ -169,6 +175,7 @@ final class AlarmStep {
                 return;
             }
             if (alarm.clearing == null) {
+                alarm.clearingSince = time;
                 alarm.deadline = time + settings.clearAfter;
             }
             alarm.clearing = input.kanban();

@@ -1,12 +1,14 @@
 package io.aion.rules;
 
 import io.aion.kanban.Kanban;
+import io.aion.services.change.Changes;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** {@code compute}: splits a kanban, adds the kept fields, passes it over, sets its fields and chooses its key, in that order. */
@@ -45,7 +47,7 @@ final class ComputeRule implements Rule {
 
     @Override
     public Step start(RuleState state, long now) {
-        return keep.start(state);
+        return keep.start(state, now);
     }
 
     @Override
@@ -74,7 +76,7 @@ final class ComputeRule implements Rule {
                 kept.join(group, outputs.getLast().metadata());
             }
         }
-        return kept.step(outputs, input.time());
+        return kept.step(outputs, input.time(), now);
     }
 
     @Override
@@ -89,7 +91,7 @@ final class ComputeRule implements Rule {
 
     @Override
     public Step wake(RuleState state, String name, long now) {
-        throw new IllegalStateException("compute asks for no time");
+        return new Step(List.of(), Map.of(), Set.of(name));
     }
 
     private List<Map<String, @Nullable Object>> parts(Map<String, @Nullable Object> metadata) {

@@ -21,6 +21,7 @@ final class Counter {
     // The notes: the last ordinary rise, and after a fall the value before it with what the fall has counted or may yet
     // count.
     private static final String STEP = "step";
+    private static final String STEP_MILLIS = "stepMillis";
     private static final String LEVEL = "level";
     private static final String BOOKED = "booked";
     private static final String OWED = "owed";
@@ -37,14 +38,17 @@ final class Counter {
 
     private Counter() {}
 
-    /** @param bits the counter's width; 0 if it does not wrap */
-    static Change next(Number last, Map<String, @Nullable Object> notes, Number value, int bits) {
+    /**
+     * @param millis since the value before
+     * @param bits the counter's width; 0 if it does not wrap
+     */
+    static Change next(Number last, Map<String, @Nullable Object> notes, Number value, long millis, int bits) {
         BigDecimal rise = Decimals.of(value).subtract(Decimals.of(last));
         if (rise.signum() == 0) {
             return repeated(value, notes);
         }
         if (rise.signum() < 0) {
-            return fall(last, notes, value, bits);
+            return fall(last, notes, value, millis, bits);
         }
         if (notes.get(LEVEL) instanceof Number level
                 && isReturn(Decimals.of(level).subtract(Decimals.of(last)), rise, notes)) {
@@ -52,7 +56,11 @@ final class Counter {
             return new Change(
                     gain.max(ZERO), Decimals.stored(notes, BOOKED), gain.signum() < 0 ? level : value, Map.of());
         }
-        return new Change(rise.add(Decimals.stored(notes, OWED)), ZERO, value, Map.of(STEP, rise.toString()));
+        return new Change(
+                rise.add(Decimals.stored(notes, OWED)),
+                ZERO,
+                value,
+                Map.of(STEP, rise.toString(), STEP_MILLIS, millis));
     }
 
     /** A machine may stand after its restart, so the same value again confirms that. A 0 does not: a meter that is away reads so. */
@@ -73,7 +81,7 @@ final class Counter {
                 && !atMost(rise, Decimals.stored(notes, STEP).multiply(TWO));
     }
 
-    private static Change fall(Number last, Map<String, @Nullable Object> notes, Number value, int bits) {
+    private static Change fall(Number last, Map<String, @Nullable Object> notes, Number value, long millis, int bits) {
         BigDecimal before = Decimals.of(last);
         BigDecimal fall = before.subtract(Decimals.of(value));
         BigDecimal step = Decimals.stored(notes, STEP);
@@ -85,7 +93,11 @@ final class Counter {
         if (small && atMost(fall, percent.max(TEN))) {
             return new Change(ZERO, ZERO, last, notes);
         }
-        Optional<BigDecimal> wrap = wrap(fall, bits);
+        BigDecimal usual = usualRise(notes, millis);
+        // A restart is more likely if it needs a usual rise, and the wrap does not.
+        Optional<BigDecimal> wrap = wrap(fall, bits)
+                .filter(rise ->
+                        atMost(rise, usual) || !atMost(Decimals.of(value).abs(), usual));
         BigDecimal gain = wrap.orElse(small ? ZERO : Decimals.of(value).max(ZERO));
         // A window may close before the next value comes, so a large gain waits for that value.
         boolean plausible =
@@ -95,6 +107,12 @@ final class Counter {
         String key = plausible ? BOOKED : OWED;
         noted.put(key, Decimals.stored(notes, key).add(gain).toString());
         return new Change(plausible ? gain : ZERO, ZERO, value, noted);
+    }
+
+    /** The most that the last step makes likely: ten such steps, or after a gap twice its pace. */
+    private static BigDecimal usualRise(Map<String, @Nullable Object> notes, long millis) {
+        long steps = millis / Math.max(1, Metadata.whole(notes, STEP_MILLIS, millis));
+        return HUNDRED.max(Decimals.stored(notes, STEP).multiply(BigDecimal.valueOf(Math.max(10, 2 * steps))));
     }
 
     /** After a long leap from a level, the counter is just above that level again. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The settings {@code by} and {@code keep} of {@code compute}. An entry holds the fields that differ from their first values, so a
- * kanban that changes nothing writes nothing, and a value of {@code by} whose fields are all set back takes no room.
+ * kanban that changes nothing writes only its expiry, and a value of {@code by} whose fields are all set back takes no room.
  */
 final class Keep {
 
@@ -22,10 +22,12 @@ final class Keep {
     private static final String CHANGED = "changed";
 
     final Series series;
+    private final Expiry expiry;
     private final Map<String, @Nullable Object> initial = new LinkedHashMap<>();
 
     Keep(RuleSettings settings) {
         series = Series.of(settings);
+        expiry = Expiry.of(settings);
         settings.object("keep")
                 .forEach((field, value) -> initial.put(
                         field,
@@ -49,29 +51,30 @@ final class Keep {
     }
 
     /** Drops what these settings do not keep. */
-    Step start(RuleState state) {
-        return state.rewrite((name, entry) ->
-                retain(entry, (field, _) -> name.startsWith(series.prefix()) && initial.containsKey(field)));
+    Step start(RuleState state, long now) {
+        return state.rewrite((name, entry) -> expiring(
+                retain(entry, (field, _) -> name.startsWith(series.prefix()) && initial.containsKey(field)),
+                expiry.adjusted(entry, now)));
     }
 
     /** The fields of an entry belong together, as a badge and a name do. So they all go. */
     Step erase(RuleState state, Erasure erasure) {
         return state.rewrite((name, entry) -> {
             Map<String, @Nullable Object> all = new LinkedHashMap<>(Metadata.object(entry.get(FIELDS)));
-            all.putAll(series.groupOf(name));
+            all.putAll(Series.groupOf(name));
             return erasure.covers(Metadata.nested(all), Metadata.whole(entry, CHANGED)) ? Map.of() : entry;
         });
     }
 
     Step forget(RuleState state, OperatorAction action) {
-        return state.rewrite((name, entry) -> action.forgets(series.groupOf(name)) ? Map.of() : entry);
+        return state.rewrite((name, entry) -> action.forgets(Series.groupOf(name)) ? Map.of() : entry);
     }
 
     List<KeptFields> list(RuleState state) {
         return state.entries().keySet().stream()
                 .sorted()
                 .map(name -> new KeptFields(
-                        series.groupOf(name),
+                        Series.groupOf(name),
                         fields(state.value(name)),
                         Times.text(Metadata.whole(state.value(name), CHANGED))))
                 .toList();
@@ -95,6 +98,13 @@ final class Keep {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>(Metadata.object(entry.get(FIELDS)));
         fields.entrySet().removeIf(field -> !stays.test(field.getKey(), field.getValue()));
         return fields.isEmpty() ? Map.of() : Metadata.with(entry, FIELDS, fields);
+    }
+
+    private static Map<String, @Nullable Object> expiring(
+            Map<String, @Nullable Object> entry, @Nullable Object expiry) {
+        Map<String, @Nullable Object> copy = new HashMap<>(entry);
+        copy.compute(Expiry.KEY, (_, _) -> entry.isEmpty() ? null : expiry);
+        return copy;
     }
 
     /** What one kanban changes. With {@code split}, each element sees what those before it have left. */
@@ -121,16 +131,20 @@ final class Keep {
             return joined;
         }
 
-        Step step(List<Output> outputs, long time) {
+        Step step(List<Output> outputs, long time, long now) {
             Map<String, StateEntry> written = new HashMap<>();
             Set<String> removed = new HashSet<>();
             byName.forEach((name, kept) -> {
-                if (kept.equals(fields(state.value(name)))) {
+                Map<String, @Nullable Object> before = state.value(name);
+                Map<String, @Nullable Object> changed = kept.equals(fields(before))
+                        ? before
+                        : retain(
+                                Map.of(FIELDS, kept, CHANGED, time),
+                                (field, value) -> !Objects.equals(value, initial.get(field)));
+                Map<String, @Nullable Object> entry = expiring(changed, expiry.renewed(now));
+                if (entry.equals(before)) {
                     return;
                 }
-                Map<String, @Nullable Object> entry = retain(
-                        Map.of(FIELDS, kept, CHANGED, time),
-                        (field, value) -> !Objects.equals(value, initial.get(field)));
                 if (entry.isEmpty()) {
                     removed.add(name);
                 } else {

@@ -42,6 +42,16 @@ public interface Rule {
         return rule;
     }
 
+    /** Removes what the erasure covers from the state of a rule whose settings are no longer known. */
+    static Step eraseRemoved(String kind, RuleState state, Erasure erasure) {
+        return of(kind, Map.of("text", "(erased)"), RuleContext.NONE).erase(state, erasure);
+    }
+
+    /** The same rule behind these windows. */
+    default Rule after(EarlierWindows earlier) {
+        return this;
+    }
+
     /** Whether an output can have this connection key. Nobody asks for {@code default}. */
     default boolean sends(String key) {
         return false;

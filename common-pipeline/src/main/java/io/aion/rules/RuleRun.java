@@ -4,6 +4,7 @@ import io.aion.kanban.Kanban;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.OptionalLong;
 
 /**
@@ -69,6 +70,11 @@ public final class RuleRun {
     /** When it wants {@link #advance} to be called; empty if it waits for nothing. A {@code schedule} always has a next time. */
     public OptionalLong nextTime() {
         return state.nextTime() == StateEntry.NEVER ? OptionalLong.empty() : OptionalLong.of(state.nextTime());
+    }
+
+    /** As {@link RuleState#windowEnds}. */
+    public NavigableSet<Long> windowEnds() {
+        return state.windowEnds();
     }
 
     /** The alarms that are raised, oldest first. */

@@ -7,9 +7,11 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,9 @@ public final class RuleState {
     /** The least recently written first. */
     private final Set<String> evictable = new LinkedHashSet<>();
 
+    /** How many open windows end at each time. */
+    private final NavigableMap<Long, Integer> windowEnds = new TreeMap<>();
+
     private long size;
 
     /** Makes the changes of a step. */
@@ -44,9 +49,10 @@ public final class RuleState {
         remove(name);
         entries.put(name, entry);
         size += Metadata.size(entry.value());
-        if (entry.due() != StateEntry.NEVER) {
-            timers.add(new Timer(entry.due(), name));
+        if (wakeTime(entry) != StateEntry.NEVER) {
+            timers.add(new Timer(wakeTime(entry), name));
         }
+        WindowEntry.forEachEnd(entry.value(), end -> windowEnds.merge(end, 1, Integer::sum));
         if (entry.evictable()) {
             evictable.add(name);
         }
@@ -62,9 +68,19 @@ public final class RuleState {
         return timers.first().name();
     }
 
+    /** When its open windows end, as a view for {@link EarlierWindows}. */
+    public NavigableSet<Long> windowEnds() {
+        return Collections.unmodifiableNavigableSet(windowEnds.navigableKeySet());
+    }
+
     /** All entries by name, as a view. */
     public Map<String, StateEntry> entries() {
         return Collections.unmodifiableMap(entries);
+    }
+
+    /** Whether it is far enough from its limit to keep what it could also send. */
+    boolean hasSpareRoom() {
+        return size < MAX_SIZE / 8;
     }
 
     /** The value of an entry; empty if there is none. */
@@ -106,9 +122,10 @@ public final class RuleState {
                 total -= Metadata.size(value(other));
             }
         }
-        if (count > MAX_ENTRIES) {
+        // A window has two entries for each series after a change of its spans. Those must go on.
+        if (count > Math.max(MAX_ENTRIES, entries.size())) {
             throw new Refusal("the rule follows " + MAX_ENTRIES + " values of 'by' already, which is its limit;"
-                    + " choose a field with fewer values, or divide the kanban among several rules");
+                    + " choose a field with fewer values, or give a compute or an alarm 'forgetAfter'");
         }
         if (total > MAX_SIZE) {
             throw new Refusal("the rule would have to remember more than " + (MAX_SIZE >> 20)
@@ -145,8 +162,14 @@ public final class RuleState {
         StateEntry old = entries.remove(name);
         if (old != null) {
             size -= Metadata.size(old.value());
-            timers.remove(new Timer(old.due(), name));
+            timers.remove(new Timer(wakeTime(old), name));
+            WindowEntry.forEachEnd(
+                    old.value(), end -> windowEnds.computeIfPresent(end, (_, count) -> count == 1 ? null : count - 1));
             evictable.remove(name);
         }
+    }
+
+    private static long wakeTime(StateEntry entry) {
+        return Math.min(entry.due(), Expiry.at(entry.value()));
     }
 }

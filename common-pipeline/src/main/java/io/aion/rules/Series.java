@@ -73,9 +73,11 @@ record Series(String by, String time, Optional<ZoneId> zone) {
                 };
     }
 
-    /** The group that has this {@link #name}. */
-    Map<String, Object> groupOf(String name) {
-        String value = name.substring(prefix().length());
+    /** The group that has this {@link #name}, by whatever settings. */
+    static Map<String, Object> groupOf(String name) {
+        String[] parts = name.split("\n", 3);
+        String by = parts[0];
+        String value = parts[2];
         if (value.isEmpty()) {
             return Map.of();
         }

@@ -58,9 +58,15 @@ final class Tally {
     }
 
     /** A mistake that is larger than this window's increase was made in an earlier window. */
-    void increase(Counter.Change change) {
+    void increase(Counter.Change change, long millis) {
+        count("increaseMillis", millis);
         boolean madeHere = change.mistake().compareTo(Decimals.stored(values, "increase")) <= 0;
         sum("increase", madeHere ? change.gain().subtract(change.mistake()) : change.gain());
+    }
+
+    /** The time in which the counter made its increase. It begins with the last value before this window. */
+    long increaseMillis() {
+        return Metadata.whole(values, "increaseMillis", 0);
     }
 
     /** @param sortTies whether values of one time are ordered by their text, instead of as they came */
@@ -113,6 +119,7 @@ final class Tally {
             case "count" -> values.getOrDefault("count", 0L);
             case "sum", "increase" ->
                 values.containsKey("numbers") ? finite(Decimals.stored(values, function)) : sumOfNothing;
+            case "rate" -> values.containsKey("numbers") ? rate() : sumOfNothing;
             case "mean" -> quotient("sum", "numbers");
             case "timeMean" -> quotient("area", "millis");
             case "list" -> listed().stream().map(one -> one.get("value")).toList();
@@ -164,6 +171,15 @@ final class Tally {
                         .divide(Decimals.of(divisor), MathContext.DECIMAL128)
                         .doubleValue()
                 : null;
+    }
+
+    private @Nullable Object rate() {
+        double rate = increaseMillis() == 0
+                ? 0
+                : Decimals.stored(values, "increase")
+                        .divide(BigDecimal.valueOf(increaseMillis(), 3), MathContext.DECIMAL128)
+                        .doubleValue();
+        return Double.isFinite(rate) ? rate : null;
     }
 
     /** Null if no kanban can hold it. */

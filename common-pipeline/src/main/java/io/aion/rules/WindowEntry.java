@@ -1,11 +1,14 @@
 package io.aion.rules;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +46,9 @@ final class WindowEntry {
     private final Map<String, @Nullable Object> counters;
 
     private final Map<String, @Nullable Object> counterNotes;
+
+    /** The own time of each counter's last value. */
+    private final Map<String, @Nullable Object> counterTimes;
     /** The present value of each field that is weighed by time. */
     private final Map<String, @Nullable Object> held;
 
@@ -51,19 +57,30 @@ final class WindowEntry {
         clock = Metadata.object(value.get(SourceClock.KEY));
         counters = new HashMap<>(Metadata.object(value.get("counters")));
         counterNotes = new HashMap<>(Metadata.object(value.get("counterNotes")));
+        counterTimes = new HashMap<>(Metadata.object(value.get("counterTimes")));
         held = new HashMap<>(Metadata.object(value.get("held")));
         Metadata.object(value.get("open")).forEach((key, tallies) -> {
             long start = Long.parseLong(key);
-            long end = Metadata.whole(Metadata.object(value.get("ends")), key, start + Metadata.whole(value, "length"));
-            Window window = new Window(start, end, new HashMap<>());
+            Window window = new Window(start, end(value, key), new HashMap<>());
             Metadata.object(tallies).forEach((field, tally) -> window.tallies().put(field, new Tally(tally)));
             open.put(start, window);
         });
         latest = Metadata.whole(value, "latest", Long.MIN_VALUE);
+        counters.keySet().forEach(field -> counterTimes.putIfAbsent(field, latest));
         closedUntil = Metadata.whole(value, "closedUntil", Long.MIN_VALUE);
         closedFrom = Metadata.whole(value, "closedFrom", Long.MIN_VALUE);
         heldUntil = Metadata.whole(value, "heldUntil", latest);
         wakeAt = Metadata.whole(value, "wakeAt", open.isEmpty() ? StateEntry.NEVER : first().end() + wait);
+    }
+
+    /** Passes on the end of each open window in a stored entry. That of another rule has none. */
+    static void forEachEnd(Map<String, @Nullable Object> value, LongConsumer action) {
+        Metadata.object(value.get("open")).keySet().forEach(start -> action.accept(end(value, start)));
+    }
+
+    private static long end(Map<String, @Nullable Object> value, String start) {
+        return Metadata.whole(
+                Metadata.object(value.get("ends")), start, Long.parseLong(start) + Metadata.whole(value, "length"));
     }
 
     /** The oldest open window. There must be one. */
@@ -119,7 +136,7 @@ final class WindowEntry {
             if (newest && (functions.contains("seconds") || functions.contains("timeMean"))) {
                 held.put(field, value);
             }
-            if (newest && value instanceof Number number && functions.contains("increase")) {
+            if (newest && value instanceof Number number && settings.isCounter(field)) {
                 count(field, number, tally, settings.bits(field));
             }
         });
@@ -136,6 +153,35 @@ final class WindowEntry {
             });
         }
         heldUntil = Math.max(heldUntil, time);
+    }
+
+    /** Whether it has a present value, which counts for each second that passes. */
+    boolean holdsValues() {
+        return !held.isEmpty();
+    }
+
+    /** Whether it has values from which the next kanban goes on. */
+    boolean hasLastValues() {
+        return holdsValues() || !counters.isEmpty();
+    }
+
+    /** Forgets those of all other fields. */
+    void retainLastValues(Predicate<String> heldFields, Predicate<String> counterFields) {
+        held.keySet().removeIf(heldFields.negate());
+        List.of(counters, counterNotes, counterTimes)
+                .forEach(map -> map.keySet().removeIf(counterFields.negate()));
+    }
+
+    /** Goes on from where the same series stands in windows of other spans. */
+    void continueFrom(WindowEntry other) {
+        retainLastValues(_ -> false, _ -> false);
+        held.putAll(other.held);
+        counters.putAll(other.counters);
+        counterNotes.putAll(other.counterNotes);
+        counterTimes.putAll(other.counterTimes);
+        group = other.group;
+        latest = other.latest;
+        heldUntil = other.heldUntil;
     }
 
     /** Removes the single values that the erasure covers. */
@@ -165,6 +211,7 @@ final class WindowEntry {
         value.put(SourceClock.KEY, clock);
         value.put("counters", counters);
         value.put("counterNotes", counterNotes);
+        value.put("counterTimes", counterTimes);
         value.put("held", held);
         value.put("open", byStart);
         value.put("ends", ends);
@@ -181,9 +228,11 @@ final class WindowEntry {
     }
 
     private void count(String field, Number value, Tally tally, int bits) {
+        long millis = Math.max(0, latest - Metadata.whole(counterTimes, field, latest));
+        counterTimes.put(field, latest);
         if (counters.put(field, value) instanceof Number last) {
-            Counter.Change change = Counter.next(last, Metadata.object(counterNotes.get(field)), value, bits);
-            tally.increase(change);
+            Counter.Change change = Counter.next(last, Metadata.object(counterNotes.get(field)), value, millis, bits);
+            tally.increase(change, millis);
             counters.put(field, change.last());
             counterNotes.put(field, change.notes());
         }

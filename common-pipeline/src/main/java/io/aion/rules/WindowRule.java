@@ -9,16 +9,33 @@ import java.util.Set;
 final class WindowRule implements Rule {
 
     /** Before the name of a series, for kanban that are older than its first window, as when a logger's files come newest first. */
-    private static final String EARLIER = "earlier\n";
+    static final String EARLIER = "earlier\n";
 
     private static final int MAX_EARLIER = 31;
 
     private final WindowSettings settings;
     private final Series series;
 
+    private final EarlierWindows earlier;
+
     WindowRule(RuleSettings written) {
-        settings = new WindowSettings(written);
+        this(new WindowSettings(written), EarlierWindows.NONE);
+    }
+
+    private WindowRule(WindowSettings settings, EarlierWindows earlier) {
+        this.settings = settings;
+        this.earlier = earlier;
         series = settings.series;
+    }
+
+    @Override
+    public Rule after(EarlierWindows windows) {
+        return new WindowRule(settings, windows);
+    }
+
+    @Override
+    public Step start(RuleState state, long now) {
+        return new WindowStart(settings, state, now).step();
     }
 
     @Override
@@ -43,12 +60,17 @@ final class WindowRule implements Rule {
 
     @Override
     public Step wake(RuleState state, String name, long now) {
-        WindowStep step = new WindowStep(settings, state, name);
+        WindowStep step = new WindowStep(settings, earlier, state, name);
         // The next time counts from when this one was due, however late the caller is.
         long due = state.due(name);
         long skipped = step.isLongGap(now - due) ? now - due : 0;
+        step.advance(step.windows.wakeAt + skipped);
+        if (step.waits()) {
+            // Asking again for each second until now would give the same answer.
+            skipped = now - due;
+            step.advance(step.windows.wakeAt + skipped);
+        }
         long reached = step.windows.wakeAt + skipped;
-        step.advance(reached);
         return new Step(step.outputs, Map.of(name, step.entry(reached, due + skipped)), Set.of());
     }
 
@@ -65,7 +87,7 @@ final class WindowRule implements Rule {
     }
 
     private Step add(RuleState state, String name, RuleInput input, long now) {
-        WindowStep step = new WindowStep(settings, state, name);
+        WindowStep step = new WindowStep(settings, earlier, state, name);
         WindowEntry windows = step.windows;
         SourceClock clock = new SourceClock(state.value(name));
         long time = series.ownTime(input, windows.latest);
@@ -95,6 +117,7 @@ final class WindowRule implements Rule {
         windows.add(input.metadata(), time, settings);
         // The kanban may have opened a window that is already over.
         step.advance(windows.latest);
+        step.stayDue();
         return state.write(name, step.entry(windows.latest, now), step.outputs);
     }
 

@@ -53,6 +53,17 @@ final class WindowSettings {
         checkTimes(settings, every);
     }
 
+    /** Whether a function takes this field for a counter. */
+    boolean isCounter(String field) {
+        List<String> functions = fields.getOrDefault(field, List.of());
+        return functions.contains("increase") || functions.contains("rate");
+    }
+
+    /** Whether an entry is of these settings. Any other only closes what it has. */
+    boolean continues(String entry) {
+        return entry.startsWith(prefix + series.prefix());
+    }
+
     /** The width of a counter; 0 if it does not wrap. */
     int bits(String field) {
         return (int) Metadata.whole(bits, field, 0);
@@ -96,7 +107,7 @@ final class WindowSettings {
             settings.fault("'fields' names no field", "as in: {bar: [min, mean, max]}", "fields");
         }
         for (String field : bits.keySet()) {
-            if (!fields.getOrDefault(field, List.of()).contains("increase")) {
+            if (!isCounter(field)) {
                 settings.fault(
                         "'counterBits' names '" + field + "', but 'fields' asks for no increase of it",
                         "as in: fields: {" + field + ": [increase]}",

@@ -20,17 +20,33 @@ final class WindowStep {
     /** The same for figures so far, of which only the newest matter. */
     private static final int MAX_SO_FAR = 100;
 
+    /** Each kanban rewrites all open windows of its series, so no more than these wait for earlier rules. */
+    private static final int MAX_WAITING = 200;
+
+    /** In milliseconds. A series of an earlier rule that lags by more has a wrong clock, and would hold up all others. */
+    private static final long MAX_LAG = 3_600_000;
+
+    /** In milliseconds. A window that waits for an earlier rule asks again after so long. */
+    private static final long ASK_AGAIN = 1_000;
+
     final WindowEntry windows;
     final List<Output> outputs = new ArrayList<>(0);
     private final WindowSettings settings;
     private final boolean empty;
     private final long soFar;
 
-    WindowStep(WindowSettings settings, RuleState state, String name) {
+    private final EarlierWindows earlier;
+    private final int maxWaiting;
+
+    /** Set if the first window is due, and waits for an earlier rule. */
+    private long notBefore = Long.MIN_VALUE;
+
+    WindowStep(WindowSettings settings, EarlierWindows earlier, RuleState state, String name) {
+        this.earlier = earlier;
+        maxWaiting = state.hasSpareRoom() ? MAX_WAITING : 2;
         this.settings = settings;
         windows = new WindowEntry(state.value(name), settings.wait);
-        // Any other entry only closes what it has.
-        boolean current = name.startsWith(settings.prefix + settings.series.prefix());
+        boolean current = settings.continues(name);
         empty = current && settings.empty;
         soFar = current ? settings.soFar : 0;
     }
@@ -55,13 +71,25 @@ final class WindowStep {
         }
         while (Math.min(nextClose(), nextSoFar()) <= time) {
             long tick = nextSoFar();
-            if (nextClose() <= tick) {
+            if (nextClose() <= tick && isOwed(windows.first())) {
+                notBefore = time + ASK_AGAIN;
+            } else if (nextClose() <= tick) {
                 closeFirst();
             } else {
                 windows.holdUntil(tick, settings);
                 windows.at(tick).filter(window -> window.start() < tick).ifPresent(window -> send(window, tick));
             }
         }
+    }
+
+    /** Whether a window that is due waits for an earlier rule. */
+    boolean waits() {
+        return notBefore != Long.MIN_VALUE;
+    }
+
+    /** Lets the clock ask again at once. Otherwise a steady flow of kanban would put that off for ever. */
+    void stayDue() {
+        notBefore = Long.MIN_VALUE;
     }
 
     /** Goes on from an earlier time. The windows after it are sent with what they have, unless they are about to come anyway. */
@@ -94,7 +122,14 @@ final class WindowStep {
     }
 
     private long nextClose() {
-        return windows.open.isEmpty() ? StateEntry.NEVER : windows.first().end() + settings.wait;
+        return windows.open.isEmpty()
+                ? StateEntry.NEVER
+                : Math.max(notBefore, windows.first().end() + settings.wait);
+    }
+
+    private boolean isOwed(WindowEntry.Window window) {
+        return windows.open.size() <= maxWaiting
+                && earlier.owe(Math.max(windows.closedUntil, window.start() - MAX_LAG), window.end());
     }
 
     private long nextSoFar() {
@@ -136,6 +171,14 @@ final class WindowStep {
         Long sumOfNothing = settings.empty ? 0L : null;
         settings.fields.forEach((field, functions) -> functions.forEach(function ->
                 fields.put(field + "." + function, window.tally(field).result(function, sumOfNothing))));
+        long length = window.end() - window.start();
+        settings.fields.keySet().stream().filter(settings::isCounter).forEach(field -> {
+            long measured = window.tally(field).increaseMillis();
+            // Nobody knows when in a gap the counter rose, and the windows of that time are closed.
+            if (measured > length + length / 10) {
+                fields.put(field + ".increaseSeconds", Decimals.seconds(measured));
+            }
+        });
         outputs.add(Output.of(
                 Kanban.empty(), open ? WindowSettings.SO_FAR : Kanban.DEFAULT_KEY, Metadata.nested(fields), until - 1));
     }

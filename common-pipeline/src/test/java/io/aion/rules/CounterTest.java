@@ -33,6 +33,37 @@ class CounterTest {
         assertThat(total("1h", "40000 40001 65535 40002")).isEqualTo(2);
     }
 
+    @Test
+    void aResetNearTheEndOfTheRangeIsNoWrap() {
+        gives(4, "49999 50000 50001 0 0 1 2");
+        gives(120, "63000 63060 30 60");
+        gives(1, "60000 60000 0 1");
+        gives(10_540, "55000 60000 4");
+    }
+
+    @Test
+    void aWrapDuringAGapCounts() {
+        RuleBench bench = new RuleBench("window: {every: 8h, fields: {v: [increase]}, counterBits: {v: 16}}")
+                .live(0, "{v: 60000}")
+                .live(1_000, "{v: 60001}")
+                .live(5_540_000, "{v: 4}");
+        assertThat(bench.until(30_000_000).take("v.increase")).containsExactly(5_540L);
+    }
+
+    @Test
+    void aGapIsNamedAndLeavesTheRateAsItWas() {
+        RuleBench bench = new RuleBench("window: {every: 10s, fields: {v: [increase, rate]}}")
+                .live(9_000, "{v: 500}")
+                .live(19_000, "{v: 520}")
+                .live(108_000, "{v: null}")
+                .live(109_000, "{v: 700}");
+        assertThat(bench.until(200_000).take("v"))
+                .containsExactly(
+                        RuleBench.json("{increase: 0, rate: 0.0}"),
+                        RuleBench.json("{increase: 20, rate: 2.0}"),
+                        RuleBench.json("{increase: 180, rate: 2.0, increaseSeconds: 90}"));
+    }
+
     private static void gives(double total, String values) {
         assertThat(total("1h", values)).as("%s in one window", values).isEqualTo(total);
         assertThat(total("1s", values)).as("%s in a window each", values).isEqualTo(total);

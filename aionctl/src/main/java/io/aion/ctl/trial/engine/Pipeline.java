@@ -69,7 +69,8 @@ public final class Pipeline {
                             ? new RuleStage(
                                     instance,
                                     wiring.rule(name),
-                                    start.of(service, number).entries())
+                                    start.of(service, number).entries(),
+                                    rulesBefore(name, runs))
                             : stages.apply(service, number);
                     running.put(instance, new Running(stage, new ArrayList<>()));
                 }
@@ -109,6 +110,21 @@ public final class Pipeline {
             run(until, false);
         }
         run(until, true);
+    }
+
+    /** Without those in a loop with it, which would wait for each other. */
+    private List<RuleStage> rulesBefore(String name, Set<String> runs) {
+        Set<String> before = wiring.before(Set.of(name), runs::contains);
+        Set<String> after = wiring.after(Set.of(name), runs::contains);
+        List<RuleStage> rules = new ArrayList<>();
+        running.forEach((instance, its) -> {
+            if (its.stage() instanceof RuleStage rule
+                    && before.contains(instance.service())
+                    && !after.contains(instance.service())) {
+                rules.add(rule);
+            }
+        });
+        return rules;
     }
 
     private void run(Instant until, boolean last) {

@@ -14,6 +14,11 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** One instance of a rule. Its clock is the time at which its kanban were sent. */
@@ -25,14 +30,22 @@ final class RuleStage implements Stage {
     private final Instance instance;
     private final Rule rule;
     private final Map<String, StateEntry> entries;
+
+    /** When its open windows end, from each time of this wave on. The next rules get the wave only after this one is through it. */
+    private final NavigableMap<Long, NavigableSet<Long>> windowEnds = new TreeMap<>();
+
     private @Nullable RuleRun run;
     private long now;
 
-    /** It starts at the time of the first call. */
-    RuleStage(Instance instance, Rule rule, Map<String, StateEntry> entries) {
+    /**
+     * It starts at the time of the first call.
+     *
+     * @param earlier the rules whose outputs reach it
+     */
+    RuleStage(Instance instance, Rule rule, Map<String, StateEntry> entries, List<RuleStage> earlier) {
         this.entries = entries;
         this.instance = instance;
-        this.rule = rule;
+        this.rule = rule.after((from, until) -> earlier.stream().anyMatch(one -> one.owed(from, until, now)));
     }
 
     @Override
@@ -41,6 +54,10 @@ final class RuleStage implements Stage {
             now = until.toEpochMilli();
             run = new RuleRun(rule, entries, now);
         }
+        windowEnds
+                .headMap(Objects.requireNonNullElse(windowEnds.lowerKey(now), now))
+                .clear();
+        noteWindowEnds();
         for (Finished one : kanban) {
             advance(run, one.at(), SLACK_MILLIS, results);
             try {
@@ -71,7 +88,20 @@ final class RuleStage implements Stage {
         now = Math.max(now, end);
     }
 
+    private boolean owed(long from, long until, long at) {
+        Map.Entry<Long, NavigableSet<Long>> then = windowEnds.lowerEntry(at);
+        return then != null && then.getValue().ceiling(from) instanceof Long end && end <= until;
+    }
+
+    private void noteWindowEnds() {
+        NavigableSet<Long> ends = Objects.requireNonNull(run).windowEnds();
+        if (windowEnds.isEmpty() || !windowEnds.sequencedValues().getLast().equals(ends)) {
+            windowEnds.put(now, new TreeSet<>(ends));
+        }
+    }
+
     private void finish(List<Output> outputs, @Nullable Finished parent, Results results) {
+        noteWindowEnds();
         for (int i = 0; i < outputs.size(); i++) {
             Output output = outputs.get(i);
             Instant time = Instant.ofEpochMilli(output.time());

@@ -1,0 +1,92 @@
+package io.aion.rules;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Brings the state of {@code window} in line with settings that may have changed. Only one entry of a series has its last values, so
+ * that no second and no step of a counter counts in windows of both the old and the new spans.
+ */
+final class WindowStart {
+
+    private final WindowSettings settings;
+    private final RuleState state;
+    private final long now;
+    private final Map<String, StateEntry> written = new HashMap<>();
+
+    WindowStart(WindowSettings settings, RuleState state, long now) {
+        this.settings = settings;
+        this.state = state;
+        this.now = now;
+    }
+
+    Step step() {
+        Set<String> names = state.entries().keySet();
+        names.stream().filter(this::goesOn).forEach(this::adjust);
+        // Earlier releases left the last values in each entry. The newest ones must win.
+        names.stream()
+                .filter(name -> !goesOn(name))
+                .sorted(Comparator.comparingLong(name -> Metadata.whole(state.value(name), "latest")))
+                .forEach(this::retire);
+        return new Step(List.of(), written, Set.of());
+    }
+
+    private boolean goesOn(String name) {
+        return settings.continues(name) || name.startsWith(WindowRule.EARLIER);
+    }
+
+    private void adjust(String name) {
+        WindowStep step = load(name);
+        write(name, step, reached(name, step.windows));
+    }
+
+    private void retire(String name) {
+        WindowStep step = load(name);
+        WindowEntry old = step.windows;
+        long reached = reached(name, old);
+        if (old.hasLastValues() || (settings.empty && !old.open.isEmpty())) {
+            old.holdUntil(reached, settings);
+            String successor = settings.prefix + name.substring(name.indexOf('\n') + 1);
+            if (settings.continues(successor)
+                    && (old.hasLastValues() || state.value(successor).isEmpty())) {
+                handOver(old, successor, reached);
+            }
+            old.retainLastValues(_ -> false, _ -> false);
+        }
+        write(name, step, reached);
+    }
+
+    private void handOver(WindowEntry old, String successor, long reached) {
+        WindowStep step = load(successor);
+        WindowEntry next = step.windows;
+        if (old.latest < next.latest) {
+            return;
+        }
+        next.continueFrom(old);
+        if (!old.open.isEmpty() && (next.holdsValues() || settings.empty)) {
+            next.openAt(Math.max(reached, next.closedUntil), settings.spans);
+        }
+        write(successor, step, reached);
+    }
+
+    private WindowStep load(String name) {
+        WindowStep step = new WindowStep(settings, EarlierWindows.NONE, state, name);
+        step.windows.retainLastValues(settings.fields::containsKey, settings::isCounter);
+        return step;
+    }
+
+    /** The own time that a series has reached now. It does not pass a time that is overdue, for which kanban may still wait. */
+    private long reached(String name, WindowEntry windows) {
+        return windows.open.isEmpty() ? windows.heldUntil : windows.wakeAt - Math.max(0, state.due(name) - now);
+    }
+
+    private void write(String name, WindowStep step, long reached) {
+        StateEntry entry = step.entry(reached, Math.min(now, state.due(name)));
+        if (!entry.equals(state.entries().get(name))) {
+            written.put(name, entry);
+        }
+    }
+}
