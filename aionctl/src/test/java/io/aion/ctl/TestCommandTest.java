@@ -52,6 +52,33 @@ class TestCommandTest extends CommandTest {
     }
 
     @Test
+    void aWindowWaitsForEachSeriesOfTheWindowBeforeIt() throws IOException {
+        Files.writeString(home.resolve("services.yml"), """
+                microservices:
+                  quarter:
+                    readyMade: {window: {every: 15m, by: meter, time: at, fields: {kw: [mean]}}}
+                    nextService: {default: [{name: building}]}
+                  building:
+                    readyMade: {window: {every: 15m, fields: {kw.mean: [sum]}}}
+                    nextService: {default: [{name: report}]}
+                  report: {always: yes}
+                """);
+        Files.writeString(home.resolve("services.test.yml"), """
+                both:
+                  start: 2026-03-02T08:10:00Z
+                  given:
+                    - {to: quarter, metadata: {meter: a, kw: 10, at: "2026-03-02T08:10:00Z"}}
+                    - {wait: 90s}
+                    - {to: quarter, metadata: {meter: b, kw: 20, at: "2026-03-02T08:10:00Z"}}
+                    - {wait: 10m}
+                  expect:
+                    report: [{metadata: {kw: {mean: {sum: 30}}}}]
+                """);
+
+        assertThat(run("test", home.toString()).out()).contains("1 passed, 0 failed");
+    }
+
+    @Test
     void aFailureShowsExpectedBesideReceivedAndTheWay() throws Exception {
         Path junit = home.resolve("junit.xml");
 

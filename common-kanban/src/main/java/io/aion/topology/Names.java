@@ -27,6 +27,10 @@ public final class Names {
     public static final String DEVICE_PREFIX = "device.";
     public static final String TO_PREFIX = "to.";
     public static final String ACTIVATE_PREFIX = "activate.";
+
+    /** Of the exchanges that exist for a moment while a route changes. */
+    public static final String SWITCH_PREFIX = "aion.switch.";
+
     private static final String DEFAULT_SUFFIX = ".default";
     /** This makes a key of three words. The key of a kanban has two, so no connection key can collide with it. */
     private static final String RECEIPT_PREFIX = "kanban.receipt.";

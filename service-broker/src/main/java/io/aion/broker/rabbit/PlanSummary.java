@@ -29,6 +29,7 @@ final class PlanSummary {
                         case TopologyAction.DeleteQueue(Queue queue, boolean _) -> "-" + queue.name();
                         case TopologyAction.HandOver(List<TopologyAction.Move> moves, List<TopologyAction> _) ->
                             moves.getFirst().from() + " => " + moves.getFirst().to();
+                        case TopologyAction.Switch _ -> "switched routes";
                         case TopologyAction.DeleteExchange(String name) -> "-" + name;
                         case TopologyAction.DeletePolicy(String name) -> "-" + name;
                     });

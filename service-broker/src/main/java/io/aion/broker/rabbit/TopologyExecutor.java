@@ -30,6 +30,9 @@ final class TopologyExecutor {
     /** A kanban that RabbitMQ sent before an answer arrives at most this long after the answer. */
     private static final Duration DELIVERY = Duration.ofMillis(20);
 
+    /** RabbitMQ reads the bindings of one exchange after the other. That takes microseconds, unless its thread is preempted. */
+    private static final Duration ROUTING = Duration.ofMillis(50);
+
     private final RabbitTemplate rabbit;
     private final ManagementApi api;
     private final KanbanMover mover;
@@ -128,6 +131,14 @@ final class TopologyExecutor {
             case TopologyAction.DeleteQueue(Queue queue, boolean evenIfRead) -> {
                 return deleteIfEmpty(queue, evenIfRead);
             }
+            case TopologyAction.Switch(List<List<TopologyAction>> phases) -> {
+                for (int i = 0; i < phases.size(); i++) {
+                    Thread.sleep(i == 0 ? Duration.ZERO : ROUTING);
+                    for (TopologyAction step : phases.get(i)) {
+                        execute(step);
+                    }
+                }
+            }
             case TopologyAction.HandOver _ -> throw new IllegalStateException("a hand-over is not made of hand-overs");
             case TopologyAction.DeleteExchange(String name) -> amqp(channel -> channel.exchangeDelete(name, true));
             case TopologyAction.DeletePolicy(String name) -> api.delete(policyPath(name));
@@ -203,6 +214,7 @@ final class TopologyExecutor {
     private static boolean removes(TopologyAction action) {
         return switch (action) {
             case TopologyAction.Unbind _,
+                    TopologyAction.Switch _,
                     TopologyAction.DeleteQueue _,
                     TopologyAction.DeleteExchange _,
                     TopologyAction.DeletePolicy _ -> true;

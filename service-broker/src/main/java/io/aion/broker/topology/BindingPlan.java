@@ -104,13 +104,22 @@ final class BindingPlan {
                 missing.stream().filter(binding -> ways.test(way(binding))).toList();
         List<Binding> removes =
                 superfluous.stream().filter(binding -> ways.test(way(binding))).toList();
-        List<Binding> links = KeySwitch.links(desired, observed, adds, removes);
+        List<RouteSwitch> switches = RouteSwitch.of(desired, observed, adds, removes, moves);
+        Set<Binding> switched = switches.stream()
+                .flatMap(one -> Stream.concat(one.adds().stream(), one.removes().stream()))
+                .collect(Collectors.toSet());
+        // A key that gets an entry must not see the new 'default' first, and one that loses its entry must not see the
+        // old one.
         List<TopologyAction> actions = new ArrayList<>();
-        Stream.concat(links.stream(), adds.stream()).forEach(binding -> actions.add(new TopologyAction.Bind(binding)));
-        Stream<Binding> old = removes.stream().filter(binding -> !KeySwitch.isLink(binding, desired.bindings()));
-        Stream<Binding> oldLinks = removes.stream().filter(binding -> KeySwitch.isLink(binding, desired.bindings()));
-        Stream.concat(old, Stream.concat(oldLinks, links.stream()))
-                .forEach(binding -> actions.add(new TopologyAction.Unbind(binding)));
+        Predicate<RouteSwitch> first = one -> !isDefault(one.source().name()) && !one.closes();
+        Predicate<RouteSwitch> last = one -> !isDefault(one.source().name()) && one.closes();
+        switches.stream().filter(first).forEach(one -> actions.add(one.action()));
+        adds.stream().filter(one -> !switched.contains(one)).forEach(one -> actions.add(new TopologyAction.Bind(one)));
+        switches.stream().filter(first.or(last).negate()).forEach(one -> actions.add(one.action()));
+        removes.stream()
+                .filter(one -> !switched.contains(one))
+                .forEach(one -> actions.add(new TopologyAction.Unbind(one)));
+        switches.stream().filter(last).forEach(one -> actions.add(one.action()));
         return actions;
     }
 
@@ -127,9 +136,12 @@ final class BindingPlan {
         if (binding.source().startsWith(Names.AFTER_PREFIX)) {
             return binding.toQueue() ? 3 : 2;
         }
-        boolean isDefault = Ownership.publisherOf(binding.source())
-                .filter(service -> binding.source().equals(Names.routeDefault(service)))
+        return isDefault(binding.source()) ? 1 : 0;
+    }
+
+    private static boolean isDefault(String exchange) {
+        return Ownership.publisherOf(exchange)
+                .filter(service -> exchange.equals(Names.routeDefault(service)))
                 .isPresent();
-        return isDefault ? 1 : 0;
     }
 }

@@ -57,7 +57,9 @@ public final class Ownership {
     public static boolean owns(Exchange exchange) {
         return switch (exchange.type()) {
             case Exchange.FANOUT ->
-                exchange.name().equals(Names.DEAD) || exchange.name().equals(Names.UNROUTED);
+                exchange.name().equals(Names.DEAD)
+                        || exchange.name().equals(Names.UNROUTED)
+                        || RouteSwitch.EXCHANGES.contains(exchange);
             case Exchange.TOPIC ->
                 publisherOf(exchange.name())
                         .filter(service -> List.of(

@@ -19,6 +19,13 @@ public sealed interface TopologyAction {
     record Unbind(Binding binding) implements TopologyAction {}
 
     /**
+     * Gives a routing key other targets at once. It ends at the first step that fails.
+     *
+     * @param phases between two of them, RabbitMQ needs a moment for the kanban that it is just routing
+     */
+    record Switch(List<List<TopologyAction>> phases) implements TopologyAction {}
+
+    /**
      * To be carried out only if the queue is still empty at that moment, and without a consumer.
      *
      * @param evenIfRead it may have consumers, who surely hold nothing of it: they wait for the queue that takes its place
@@ -30,7 +37,7 @@ public sealed interface TopologyAction {
      * all that waited has been moved: so that what comes by the new way overtakes nothing but what came in that moment.
      *
      * @param moves from where to where
-     * @param then {@link Bind} and {@link Unbind}, in this order
+     * @param then changes of bindings, in this order
      */
     record HandOver(List<Move> moves, List<TopologyAction> then) implements TopologyAction {
         public HandOver {
@@ -97,7 +104,7 @@ public sealed interface TopologyAction {
 
         private static boolean adds(TopologyAction action) {
             return switch (action) {
-                case DeclareExchange _, DeclareQueue _, PutPolicy _, Bind _ -> true;
+                case DeclareExchange _, DeclareQueue _, PutPolicy _, Bind _, Switch _ -> true;
                 case HandOver(List<Move> _, List<TopologyAction> then) ->
                     then.stream().anyMatch(Plan::adds);
                 case Unbind _, DeleteQueue _, DeleteExchange _, DeletePolicy _ -> false;

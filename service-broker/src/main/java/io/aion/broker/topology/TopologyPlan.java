@@ -58,8 +58,9 @@ public final class TopologyPlan {
         plan.removeQueues();
         plan.removeExchanges();
         plan.removePolicies();
+        // While a switch is half done, the bindings do not show where kanban go.
         return new Plan(
-                plan.actions,
+                RouteSwitch.interrupted(observed).map(List::of).orElse(plan.actions),
                 List.copyOf(plan.drained.draining()),
                 plan.refused,
                 plan.newQueues.names(),

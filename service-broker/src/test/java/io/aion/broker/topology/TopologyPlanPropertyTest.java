@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +56,9 @@ class TopologyPlanPropertyTest {
                 @Override
                 public void after(TopologyAction action) {
                     ways.forEach(way -> assertDelivered(world, way, action));
+                    if (world.exchanges.containsValue(RouteSwitch.EXCHANGES.getFirst()) && random.nextInt(30) == 0) {
+                        throw new CancellationException("the service broker is killed during a switch");
+                    }
                 }
             });
         });
@@ -98,7 +102,11 @@ class TopologyPlanPropertyTest {
         for (int round = 0; round < 400; round++) {
             Plan plan = TopologyPlan.plan(desired, world.observe(), world.now, PAUSES);
             assertAddsBeforeRemoves(plan.actions());
-            world.carryOut(plan.actions(), desired, check::after);
+            try {
+                world.carryOut(plan.actions(), desired, check::after);
+            } catch (CancellationException killed) {
+                continue;
+            }
             boolean idle = world.messages.entrySet().stream()
                     .filter(queue -> !desired.queues().containsKey(queue.getKey()))
                     .allMatch(queue -> queue.getValue() == 0 && world.consumers.getOrDefault(queue.getKey(), 0) == 0);
@@ -134,7 +142,8 @@ class TopologyPlanPropertyTest {
                         TopologyAction.DeclareQueue _,
                         TopologyAction.PutPolicy _,
                         TopologyAction.Bind _ -> false;
-                case TopologyAction.HandOver _ -> removing; // a change by itself, of one way only
+                case TopologyAction.HandOver _, TopologyAction.Switch _ ->
+                    removing; // a change by itself, of one way only
                 case TopologyAction.Unbind _,
                         TopologyAction.DeleteQueue _,
                         TopologyAction.DeleteExchange _,
@@ -241,10 +250,15 @@ class TopologyPlanPropertyTest {
             return;
         }
         Set<String> reached = world.reach(Names.after(way.service()), way.key());
-        if (!reached.containsAll(way.byOld())
-                && !way.byNew().map(reached::containsAll).orElse(false)) {
+        Set<String> byNew = way.byNew().orElse(way.byOld());
+        boolean bothWays = reachesOnlyOf(way.byOld(), byNew, reached) && reachesOnlyOf(byNew, way.byOld(), reached);
+        if (bothWays || !(reached.containsAll(way.byOld()) || reached.containsAll(byNew))) {
             throw new AssertionError("after %s: %s reached %s".formatted(action, way, reached));
         }
+    }
+
+    private static boolean reachesOnlyOf(Set<String> one, Set<String> other, Set<String> reached) {
+        return reached.stream().anyMatch(queue -> one.contains(queue) && !other.contains(queue));
     }
 
     /** @param named the key, and the device that a kanban names */

@@ -74,6 +74,8 @@ final class World {
                 if (empty) {
                     carryOut(then, desired, after);
                 }
+            } else if (action instanceof TopologyAction.Switch(List<List<TopologyAction>> phases)) {
+                phases.forEach(steps -> carryOut(steps, desired, after));
             } else {
                 apply(action, desired);
                 after.accept(action);
@@ -158,7 +160,8 @@ final class World {
                         .isTrue();
             }
             case TopologyAction.DeleteQueue(Queue queue, boolean evenIfRead) -> deleteQueue(queue, evenIfRead, desired);
-            case TopologyAction.HandOver handOver -> throw new AssertionError("to be carried out: " + handOver);
+            case TopologyAction.HandOver _, TopologyAction.Switch _ ->
+                throw new AssertionError("to be carried out: " + action);
             case TopologyAction.DeleteExchange(String name) -> {
                 Exchange exchange = Objects.requireNonNull(exchanges.remove(name), name);
                 assertThat(Ownership.owns(exchange)).as("owns " + name).isTrue();

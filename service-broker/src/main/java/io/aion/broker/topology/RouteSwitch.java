@@ -1,0 +1,157 @@
+package io.aion.broker.topology;
+
+import io.aion.broker.topology.TopologyAction.Bind;
+import io.aion.broker.topology.TopologyAction.Move;
+import io.aion.broker.topology.TopologyAction.Unbind;
+import io.aion.topology.Names;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Gives one routing key other targets in one step. RabbitMQ changes one binding at a time, so in between a kanban would reach both the
+ * old and the new targets, or neither. But an exchange turns to its alternate in the moment in which it loses its last binding:
+ *
+ * <pre>
+ * route --key--&gt; gate --&gt; old --&gt; the old targets
+ *                  '--alternate--&gt; new --&gt; the new targets
+ * </pre>
+ *
+ * <p>All other steps change nothing, because RabbitMQ puts a message into a queue once, however many ways lead there.
+ *
+ * @param opens whether the key has had no binding, so that its kanban took the alternate exchange of the source
+ * @param closes whether that is so afterwards
+ */
+record RouteSwitch(
+        Exchange source, String key, List<Binding> adds, List<Binding> removes, boolean opens, boolean closes) {
+
+    private static final String GATE = Names.SWITCH_PREFIX + "gate";
+    private static final String OLD = Names.SWITCH_PREFIX + "old";
+    private static final String NEW = Names.SWITCH_PREFIX + "new";
+    private static final Binding GATE_TO_OLD = Binding.exchange(GATE, "", OLD);
+
+    /** In the order of their declaration. One switch after the other uses them. */
+    static final List<Exchange> EXCHANGES = List.of(
+            new Exchange(NEW, Exchange.FANOUT, ""),
+            new Exchange(OLD, Exchange.FANOUT, ""),
+            new Exchange(GATE, Exchange.FANOUT, NEW));
+
+    private record Route(String source, String key) {
+        static Route of(Binding binding) {
+            return new Route(binding.source(), binding.key());
+        }
+    }
+
+    /** The switches for those of these changes that need one. */
+    static List<RouteSwitch> of(
+            Topology desired, ObservedTopology observed, List<Binding> adds, List<Binding> removes, List<Move> moves) {
+        Map<Route, List<Binding>> added = byRoute(adds);
+        Map<Route, List<Binding>> removed = byRoute(removes);
+        Map<Route, List<Binding>> present = byRoute(observed.bindings());
+        List<RouteSwitch> switches = new ArrayList<>();
+        Stream.concat(adds.stream(), removes.stream()).map(Route::of).distinct().forEach(route -> {
+            Exchange source = observed.exchanges().get(route.source());
+            if (source != null
+                    && source.name().startsWith(Names.ROUTE_PREFIX)
+                    && source.equals(desired.exchanges().get(source.name()))
+                    && observed.exchanges().containsKey(source.alternate())) {
+                List<Binding> come = added.getOrDefault(route, List.of());
+                List<Binding> go = removed.getOrDefault(route, List.of());
+                int bound = present.getOrDefault(route, List.of()).size();
+                switches.add(new RouteSwitch(
+                        source, route.key(), come, go, bound == 0, come.isEmpty() && go.size() == bound));
+            }
+        });
+        return switches.stream().filter(one -> one.isNeeded(moves)).toList();
+    }
+
+    /** Ends a switch that was interrupted. Its key keeps the targets that it has at this moment. */
+    static Optional<TopologyAction> interrupted(ObservedTopology observed) {
+        List<Exchange> left = EXCHANGES.stream()
+                .filter(one -> one.equals(observed.exchanges().get(one.name())))
+                .toList();
+        if (left.isEmpty()) {
+            return Optional.empty();
+        }
+        Set<Binding> all = observed.bindings();
+        List<Binding> inner = all.stream()
+                .filter(one -> Set.of(GATE, OLD, NEW).contains(one.source()))
+                .toList();
+        String inEffect = all.contains(GATE_TO_OLD) ? OLD : NEW;
+        List<TopologyAction> direct = new ArrayList<>();
+        all.stream()
+                .filter(one -> !one.toQueue() && one.destination().equals(GATE))
+                .forEach(entry -> {
+                    inner.stream()
+                            .filter(one -> one.source().equals(inEffect))
+                            .map(one -> new Binding(entry.source(), one.destination(), one.toQueue(), entry.key()))
+                            .filter(one -> !all.contains(one))
+                            .forEach(one -> direct.add(new Bind(one)));
+                    direct.add(new Unbind(entry));
+                });
+        return Optional.of(new TopologyAction.Switch(List.of(direct, removal(inner, left))));
+    }
+
+    TopologyAction action() {
+        Binding entry = Binding.exchange(source.name(), key, GATE);
+        List<Binding> inner = Stream.concat(targets(OLD, opens, removes), targets(NEW, closes, adds))
+                .toList();
+
+        List<TopologyAction> detour = new ArrayList<>();
+        EXCHANGES.forEach(one -> detour.add(new TopologyAction.DeclareExchange(one)));
+        inner.forEach(one -> detour.add(new Bind(one)));
+        detour.add(new Bind(GATE_TO_OLD));
+        detour.add(new Bind(entry));
+        removes.forEach(one -> detour.add(new Unbind(one)));
+
+        List<TopologyAction> turn = new ArrayList<>(List.of(new Unbind(GATE_TO_OLD)));
+        adds.forEach(one -> turn.add(new Bind(one)));
+        turn.add(new Unbind(entry));
+        return new TopologyAction.Switch(List.of(detour, turn, removal(inner, EXCHANGES)));
+    }
+
+    /** A hint is no kanban. Two copies on both sides of a move end in one queue with one id, and a switch would slow the hand-over down. */
+    private boolean isNeeded(List<Move> moves) {
+        if (opens || closes) {
+            return adds.size() + removes.size() > 1;
+        }
+        Set<String> come = destinations(adds);
+        Set<String> go = destinations(removes);
+        for (Move move : moves) {
+            if (come.contains(move.to()) && go.remove(move.from())) {
+                come.remove(move.to());
+            }
+        }
+        return !come.isEmpty() && !go.isEmpty();
+    }
+
+    private Stream<Binding> targets(String from, boolean alternate, List<Binding> bindings) {
+        return alternate
+                ? Stream.of(Binding.exchange(from, "", source.alternate()))
+                : bindings.stream().map(one -> new Binding(from, one.destination(), one.toQueue(), ""));
+    }
+
+    private static List<TopologyAction> removal(List<Binding> inner, List<Exchange> exchanges) {
+        return Stream.<TopologyAction>concat(
+                        inner.stream().map(Unbind::new),
+                        exchanges.reversed().stream().map(one -> new TopologyAction.DeleteExchange(one.name())))
+                .toList();
+    }
+
+    private static Set<String> destinations(List<Binding> bindings) {
+        return bindings.stream()
+                .map(Binding::destination)
+                .filter(name -> !name.startsWith(Names.ACTIVATE_PREFIX))
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private static Map<Route, List<Binding>> byRoute(Collection<Binding> bindings) {
+        return bindings.stream().collect(Collectors.groupingBy(Route::of));
+    }
+}
