@@ -40,7 +40,7 @@ final class WindowStart {
 
     private void adjust(String name) {
         WindowStep step = load(name);
-        write(name, step, reached(name, step.windows));
+        write(name, step.entry(reached(name, step.windows), reachedAt(name)));
     }
 
     private void retire(String name) {
@@ -50,16 +50,16 @@ final class WindowStart {
         if (old.hasLastValues() || (settings.empty && !old.open.isEmpty())) {
             old.holdUntil(reached, settings);
             String successor = settings.prefix + name.substring(name.indexOf('\n') + 1);
-            if (settings.continues(successor)
-                    && (old.hasLastValues() || state.value(successor).isEmpty())) {
-                handOver(old, successor, reached);
+            boolean exists = written.containsKey(successor) || state.entries().containsKey(successor);
+            if (settings.continues(successor) && (old.hasLastValues() || !exists)) {
+                handOver(old, successor, reached, reachedAt(name));
             }
             old.retainLastValues(_ -> false, _ -> false);
         }
-        write(name, step, reached);
+        write(name, step.entry(reached, reachedAt(name)));
     }
 
-    private void handOver(WindowEntry old, String successor, long reached) {
+    private void handOver(WindowEntry old, String successor, long reached, long at) {
         WindowStep step = load(successor);
         WindowEntry next = step.windows;
         if (old.latest < next.latest) {
@@ -69,7 +69,7 @@ final class WindowStart {
         if (!old.open.isEmpty() && (next.holdsValues() || settings.empty)) {
             next.openAt(Math.max(reached, next.closedUntil), settings.spans);
         }
-        write(successor, step, reached);
+        write(successor, step.entry(reached, at));
     }
 
     private WindowStep load(String name) {
@@ -83,8 +83,12 @@ final class WindowStart {
         return windows.open.isEmpty() ? windows.heldUntil : windows.wakeAt - Math.max(0, state.due(name) - now);
     }
 
-    private void write(String name, WindowStep step, long reached) {
-        StateEntry entry = step.entry(reached, Math.min(now, state.due(name)));
+    /** The same moment on the caller's clock. */
+    private long reachedAt(String name) {
+        return Math.min(now, state.due(name));
+    }
+
+    private void write(String name, StateEntry entry) {
         if (!entry.equals(state.entries().get(name))) {
             written.put(name, entry);
         }

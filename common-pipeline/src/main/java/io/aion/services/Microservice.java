@@ -99,6 +99,11 @@ public record Microservice(
         return has(Trait.RULE);
     }
 
+    /** Whether it is the rule {@code window}. */
+    public boolean isWindow() {
+        return readyMade.filter(chosen -> chosen.name().equals("window")).isPresent();
+    }
+
     /** Whether it is a ready-made with this trait, or a copy of one. */
     public boolean has(Trait trait) {
         return readyMade.isPresent() && readyMade.get().has(trait);

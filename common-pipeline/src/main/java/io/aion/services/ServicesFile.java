@@ -4,6 +4,7 @@ import io.aion.rules.Rule;
 import io.aion.rules.RuleContext;
 import java.time.ZoneId;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import java.util.regex.Pattern;
  * @param aionArchives the folder beside the master's file with the AION that workers run; empty for the one that they have installed
  * @param trouble whom AION tells of its own trouble
  * @param programs in a worker's part, the id of each folder that it has from the master ({@link ProgramPins}); else empty
+ * @param renames those of this file, and of the files that it {@linkplain #following follows}
  */
 public record ServicesFile(
         String deviceName,
@@ -34,7 +36,8 @@ public record ServicesFile(
         Map<String, UserPage> pages,
         String aionArchives,
         TroubleTargets trouble,
-        Map<String, String> programs) {
+        Map<String, String> programs,
+        Renames renames) {
 
     /** The environment variable that gives programs the name of {@link #timeZone}. It is not set without one. */
     public static final String TIME_ZONE_VARIABLE = "AION_TIME_ZONE";
@@ -47,6 +50,21 @@ public record ServicesFile(
         microservices = Ordered.copy(microservices);
         pages = Ordered.copy(pages);
         programs = Ordered.copy(programs);
+        renames = renames.then(microservices);
+    }
+
+    /** A file that follows no other. */
+    public ServicesFile(
+            String deviceName,
+            boolean debug,
+            Optional<ZoneId> timeZone,
+            Map<String, Device> devices,
+            Map<String, Microservice> microservices,
+            Map<String, UserPage> pages,
+            String aionArchives,
+            TroubleTargets trouble,
+            Map<String, String> programs) {
+        this(deviceName, debug, timeZone, devices, microservices, pages, aionArchives, trouble, programs, Renames.NONE);
     }
 
     /** A file without time zone and pages, whose programs are installed on the device. */
@@ -68,7 +86,36 @@ public record ServicesFile(
                 .filter(folder -> !pins.getOrDefault(folder, ProgramPins.NONE).equals(ProgramPins.NONE))
                 .ifPresent(folder -> used.put(folder, pins.get(folder)));
         return new ServicesFile(
-                deviceName, debug, timeZone, devices, microservices, pages, aionArchives, trouble, used);
+                deviceName, debug, timeZone, devices, microservices, pages, aionArchives, trouble, used, renames);
+    }
+
+    /** The same file in the place of that one. A microservice that gets an earlier name back then counts as renamed. */
+    public ServicesFile following(ServicesFile before) {
+        return new ServicesFile(
+                deviceName,
+                debug,
+                timeZone,
+                devices,
+                microservices,
+                pages,
+                aionArchives,
+                trouble,
+                programs,
+                before.renames);
+    }
+
+    /** The microservices that have had other names, by each of those; the most recent first. */
+    public Map<String, Microservice> renamed() {
+        Map<String, Microservice> renamed = new LinkedHashMap<>();
+        renames.latest().forEach((earlier, name) -> microservice(name).ifPresent(one -> renamed.put(earlier, one)));
+        return renamed;
+    }
+
+    /** The earlier names of a microservice, the most recent first. */
+    public List<String> formerNames(String name) {
+        return renames.latest().keySet().stream()
+                .filter(earlier -> name.equals(renames.latest().get(earlier)))
+                .toList();
     }
 
     /** {@link #aionArchives} as {@link ProgramFolders} names a folder. */

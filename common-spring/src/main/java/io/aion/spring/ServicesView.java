@@ -7,14 +7,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,15 +81,15 @@ public final class ServicesView {
         }
     }
 
+    /** The folder with the revisions. */
+    public Path revisions() {
+        return written.resolveSibling("revisions");
+    }
+
     private Path newest() {
-        Path revisions = written.resolveSibling("revisions");
-        String @Nullable [] names =
-                revisions.toFile().list((folder, name) -> REVISION.matcher(name).matches());
-        return Stream.ofNullable(names)
-                .flatMap(Arrays::stream)
+        return RevisionHistory.names(revisions())
                 .max(Comparator.naturalOrder())
-                .map(name ->
-                        revisions.resolve(Files.exists(revisions.resolve(name + OWN_PART)) ? name + OWN_PART : name))
+                .map(name -> RevisionHistory.ownPart(revisions(), name))
                 .orElse(written);
     }
 

@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -103,6 +104,13 @@ public final class KanbanReader implements AutoCloseable {
             Consumer<? super QueueDelivery> consumer,
             Clock clock) {
         return new KanbanReader(connection, false, parker, queue, settings, consumer, clock);
+    }
+
+    /** Parks a message that is in no queue, as it would one of its own. Completes when RabbitMQ has confirmed that, and never after a close. */
+    public CompletableFuture<Void> park(AMQP.BasicProperties properties, byte[] body, String reason) {
+        CompletableFuture<Void> parked = new CompletableFuture<>();
+        parking.park(properties, () -> body, reason, () -> {}, () -> parked.complete(null));
+        return parked;
     }
 
     /** The counters since it was opened. */

@@ -31,7 +31,7 @@ public final class Changes {
         Changes changes = new Changes();
         changes.values("file", "", facts(before), facts(after));
         changes.named("device", before.devices(), after.devices(), ServiceFacts::of);
-        changes.microservices(before.microservices(), after.microservices());
+        changes.microservices(before.microservices(), after.following(before));
         changes.programs(before, after);
         changes.named("page", before.pages(), after.pages(), ServiceFacts::of);
         return List.copyOf(changes.changes);
@@ -66,24 +66,24 @@ public final class Changes {
         });
     }
 
-    private void microservices(Map<String, Microservice> before, Map<String, Microservice> after) {
+    private void microservices(Map<String, Microservice> before, ServicesFile next) {
+        Map<String, Microservice> after = next.microservices();
+        // The earlier name of each.
         Map<String, String> renamed = new LinkedHashMap<>();
-        after.values().forEach(service -> {
-            String from = service.renamedFrom();
-            if (before.containsKey(from) && !after.containsKey(from) && !before.containsKey(service.name())) {
-                renamed.put(from, service.name());
+        next.renamed().forEach((from, service) -> {
+            if (before.containsKey(from) && !before.containsKey(service.name())) {
+                renamed.putIfAbsent(service.name(), from);
             }
         });
         each(before, after, (name, was, is) -> {
             if (is == null) {
-                if (!renamed.containsKey(name)) {
+                if (!renamed.containsValue(name)) {
                     changes.add(new Change(Kind.REMOVED, "microservice", name, "", "", ""));
                     edges(name, was, null);
                 }
                 return;
             }
-            Microservice earlier =
-                    was != null ? was : renamed.containsValue(name) ? before.get(is.renamedFrom()) : null;
+            Microservice earlier = before.get(renamed.getOrDefault(name, name));
             if (earlier == null) {
                 changes.add(new Change(Kind.ADDED, "microservice", name, "", "", ""));
             } else {

@@ -31,6 +31,11 @@ public record SplitFile(
         return new SplitFile(Optional.empty(), Optional.empty(), Map.of(), faults);
     }
 
+    /** The same, with the master's part {@linkplain ServicesFile#following following} that file. */
+    public SplitFile following(ServicesFile before) {
+        return new SplitFile(own.map(file -> file.following(before)), ownText, workers, faults);
+    }
+
     /** The microservices of all devices in one file, for an overview. Of a group it has the first worker's. */
     public ServicesFile overview() {
         ServicesFile master = own.orElse(ServicesFile.empty());

@@ -2,6 +2,7 @@ package io.aion.services.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aion.services.Fault;
 import io.aion.services.Parsed;
 import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
@@ -84,6 +85,43 @@ class ChangesTest {
                 .containsExactly("~ microservice e renamed from c");
         assertThat(between(BEFORE, BEFORE.replace("  c: {always: yes}", "  e: {always: yes}")))
                 .containsExactly("- microservice c", "+ microservice e");
+    }
+
+    @Test
+    void aNameThatIsUsedAgainIsNoLongerAnEarlierOne() {
+        ServicesFile renamed = file("microservices: {b: {renamedFrom: a}}");
+        ServicesFile both = file("microservices: {a: {}, b: {}}").following(renamed);
+
+        assertThat(file("microservices: {b: {}}").following(both).renamed()).isEmpty();
+        assertThat(file("microservices: {c: {renamedFrom: a}}")
+                        .following(renamed)
+                        .formerNames("c"))
+                .containsExactly("b", "a");
+    }
+
+    @Test
+    void whatARuleWouldLoseIsNamed() {
+        String keep = "a: {readyMade: {compute: {by: m, keep: {order: null, lot: null}}}}";
+        String alarm = "a: {scale: 2, readyMade: {alarm: {by: m, when: hot}}}";
+
+        assertThat(loss(keep, "b: {}")).containsExactly("the rule 'a' is removed with its kept fields");
+        assertThat(loss(keep, alarm)).containsExactly("the rule 'a' begins anew, without its kept fields");
+        assertThat(loss(keep, keep.replace(", lot: null", "")))
+                .containsExactly("the rule 'a' forgets the kept values of lot");
+        assertThat(loss(alarm, alarm.replace("by: m", "by: n")))
+                .containsExactly("the rule 'a' clears its raised and shelved alarms");
+        assertThat(loss(alarm, alarm.replace("2", "1")))
+                .singleElement()
+                .asString()
+                .endsWith("of each number above 1");
+        assertThat(loss(alarm, alarm.replace("hot", "warm"))).isEmpty();
+        assertThat(loss(keep.replace("a: {", "b: {renamedFrom: a, "), keep)).isEmpty();
+    }
+
+    private static List<String> loss(String before, String after) {
+        return StateLoss.warnings(file("microservices:\n  " + before), file("microservices:\n  " + after)).stream()
+                .map(Fault::message)
+                .toList();
     }
 
     @Test

@@ -5,10 +5,13 @@ import io.aion.services.Fault;
 import io.aion.services.ServicesFile;
 import io.aion.services.change.Change;
 import io.aion.services.change.Changes;
+import io.aion.services.change.StateLoss;
 import io.aion.services.split.SplitFile;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What came, or would come, of a new file.
@@ -84,14 +87,17 @@ public record Applied(
         }
         ServicesFile all = before.overview();
         ServicesFile next = after.overview();
+        // The overview lacks the renames of earlier files.
+        ServicesFile known = all.following(before.own().orElse(all));
         return new Applied(
                 changed,
-                warnings,
+                Stream.concat(warnings.stream(), StateLoss.warnings(known, next).stream())
+                        .toList(),
                 changes,
                 workers,
                 PipelineEntry.of(all),
                 PipelineEntry.of(next),
-                endsEverything(all, next),
+                endsEverything(known, next),
                 ServicesDirUse.NONE,
                 List.of());
     }
@@ -100,9 +106,9 @@ public record Applied(
     static boolean endsEverything(ServicesFile before, ServicesFile after) {
         Set<String> running = before.microservices().keySet();
         return !running.isEmpty()
-                && after.microservices().values().stream()
-                        .noneMatch(
-                                service -> running.contains(service.name()) || running.contains(service.renamedFrom()));
+                && Collections.disjoint(running, after.microservices().keySet())
+                && Collections.disjoint(
+                        running, after.following(before).renamed().keySet());
     }
 
     /** The same answer with what the file takes from {@code AION_SERVICES_DIR}. */

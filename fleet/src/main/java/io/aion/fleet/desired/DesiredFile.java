@@ -186,7 +186,7 @@ public final class DesiredFile implements Desired, AutoCloseable {
         }
         boolean changed = !Arrays.equals(content, good);
         List<Fault> all = new ArrayList<>(next.faults());
-        all.addAll(warnings.apply(next.own().get()));
+        all.addAll(warnings.apply(next.own().get().following(current())));
         FileFaults.replacesPart(source.name(), good).filter(_ -> changed).ifPresent(all::addFirst);
         return Applied.between(split, next, changed, all);
     }
@@ -250,7 +250,7 @@ public final class DesiredFile implements Desired, AutoCloseable {
             byte[] content = revisions.content(kept.id()).orElse(new byte[0]);
             SplitFile recalled = parseAccepted(content);
             if (recalled.own().isPresent()) {
-                split = recalled;
+                split = recalled.following(revisions.withRenames());
                 good = content;
                 revision = Optional.of(kept);
                 return;
@@ -331,7 +331,8 @@ public final class DesiredFile implements Desired, AutoCloseable {
         use(next.split(), next.text());
     }
 
-    private void use(SplitFile next, byte[] content) {
+    private void use(SplitFile parsed, byte[] content) {
+        SplitFile next = parsed.following(current());
         boolean differs = !next.own().equals(split.own());
         split = next;
         good = content;

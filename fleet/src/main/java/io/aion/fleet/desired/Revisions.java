@@ -1,6 +1,8 @@
 package io.aion.fleet.desired;
 
+import io.aion.services.ServicesFile;
 import io.aion.spring.OwnFile;
+import io.aion.spring.RevisionHistory;
 import io.aion.spring.ServicesView;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +64,12 @@ final class Revisions {
         } catch (IOException e) {
             return Optional.empty();
         }
+    }
+
+    /** The newest file, with the renames of all. A hand-over may be unfinished when the service broker starts. */
+    ServicesFile withRenames() {
+        return new RevisionHistory(folder, Pattern.compile("renamedFrom"))
+                .readNew().stream().reduce(ServicesFile.empty(), (before, file) -> file.following(before));
     }
 
     Optional<byte[]> content(String id) throws IOException {

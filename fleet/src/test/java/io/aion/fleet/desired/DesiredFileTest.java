@@ -1,6 +1,7 @@
 package io.aion.fleet.desired;
 
 import static io.aion.testing.Patience.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -57,6 +58,22 @@ class DesiredFileTest {
 
     private void write(String content) throws IOException {
         Files.writeString(folder.resolve("services.yml"), content);
+    }
+
+    @Test
+    void aRollbackOverTwoRenamesIsARenameAlsoAfterARestart() throws Exception {
+        DesiredFile file = open(List.of());
+        byte[] first = A.getBytes(UTF_8);
+        file.apply(first);
+        file.apply(A.replace("  a:", "  b:\n    renamedFrom: a").getBytes(UTF_8));
+        file.apply(A.replace("  a:", "  c:\n    renamedFrom: b").getBytes(UTF_8));
+
+        Applied back = file.apply(first);
+
+        assertThat(back.changes().toString()).contains("a renamed from c");
+        assertThat(back.endsEverything()).isFalse();
+        assertThat(heard.getLast().formerNames("a")).containsExactly("c", "b");
+        assertThat(open(List.of()).current().formerNames("a")).containsExactly("c", "b");
     }
 
     /** Before, a look that failed ended the watch without a word, and one that could not read said nothing. */

@@ -13,7 +13,6 @@ import io.aion.broker.reconciler.InstanceReconciler;
 import io.aion.broker.reconciler.InstanceView;
 import io.aion.broker.topology.Ownership;
 import io.aion.fleet.desired.DesiredFile;
-import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import java.time.Clock;
 import java.time.Instant;
@@ -61,9 +60,7 @@ public final class ShownInstances {
                 .filter(facts -> facts.launch().isEmpty() || !facts.queue().isEmpty())
                 .map(facts -> facts.id().numbered())
                 .collect(Collectors.toSet());
-        Set<String> renamed = file.microservices().values().stream()
-                .map(Microservice::renamedFrom)
-                .collect(Collectors.toSet());
+        Set<String> renamed = file.renamed().keySet();
         Map<InstanceId, Long> left = new TreeMap<>();
         for (QueueState queue : queues) {
             if (queue.draining() && queue.messages() > 0) {

@@ -57,9 +57,13 @@ record ResolvedFile(ServicesFile file, Map<Numbered, Resolved> launches) {
 
     /** Old names of services, with the new ones. */
     Map<String, String> renamed() {
-        return file.microservices().values().stream()
-                .filter(service -> service.hasQueue() && !service.renamedFrom().isEmpty())
-                .collect(Collectors.toMap(Microservice::renamedFrom, Microservice::name, (first, second) -> first));
+        Map<String, String> renamed = new LinkedHashMap<>();
+        file.renamed().forEach((earlier, service) -> {
+            if (service.hasQueue()) {
+                renamed.put(earlier, service.name());
+            }
+        });
+        return renamed;
     }
 
     Set<String> startedByKanban() {

@@ -36,9 +36,7 @@ public final class Stranded {
     private static boolean goesOn(ServicesFile file, Unit unit) {
         Microservice service = file.microservices().get(unit.service());
         return (service != null && service.hasQueue() && unit.number() <= service.scale())
-                || file.microservices().values().stream()
-                        .anyMatch(
-                                other -> other.hasQueue() && other.renamedFrom().equals(unit.service()));
+                || (file.renamed().get(unit.service()) instanceof Microservice successor && successor.hasQueue());
     }
 
     private static Fault warning(String service, long kanban) {

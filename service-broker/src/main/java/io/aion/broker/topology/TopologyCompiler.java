@@ -59,9 +59,11 @@ public final class TopologyCompiler {
 
     private static Map<String, Successor> renamed(ServicesFile file) {
         Map<String, Successor> renamed = new LinkedHashMap<>();
-        file.microservices().values().stream()
-                .filter(service -> !service.renamedFrom().isEmpty() && service.hasQueue())
-                .forEach(service -> renamed.put(service.renamedFrom(), new Successor(service.name(), service.scale())));
+        file.renamed().forEach((earlier, service) -> {
+            if (service.hasQueue()) {
+                renamed.put(earlier, new Successor(service.name(), service.scale()));
+            }
+        });
         return renamed;
     }
 

@@ -11,17 +11,21 @@ import com.rabbitmq.client.MessageProperties;
 import io.aion.broker.dead.Drain;
 import io.aion.broker.topology.Binding;
 import io.aion.broker.topology.Files;
+import io.aion.services.ServicesFile;
 import io.aion.testing.TestVirtualHost;
 import io.aion.topology.Names;
 import io.aion.topology.Names.Instance;
 import java.io.IOException;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** What a kanban does on the topology that the owner has made. On a real RabbitMQ. */
@@ -48,6 +52,32 @@ class KanbanWaysTest extends OwnedTopology {
         publish("", "to.watch.002", "h");
         assertThat(take("before.recorder.001")).isEqualTo("h");
         await().until(() -> logged() == 6); // a to e and h; f and g were not finished by anyone
+    }
+
+    @Test
+    void whileAnEdgeChangesEachKanbanTakesOneWay() throws Exception {
+        apply(sendingTo("a"));
+        CompletableFuture<Void> changes =
+                CompletableFuture.runAsync(() -> List.of("b", "a", "b").forEach(next -> apply(sendingTo(next))));
+        AtomicLong sent = new AtomicLong();
+        await().pollInterval(Duration.ofMillis(2)).until(() -> {
+            publish("after.sensor", "default.1", Long.toString(sent.incrementAndGet()));
+            return changes.isDone();
+        });
+        changes.join();
+
+        await().until(() -> channel.messageCount("before.b.001") > 0);
+        await().until(
+                        () -> channel.messageCount("before.a.001") + channel.messageCount("before.b.001"),
+                        count -> count == sent.get());
+        assertThat(names("exchanges")).noneMatch(name -> name.startsWith(Names.SWITCH_PREFIX));
+    }
+
+    private static ServicesFile sendingTo(String next) {
+        return Files.file(
+                Files.startup("sensor", 1, Map.of("default", List.of(Files.to(next)))),
+                Files.startup("a", 1, Map.of()),
+                Files.startup("b", 1, Map.of()));
     }
 
     @Test

@@ -6,7 +6,6 @@ import io.aion.cache.Payloads;
 import io.aion.messaging.BrokerAddress;
 import io.aion.rules.Rule;
 import io.aion.rules.RuleState;
-import io.aion.services.ServicesFile;
 import io.aion.spring.AionHome;
 import io.aion.spring.ServicesView;
 import io.aion.spring.erase.Erased;
@@ -17,12 +16,12 @@ import io.aion.status.rules.group.RuleGroup;
 import io.aion.status.rules.group.RuleSnapshot;
 import io.aion.status.rules.group.RuleStore;
 import io.aion.status.rules.group.RuleTrouble;
+import io.aion.status.rules.group.Upstream;
 import io.aion.status.rules.plan.RuleDefinition;
 import io.aion.status.rules.plan.RuleGroups;
 import io.aion.topology.Names.Instance;
 import io.aion.topology.StuckQueue;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -34,8 +33,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,14 +60,15 @@ public final class RuleHost implements AutoCloseable {
     private final Settings settings;
     private final ServicesView file;
     private final RuleStore store;
+    private final LeftoverWatch leftovers;
     private final Cache cache;
     private final Clock clock;
     private final Map<Instance, Long> troubleSince = new HashMap<>();
     private final ToLongFunction<Instance> oldestUnfinished;
     private final Map<List<RuleDefinition>, RuleGroup> groups = new ConcurrentHashMap<>();
     /** Stopping a rule can take seconds, which must not hold up the others who follow the file. */
-    private final ExecutorService changes =
-            Executors.newSingleThreadExecutor(Thread.ofVirtual().name("rules").factory());
+    private final ScheduledExecutorService changes = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofVirtual().name("rules").factory());
 
     private @Nullable GroupContext context;
     /** Of the file in effect, also while their groups are being replaced. */
@@ -77,7 +80,7 @@ public final class RuleHost implements AutoCloseable {
     /**
      * Nothing happens before {@link #start}.
      *
-     * @param oldestUnfinished as in {@link GroupContext}
+     * @param oldestUnfinished as in {@link Upstream}
      */
     public RuleHost(
             Settings settings,
@@ -91,17 +94,21 @@ public final class RuleHost implements AutoCloseable {
         this.clock = clock;
         store = new RuleStore(redis, settings.broker().virtualHost());
         cache = Cache.at(settings.cache());
+        leftovers = new LeftoverWatch(
+                file.revisions(), () -> context().connections().queues());
     }
 
     /** Begins to follow the file, which has been looked at. Returns at once. */
     public void start() {
         running = true;
         followed = !file.any();
-        file.onChange(changed -> {
+        file.onChange(_ -> {
             if (running && file.any()) {
-                changes.execute(() -> follow(changed));
+                changes.execute(logged(this::follow));
             }
         });
+        changes.scheduleWithFixedDelay(logged(this::lookAtLeftovers), 1, 1, TimeUnit.SECONDS);
+        changes.scheduleWithFixedDelay(logged(() -> ageOtherStates(instances(), 1)), 1, 1, TimeUnit.HOURS);
     }
 
     /** Looks at the state of an instance, without keeping or changing it. Empty if it is no rule, or its state has not been read. */
@@ -150,8 +157,10 @@ public final class RuleHost implements AutoCloseable {
         StateErasure erasure = new StateErasure(wanted, file.current());
         // On this thread, no group is being replaced.
         List<Optional<Integer>> counts = CompletableFuture.supplyAsync(
-                        () -> groups.values().stream()
-                                .map(group -> group.erase(erasure::in, wanted.dryRun()))
+                        () -> Stream.concat(
+                                        Stream.of(eraseOtherStates(erasure, wanted.dryRun())),
+                                        groups.values().stream()
+                                                .map(group -> group.erase(erasure::in, wanted.dryRun())))
                                 .toList(),
                         changes)
                 .join();
@@ -175,40 +184,78 @@ public final class RuleHost implements AutoCloseable {
         cache.close();
     }
 
-    private void follow(ServicesFile changed) {
-        Set<List<RuleDefinition>> wanted = RuleGroups.of(changed, settings.deviceName());
-        rules = wanted.stream().flatMap(List::stream).toList();
+    private void follow() {
+        leftovers.follow(file.current());
+        regroup();
+        followed = true;
+        ageOtherStates(rules.stream().map(RuleDefinition::instance).toList(), 0);
+    }
+
+    private void lookAtLeftovers() {
+        if (leftovers.look(instance -> groups.values().stream().anyMatch(group -> group.isIdle(instance)))) {
+            regroup();
+        }
+    }
+
+    private void regroup() {
+        Set<List<RuleDefinition>> wanted = RuleGroups.of(leftovers.file(), leftovers.leaving(), settings.deviceName());
+        rules = wanted.stream()
+                .flatMap(List::stream)
+                .filter(rule -> !rule.isLeaving())
+                .toList();
         stop(groups.keySet().stream().filter(group -> !wanted.contains(group)).toList());
         groups.keySet().retainAll(wanted);
         wanted.forEach(group -> groups.computeIfAbsent(group, _ -> new RuleGroup(group, context())));
-        followed = true;
-        deleteOtherStates();
     }
 
     private GroupContext context() {
         if (context == null) {
+            RuleConnections connections = new RuleConnections(settings.broker());
             context = new GroupContext(
-                    new RuleConnections(settings.broker()),
+                    connections,
                     store,
                     settings.home(),
                     folder -> new Payloads(folder, settings.home().root(), cache, settings.cache(), clock),
-                    oldestUnfinished,
+                    new Upstream(connections.queues(), oldestUnfinished, leftovers::detours),
                     clock);
         }
         return context;
     }
 
-    private void deleteOtherStates() {
-        List<Instance> kept = new ArrayList<>();
-        for (RuleDefinition rule : rules) {
-            kept.add(rule.instance());
-            kept.add(new Instance(rule.renamedFrom(), rule.instance().number()));
-        }
+    private List<Instance> instances() {
+        return groups.keySet().stream()
+                .flatMap(List::stream)
+                .map(RuleDefinition::instance)
+                .toList();
+    }
+
+    private void ageOtherStates(List<Instance> used, int hours) {
         try {
-            store.retain(kept);
+            if (file.any()) {
+                store.ageOthers(used, hours);
+            }
         } catch (DataAccessException e) {
-            LOG.debug("the states of removed rules stay until the next change or start: {}", e.toString());
+            LOG.debug("the states of removed rules stay an hour longer: {}", e.toString());
         }
+    }
+
+    private Optional<Integer> eraseOtherStates(StateErasure erasure, boolean dryRun) {
+        try {
+            return Optional.of(store.eraseOthers(instances(), erasure::in, dryRun));
+        } catch (DataAccessException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The executor would swallow a failure, and never repeat the task. */
+    private static Runnable logged(Runnable task) {
+        return () -> {
+            try {
+                task.run();
+            } catch (RuntimeException e) {
+                LOG.error("the rules can't follow services.yml", e);
+            }
+        };
     }
 
     /** All at once, as each may wait for RabbitMQ. */

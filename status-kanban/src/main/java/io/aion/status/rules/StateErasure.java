@@ -36,7 +36,9 @@ public final class StateErasure {
                 .map(PersonalData::metadata)
                 .orElse(List.of());
         boolean whole = fields.isEmpty() && rule.equals(span.service());
-        boolean reached = RuleGroups.before(file, rule).contains(span.service());
+        // Nobody knows any more who has sent to a removed rule.
+        boolean reached = file.microservice(rule).isEmpty()
+                || RuleGroups.before(file, rule).contains(span.service());
         return (metadata, time) -> reached
                 && span.has(Instant.ofEpochMilli(time))
                 && (whole || Person.isNamed(metadata, fields, _ -> true));

@@ -21,7 +21,6 @@ import io.aion.topology.Names.Instance;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,12 +66,18 @@ abstract class HostedRules {
         return taken;
     }
 
+    /** As the service broker does with each valid file. */
+    void keepRevision(String microservices) throws IOException {
+        Path revisions = Files.createDirectories(home.resolve("revisions"));
+        Path written = Files.writeString(home.resolve("next"), "microservices:\n" + microservices);
+        Files.move(written, revisions.resolve("20250302T%09dZ-000000000000.yml".formatted(++revision)));
+    }
+
     /** A host that has no rules until it follows a file. */
     final class Running implements AutoCloseable {
         final StringRedisTemplate redis;
         final BrokerAddress address;
-        private final Path path = home.resolve("services-" + ++revision + ".yml");
-        private final ServicesView file = new ServicesView(path);
+        private final ServicesView file = new ServicesView(home.resolve("services.yml"));
         final RuleHost host;
         final LiveBoard board = new LiveBoard(Board.Limits.DEFAULT, Clock.systemUTC());
 
@@ -94,8 +99,7 @@ abstract class HostedRules {
         }
 
         void follow(String microservices) throws IOException {
-            Files.writeString(path, "microservices:\n" + microservices);
-            Files.setLastModifiedTime(path, FileTime.fromMillis(THEN + ++revision * 1_000L));
+            keepRevision(microservices);
             file.look();
             assertThat(file.any()).isTrue();
         }

@@ -7,10 +7,15 @@ import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
 import io.aion.status.gateway.Wires;
 import io.aion.testing.OnRabbitMq;
+import io.aion.testing.TestBroker;
 import io.aion.testing.TestRedis;
 import io.aion.topology.Names;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rules on a real RabbitMQ and Redis. All kanban here are a backlog from {@link #THEN}. */
@@ -78,10 +83,6 @@ class RuleHostTest extends HostedRules {
                 assertThat(take(wires, after, 1).getFirst().trail().parents()).containsExactly(over.id());
                 host.awaitAlarms("higher");
                 assertThat(wires.take(Names.DEAD)).isEmpty();
-
-                host.follow("  other: {}\n");
-                await().atMost(SOON)
-                        .until(() -> host.redis.keys("aion:{rules:*").isEmpty());
             }
         }
     }
@@ -128,6 +129,43 @@ class RuleHostTest extends HostedRules {
             assertThat(wires.take(silent)).isEmpty();
             wires.purge(Names.beforeQueue("slow", 1));
             assertThat(take(wires, silent, 1)).hasSize(1);
+        }
+    }
+
+    @Test
+    void anOutputThatIsNestedTooDeepIsParkedWithoutThatField() throws Exception {
+        try (Wires wires = new Wires("all");
+                Running host = new Running(wires, TestRedis.get())) {
+            Object deep = 1;
+            for (int level = 0; level < 98; level++) {
+                deep = List.of(deep);
+            }
+            put(wires, "all", 0, Map.of("v", deep));
+            put(wires, "all", 7_200_000, Map.of("v", 1));
+            host.follow("  all: {readyMade: {window: {every: 1h, fields: {v: [list]}}}}\n");
+
+            Wires.Taken parked = take(wires, Names.DEAD, 1).getFirst();
+            assertThat(parked.headers()).contains("this output of the rule can't be sent", "nested deeper");
+            assertThat(parked.kanban().metadata()).containsOnlyKeys("window");
+        }
+    }
+
+    @Test
+    @Tag("more")
+    void anOutputThatRabbitMqRefusesIsParkedWithItsBodyInAFile() throws Exception {
+        try (TestBroker broker = TestBroker.own()) {
+            broker.change(
+                    "application:set_env(rabbit, max_message_size, 262144), persistent_term:put(max_message_size, 262144)");
+            try (Wires wires = new Wires(broker, "all");
+                    Running host = new Running(wires, TestRedis.get())) {
+                put(wires, "all", 0, Map.of("text", "a".repeat(200_000)));
+                host.follow("  all: {readyMade: {window: {every: 1s, fields: {text: [first, last]}}}}\n");
+
+                Wires.Taken parked = take(wires, Names.DEAD, 1).getFirst();
+                assertThat(parked.headers()).contains("this output of the rule was refused");
+                assertThat(Files.size(Path.of(parked.kanban().fileList().getFirst())))
+                        .isGreaterThan(400_000);
+            }
         }
     }
 

@@ -3,6 +3,7 @@ package io.aion.status.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.rabbitmq.client.Connection;
 import io.aion.kanban.KanbanId;
 import io.aion.spring.erase.Erased;
 import io.aion.spring.erase.Person;
@@ -20,6 +21,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What changes the state of a rule besides its kanban: erasures, and the clock. */
@@ -76,6 +78,31 @@ class RuleStateTest extends HostedRules {
             put(wires, "sums", 1, Map.of("n", 4));
             host.board.handled(lookup, held, held, 1);
             assertThat(take(wires, rows, 1).getFirst().kanban().metadata()).containsEntry("n", Map.of("sum", 5L));
+        }
+    }
+
+    @Test
+    @Tag("more")
+    void aWindowWaitsForALaggingSeriesOfAWindowInAnotherGroup() throws Exception {
+        try (Wires wires = new Wires("meters", "building");
+                Running host = new Running(wires, TestRedis.get());
+                Connection connection = wires.host().connect()) {
+            connection.createChannel().queueBind(Names.beforeQueue("building", 1), Names.after("meters"), "default.1");
+            String rows = wires.tap("building", "default.1");
+            put(wires, "meters", 3_000, Map.of("meter", "b", "kw", 20));
+            for (int second : List.of(9, 19, 29)) {
+                put(wires, "meters", second * 1_000L, Map.of("meter", "a", "kw", 10));
+            }
+            host.follow("""
+                      meters:
+                        readyMade: {window: {every: 10s, by: meter, fields: {kw: [max]}}}
+                        nextService: {default: [{name: building}, {name: table}]}
+                      building: {readyMade: {window: {every: 10s, fields: {kw.max: [sum]}}}}
+                      table: {}
+                    """);
+
+            assertThat(take(wires, rows, 1).getFirst().kanban().metadata().get("kw"))
+                    .hasToString("{max={sum=30}}");
         }
     }
 

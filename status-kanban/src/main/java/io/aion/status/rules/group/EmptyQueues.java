@@ -9,15 +9,27 @@ import io.aion.messaging.connection.QueueDepths;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Asks RabbitMQ whether a queue is empty now. The board's counts are seconds old. */
-final class EmptyQueues implements ChannelRecovery.User, AutoCloseable {
+public final class EmptyQueues implements ChannelRecovery.User, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(EmptyQueues.class);
 
+    /** What a queue holds. */
+    public enum Probe {
+        MISSING,
+        EMPTY,
+        /** No kanban waits, but a consumer may hold some. */
+        CONSUMED,
+        WAITING,
+        UNKNOWN
+    }
+
+    private final CountDownLatch connected = new CountDownLatch(1);
     private final QueueDepths depths = new QueueDepths();
     private final ChannelRecovery recovery;
     private volatile @Nullable Channel channel;
@@ -42,11 +54,44 @@ final class EmptyQueues implements ChannelRecovery.User, AutoCloseable {
         }
     }
 
+    /** Asks for a queue that may not exist. RabbitMQ then closes the channel, so this takes one of its own. */
+    public synchronized Probe probe(String queue) {
+        Channel own = null;
+        try {
+            if (!(channel instanceof Channel shared)) {
+                return Probe.UNKNOWN;
+            }
+            own = shared.getConnection().createChannel();
+            return depths.read(own, queue)
+                    .map(depth ->
+                            depth.ready() > 0 ? Probe.WAITING : depth.consumers() > 0 ? Probe.CONSUMED : Probe.EMPTY)
+                    .orElse(Probe.UNKNOWN);
+        } catch (IOException e) {
+            return BrokerConnection.isNotFound(e) ? Probe.MISSING : Probe.UNKNOWN;
+        } catch (ShutdownSignalException e) {
+            return Probe.UNKNOWN;
+        } finally {
+            if (own != null) {
+                BrokerConnection.abort(own);
+            }
+        }
+    }
+
+    /** Waits until it has reached RabbitMQ for the first time, at most so long. */
+    public void awaitChannel(Duration limit) {
+        try {
+            boolean _ = connected.await(limit.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     @Override
     public boolean use(Channel fresh, long epoch) throws InterruptedException {
         CountDownLatch lost = new CountDownLatch(1);
         fresh.addShutdownListener(_ -> lost.countDown());
         channel = fresh;
+        connected.countDown();
         lost.await();
         return true;
     }

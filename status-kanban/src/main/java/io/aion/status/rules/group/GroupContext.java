@@ -5,24 +5,22 @@ import io.aion.kanban.KanbanLimits;
 import io.aion.messaging.SenderSettings;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.spring.AionHome;
-import io.aion.topology.Names.Instance;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.function.Function;
-import java.util.function.ToLongFunction;
 
 /**
  * What all groups share.
  *
  * @param payloads opens those of an instance, by the name of its folder
- * @param oldestUnfinished when the flow of the oldest kanban began that an instance has not finished, in milliseconds since the epoch; {@link Long#MAX_VALUE} if none is known
+ * @param upstream knows what is still on its way to a rule
  */
 public record GroupContext(
         RuleConnections connections,
         RuleStore store,
         AionHome home,
         Function<String, Payloads> payloads,
-        ToLongFunction<Instance> oldestUnfinished,
+        Upstream upstream,
         Clock clock) {
 
     /** Without a wait at its close: a group waits for all its senders at once. */

@@ -16,10 +16,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One running instance of a rule, and how kanban reach it from the rules before it:
@@ -32,12 +31,16 @@ import org.slf4j.LoggerFactory;
  */
 final class GroupMember implements LinkedRule.Host, AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(GroupMember.class);
-
     /** Bounds one commit, also where one {@code split} follows another. */
     private static final int MAX_NEW_OUTPUTS = 1_000;
     /** In milliseconds. Other senders may keep its queue filled for ever. */
     private static final long MAX_BEHIND = 60_000;
+    /** In milliseconds. An output that waits longer for RabbitMQ holds up the time of the next rules. */
+    private static final long PROMPT = 500;
+
+    /** In milliseconds. The service broker needs some seconds to lead kanban past a removed rule. */
+    private static final long IDLE_AFTER = 5_000;
+
     /** Plain clients can name any sender. */
     private static final int MAX_SENDERS = 1_000;
 
@@ -47,6 +50,7 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
     final RuleInbox inbox;
     final RuleOutbox outbox;
     final RuleHealth health;
+    final OwedWindows owed = new OwedWindows();
 
     private final GroupContext context;
     private final GroupLog log;
@@ -58,7 +62,12 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
 
     private boolean stalled;
     private boolean ready;
-    private boolean behind;
+    private volatile boolean behind;
+
+    /** Since when the group's thread has had a kanban of it, and not finished its turn. */
+    private volatile long busySince = Long.MAX_VALUE;
+
+    private volatile long lastBusy = Uptime.millis();
     private long behindSince = Uptime.millis();
 
     /** @param group finds the members that follow it, which exist already */
@@ -81,7 +90,8 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
         next = definition.next().stream().map(group).toList();
         for (GroupMember one : next) {
             one.senders.add(this);
-            one.behind = true;
+            // The kanban of a removed rule are older than those that now come past it.
+            one.behind |= !definition.isLeaving();
         }
     }
 
@@ -105,6 +115,37 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
 
     boolean isBehind() {
         return behind;
+    }
+
+    boolean isDraining() {
+        return definition.role() == RuleDefinition.Role.DRAINING;
+    }
+
+    /** Whether it passes on at once what it takes. For any thread. */
+    boolean keepsUp() {
+        return Uptime.millis() - busySince < PROMPT && outbox.next.waited() < PROMPT;
+    }
+
+    /** Whether it has had nothing to do for a while. For any thread. */
+    boolean isIdle() {
+        return busySince == Long.MAX_VALUE
+                && Uptime.millis() - lastBusy > IDLE_AFTER
+                && inbox.isDrained()
+                && outbox.unconfirmed() == 0;
+    }
+
+    /** The ends of the windows that it will send. */
+    Set<Long> openWindows() {
+        return isDraining() ? Set.of() : journal.read((_, state) -> state.windowEnds());
+    }
+
+    /** All its outputs are in the outbox. */
+    void turnEnded(long now) {
+        owed.update(openWindows(), now);
+        if (busySince != Long.MAX_VALUE || !openWindows().isEmpty()) {
+            lastBusy = now;
+        }
+        busySince = Long.MAX_VALUE;
     }
 
     /** Ends being behind if its queue is empty, and nothing is on its way there. May ask RabbitMQ. */
@@ -160,6 +201,7 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
     @Override
     public void entered(Trail trail) {
         health.entered(Uptime.millis());
+        busySince = Math.min(busySince, Uptime.millis());
         Instance sender = new Instance(trail.service(), trail.number());
         if (taken.size() < MAX_SENDERS || taken.containsKey(sender)) {
             taken.put(sender, trail.sent());
@@ -182,11 +224,8 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
     }
 
     @Override
-    public void lost(String reason) {
-        LOG.error(
-                "an output of {} is lost, because it can't be sent: {}",
-                definition.instance().service(),
-                reason);
+    public boolean owe(long from, long until) {
+        return context.upstream().owes(definition, from, until);
     }
 
     @Override
@@ -201,6 +240,7 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
 
     @Override
     public void close() {
+        context.upstream().remove(this);
         outbox.close();
         payloads.close();
     }

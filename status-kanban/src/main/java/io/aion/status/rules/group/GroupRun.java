@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,10 +50,12 @@ final class GroupRun implements AutoCloseable {
     private final GroupLog log;
     private final GroupTimers timers;
     private final HeldKanban held = new HeldKanban();
+    private final RedisSync sync = new RedisSync();
     /** Without a state, a kanban that comes again gives the same outputs. So its queue keeps it until these are confirmed. */
     private final boolean stores;
 
     private final boolean inMemory;
+    private final boolean hasLeaving;
     private long commitAt = Long.MAX_VALUE;
     private int unsettled;
 
@@ -79,6 +82,7 @@ final class GroupRun implements AutoCloseable {
         }
         timers = new GroupTimers(members, context);
         stores = journals.stream().anyMatch(RuleJournal::needsStore);
+        hasLeaving = rules.stream().anyMatch(RuleDefinition::isLeaving);
         inMemory = rules.stream().anyMatch(RuleDefinition::receivesInMemory);
     }
 
@@ -86,6 +90,10 @@ final class GroupRun implements AutoCloseable {
         timers.passTime(Uptime.millis());
         members.sequencedValues().reversed().forEach(member -> member.rule.start());
         commit();
+        for (GroupMember member : members.values()) {
+            member.turnEnded(Uptime.millis());
+            context.upstream().add(member);
+        }
     }
 
     /** Does what is due. Returns how long the thread may sleep if nothing wakes it. */
@@ -96,6 +104,7 @@ final class GroupRun implements AutoCloseable {
         while (next != null
                 && !held.needsCommit()
                 && newOutputs() < RuleInbox.PREFETCH
+                && members.values().stream().noneMatch(member -> member.journal.hasLargeOutputs())
                 && Uptime.millis() - begun < TURN) {
             handle(next, next.inbox.take());
             next = nextToWork();
@@ -108,7 +117,9 @@ final class GroupRun implements AutoCloseable {
         if (now >= commitAt || held.needsCommit() || newOutputs() > 0) {
             commit();
         }
-        held.acknowledge(now);
+        members.values().forEach(member -> member.turnEnded(Uptime.millis()));
+        acknowledge();
+        pause = Math.min(pause, awaitsBacklog() ? TURN : held.hasCommitted() ? RedisSync.ASK_EVERY : pause);
         pause = Math.min(Math.min(pause, log.sendDue()), commitAt - now);
         return next == null ? pause : 0;
     }
@@ -128,12 +139,12 @@ final class GroupRun implements AutoCloseable {
             context.store().write(commits);
         }
         commitAt = Long.MAX_VALUE;
-        held.committed(stores, Uptime.millis());
+        held.committed(Uptime.millis());
         for (GroupMember member : members.values()) {
             for (UnsentOutput output : member.journal.takeOutputs()) {
-                settle(member.outbox.send(output), () -> sent(member, output), reason -> {
-                    member.lost(reason);
-                    sent(member, output);
+                long sequence = output.sequence();
+                settle(member.outbox.sendOrPark(output, member.inbox), () -> sent(member, sequence), reason -> {
+                    throw new IllegalStateException("an output was neither sent nor parked: " + reason);
                 });
             }
         }
@@ -146,7 +157,7 @@ final class GroupRun implements AutoCloseable {
      */
     void finish(BlockingQueue<Runnable> tasks) throws InterruptedException {
         commit();
-        held.acknowledge(Long.MAX_VALUE);
+        held.acknowledge(sync.stalls() ? sync.safeUntil() : Long.MAX_VALUE, sync.stalls());
         long end = Uptime.millis() + STOP_WAIT;
         while (unsettled > 0 && tasks.poll(end - Uptime.millis(), TimeUnit.MILLISECONDS) instanceof Runnable task) {
             task.run();
@@ -158,6 +169,24 @@ final class GroupRun implements AutoCloseable {
     public void close() {
         members.values().forEach(GroupMember::close);
         log.close();
+    }
+
+    private void acknowledge() {
+        long begun = Uptime.millis();
+        if (stores && held.hasCommitted() && sync.isDue(begun)) {
+            sync.answered(context.store().isSyncing(), begun, Uptime.millis());
+            // A Redis that was killed while its disk stalled is idle too, but has lost commits.
+            context.store()
+                    .write(members.values().stream()
+                            .collect(Collectors.toMap(one -> one.definition.instance(), one -> one.journal.check())));
+        }
+        held.acknowledge(stores ? sync.safeUntil() : Long.MAX_VALUE, sync.stalls());
+    }
+
+    /** Beside a removed rule, the kanban of one source are in two queues. They keep their order only if both heads are here. */
+    private boolean awaitsBacklog() {
+        return hasLeaving
+                && members.values().stream().anyMatch(one -> one.isReady() && !one.isBehind() && one.inbox.isFilling());
     }
 
     /** The one with the oldest kanban, so that a backlog in several queues is worked off in the order in which it came. */
@@ -173,7 +202,7 @@ final class GroupRun implements AutoCloseable {
                 found = member;
             }
         }
-        return found;
+        return awaitsBacklog() ? null : found;
     }
 
     private void handle(GroupMember member, QueueDelivery delivery) throws InterruptedException {
@@ -214,8 +243,8 @@ final class GroupRun implements AutoCloseable {
         commitWithin(COMMIT_SOON);
     }
 
-    private void sent(GroupMember member, UnsentOutput output) {
-        member.journal.sent(output.sequence());
+    private void sent(GroupMember member, long sequence) {
+        member.journal.sent(sequence);
         if (!inMemory || member.definition.has(Trait.RAISES_ALARMS)) {
             commitWithin(COMMIT_SOON);
         }

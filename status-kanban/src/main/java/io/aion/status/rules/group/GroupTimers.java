@@ -1,10 +1,11 @@
 package io.aion.status.rules.group;
 
 import io.aion.catalog.Trait;
+import io.aion.rules.StateEntry;
 import io.aion.status.rules.journal.LinkedRule;
 import io.aion.status.rules.plan.RuleDefinition;
-import io.aion.topology.Names;
 import io.aion.topology.Names.Instance;
+import java.util.HashMap;
 import java.util.Map;
 
 /** Lets the time of a group's rules pass while no kanban come. Times are milliseconds. */
@@ -18,6 +19,9 @@ final class GroupTimers {
     private static final long HOLD_ALARM = 60_000;
     /** A late sum is better than a short one. */
     private static final long HOLD_WINDOW = 3_600_000;
+    /** Kanban that were held for so long get as much time again to pass the rules and programs that have just taken them. */
+    private static final long SETTLE = 1_000;
+
     /** Keeps a commit short when many windows close at once. */
     private static final int MAX_WAKES = 200;
 
@@ -25,6 +29,11 @@ final class GroupTimers {
     private final GroupContext context;
     private long counted = Uptime.millis();
     private long notBefore;
+
+    /** Since when each rule has found kanban before its queue, at each look. */
+    private final Map<Instance, Long> heldSince = new HashMap<>();
+
+    private final Map<Instance, Long> settledAt = new HashMap<>();
 
     /** @param members each before those to which it hands on */
     GroupTimers(Map<Instance, GroupMember> members, GroupContext context) {
@@ -43,7 +52,7 @@ final class GroupTimers {
                 if (member.journal.now() < before) {
                     member.rule.start();
                 }
-            } else if (member.inbox.isReading()) {
+            } else if (member.inbox.isReading() && !member.isDraining()) {
                 member.journal.pass(passed);
             }
         }
@@ -57,15 +66,16 @@ final class GroupTimers {
         long pause = TICK;
         for (GroupMember member : members.values()) {
             long until = member.journal.now() - (isScheduled(member) ? 0 : LinkedRule.SLACK);
-            long next = member.journal.nextTime();
+            long next = member.isDraining() ? StateEntry.NEVER : member.journal.nextTime();
             if (member.isBehind() || !member.isReady()) {
                 member.checkCaughtUp(now);
                 notBefore = now + RETRY;
             } else if (next > until) {
+                heldSince.remove(member.definition.instance());
                 pause = Math.min(until + pause, next) - until;
             } else if (member.inbox.isReading() && (isScheduled(member) || nothingWaits(member, until - next))) {
                 for (int i = 0; member.rule.wake(until); i++) {
-                    if (i == MAX_WAKES) {
+                    if (i == MAX_WAKES || members.values().stream().anyMatch(one -> one.journal.hasLargeOutputs())) {
                         // The rules after it must get the rest before their own time passes.
                         return 0;
                     }
@@ -74,6 +84,8 @@ final class GroupTimers {
             } else {
                 notBefore = now + RETRY;
             }
+            // The rules after it must know of the windows that it has opened in this turn.
+            member.owed.add(member.openWindows());
         }
         return notBefore > now ? RETRY : pause;
     }
@@ -83,16 +95,18 @@ final class GroupTimers {
         RuleDefinition rule = member.definition;
         long due = context.clock().millis() - LinkedRule.SLACK - overdue;
         boolean free = overdue > (rule.has(Trait.RAISES_ALARMS) ? HOLD_ALARM : HOLD_WINDOW)
-                || (rule.awaited().stream()
-                                .allMatch(one -> context.oldestUnfinished().applyAsLong(one) > due)
-                        && rule.upstream().stream().allMatch(this::isEmpty));
-        return free && isEmpty(rule.instance());
+                || hasSettled(rule.instance(), context.upstream().isClear(rule, members.keySet(), due));
+        return free && context.upstream().isEmpty(rule.instance());
     }
 
-    private boolean isEmpty(Instance instance) {
-        GroupMember member = members.get(instance);
-        return (member == null || (member.inbox.isDrained() && !member.isBehind()))
-                && context.connections().queues.isEmpty(Names.beforeQueue(instance.service(), instance.number()));
+    private boolean hasSettled(Instance rule, boolean clear) {
+        long now = Uptime.millis();
+        if (!clear) {
+            heldSince.putIfAbsent(rule, now);
+        } else if (heldSince.remove(rule) instanceof Long since && now - since >= SETTLE) {
+            settledAt.put(rule, now + SETTLE);
+        }
+        return clear && now >= settledAt.getOrDefault(rule, now);
     }
 
     /** A schedule follows the wall clock, and waits for no kanban. */

@@ -9,17 +9,14 @@ import java.util.List;
 /** The kanban that a group has handled and not acknowledged, oldest first. After a kill or a power cut they come again. */
 final class HeldKanban {
 
-    /** Redis syncs its file once a second, and can't be asked to do so now. This leaves a second for the disk. */
-    private static final long SYNCED_AFTER = 2_000;
-
     private static final int BATCH = RuleInbox.PREFETCH / 4;
     private static final long BATCH_BYTES = 1 << 20;
-    /** Beyond so many batches the queue would stop, so the oldest one does not wait for the disk. */
+    /** Beyond so many batches the queue would stop, so the oldest one does not wait for a disk that works. */
     private static final int MAX_BATCHES = 3;
 
     private record Held(Runnable acknowledge, int bytes) {}
 
-    private record Committed(Held held, long due) {}
+    private record Committed(Held held, long at) {}
 
     private final List<Held> open = new ArrayList<>();
     private final Deque<Committed> committed = new ArrayDeque<>();
@@ -40,20 +37,25 @@ final class HeldKanban {
         return open.size() >= BATCH || openBytes >= BATCH_BYTES;
     }
 
-    /** @param stored whether Redis has their effects, and has yet to sync them */
-    void committed(boolean stored, long now) {
-        open.forEach(held -> committed.add(new Committed(held, stored ? now + SYNCED_AFTER : now)));
+    boolean hasCommitted() {
+        return !committed.isEmpty();
+    }
+
+    void committed(long now) {
+        open.forEach(held -> committed.add(new Committed(held, now)));
         open.clear();
         openBytes = 0;
     }
 
-    /** Acknowledges those that are due. Those of one commit go as one message, because each costs RabbitMQ a sync. */
-    void acknowledge(long now) {
+    /** Acknowledges those that were committed before this time. Those of one commit go as one message, because each costs RabbitMQ a sync. */
+    void acknowledge(long safeUntil, boolean diskStalls) {
         AckBatch.run(() -> {
-            int early = open.size() + committed.size() > MAX_BATCHES * BATCH || bytes > MAX_BATCHES * BATCH_BYTES
+            int early = !diskStalls
+                            && (open.size() + committed.size() > MAX_BATCHES * BATCH
+                                    || bytes > MAX_BATCHES * BATCH_BYTES)
                     ? BATCH
                     : 0;
-            while (!committed.isEmpty() && (early-- > 0 || committed.getFirst().due() <= now)) {
+            while (!committed.isEmpty() && (early-- > 0 || committed.getFirst().at() < safeUntil)) {
                 Held held = committed.remove().held();
                 bytes -= held.bytes();
                 held.acknowledge().run();

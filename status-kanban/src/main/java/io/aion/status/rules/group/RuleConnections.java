@@ -20,6 +20,11 @@ public final class RuleConnections implements AutoCloseable {
         queues = new EmptyQueues(receiving);
     }
 
+    /** Says what queues hold. */
+    public EmptyQueues queues() {
+        return queues;
+    }
+
     /** For the log's copies of kanban that go in memory. */
     synchronized BrokerConnection logging() {
         if (logging == null) {

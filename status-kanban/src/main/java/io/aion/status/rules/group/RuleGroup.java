@@ -90,9 +90,17 @@ public final class RuleGroup implements AutoCloseable {
                 .map(member -> Math.min(held, member.inbox.unhandled()) + member.outbox.unconfirmed());
     }
 
+    /** Whether it has this instance, and that has had nothing to do for some seconds. */
+    public boolean isIdle(Instance instance) {
+        return failure.isEmpty() && member(instance).filter(GroupMember::isIdle).isPresent();
+    }
+
     /** Of each instance that can't judge now. */
     public List<RuleTrouble> troubles() {
-        return rules.stream().flatMap(rule -> trouble(rule.instance()).stream()).toList();
+        return rules.stream()
+                .filter(rule -> !rule.isLeaving())
+                .flatMap(rule -> trouble(rule.instance()).stream())
+                .toList();
     }
 
     /** Of each instance. Empty if the group does not answer within 5 s. */
@@ -203,9 +211,7 @@ public final class RuleGroup implements AutoCloseable {
     private List<RuleJournal> journals() {
         List<Map<String, String>> stored;
         try {
-            stored = rules.stream()
-                    .map(rule -> context.store().read(rule.instance(), rule.renamedFrom()))
-                    .toList();
+            stored = rules.stream().map(rule -> context.store().read(rule)).toList();
         } catch (DataAccessException e) {
             if (rules.stream().anyMatch(rule -> rule.rule().keepsState())) {
                 throw e;

@@ -1,12 +1,16 @@
 package io.aion.status.rules.group;
 
+import io.aion.kanban.KanbanCodec;
+import io.aion.kanban.Trail;
 import io.aion.messaging.ReaderSettings;
+import io.aion.messaging.message.TrailHeaders;
 import io.aion.messaging.receiving.KanbanReader;
 import io.aion.messaging.receiving.QueueDelivery;
 import io.aion.status.rules.plan.RuleDefinition;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 
 /** Reads the queue of one instance, and keeps its kanban for the group's thread. */
 final class RuleInbox implements AutoCloseable {
@@ -19,12 +23,16 @@ final class RuleInbox implements AutoCloseable {
     /** After a subscription or a backlog, kanban may be on their way here for so many milliseconds. */
     private static final long IN_TRANSIT = 300;
 
+    /** In milliseconds. A subscription that takes longer has no queue. */
+    private static final long SUBSCRIBES_WITHIN = 2_000;
+
     private final BlockingQueue<QueueDelivery> waiting = new ArrayBlockingQueue<>(DECODED);
     private final Runnable wakeUp;
     private final KanbanReader reader;
     private volatile long unsure = Uptime.millis();
     private volatile boolean closed;
     private boolean reading;
+    private final long opened = Uptime.millis();
 
     RuleInbox(RuleDefinition definition, GroupContext context, Runnable wakeUp) {
         this.wakeUp = wakeUp;
@@ -68,6 +76,16 @@ final class RuleInbox implements AutoCloseable {
     /** Whether the group has taken all that RabbitMQ has handed out. */
     boolean isDrained() {
         return isReading() && waiting.isEmpty() && Uptime.millis() - unsure > IN_TRANSIT;
+    }
+
+    /** Whether it is empty only because RabbitMQ may not have handed out its backlog yet. */
+    boolean isFilling() {
+        return waiting.isEmpty() && (isReading() ? !isDrained() : Uptime.millis() - opened < SUBSCRIBES_WITHIN);
+    }
+
+    /** As {@link KanbanReader#park}. */
+    CompletableFuture<Void> park(Trail trail, byte[] body, String reason) {
+        return reader.park(TrailHeaders.write(trail, KanbanCodec.JSON), body, reason);
     }
 
     /** RabbitMQ may be handing out kanban right now. */

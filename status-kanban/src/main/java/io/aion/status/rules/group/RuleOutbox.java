@@ -2,10 +2,10 @@ package io.aion.status.rules.group;
 
 import com.rabbitmq.client.AMQP;
 import io.aion.catalog.Trait;
-import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanLimits;
 import io.aion.kanban.Trail;
+import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.message.DeadHeaders;
 import io.aion.messaging.message.KanbanLogLine;
 import io.aion.messaging.message.Target;
@@ -47,23 +47,39 @@ final class RuleOutbox implements AutoCloseable {
 
     /** Returns at once, with the confirm. */
     CompletableFuture<Void> send(UnsentOutput output) {
-        Kanban kanban = output.kanban();
+        return send(output, KanbanSender.encode(output.kanban(), KanbanLimits.GRPC));
+    }
+
+    /** The same, but what RabbitMQ refuses goes to {@code dead}. The inbox can park a body that is too large for that too. */
+    CompletableFuture<Void> sendOrPark(UnsentOutput output, RuleInbox inbox) {
+        byte[] body = KanbanSender.encode(output.kanban(), KanbanLimits.GRPC);
         Trail trail = output.trail();
+        String what = switch (output.way()) {
+            case NEXT -> "this output of the rule was refused: ";
+            case OWN_QUEUE -> "the rule's queue refused it: ";
+            case DEAD -> output.reason() + "; ";
+        };
+        return send(output, body)
+                .exceptionallyCompose(failure -> failure.getCause() instanceof KanbanRefused refused
+                        ? dead.add(body.length, _ -> inbox.park(trail, body, what + refused.getMessage()))
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    /** The buffers keep only the body. A decoded kanban takes up to ten times as much. */
+    private CompletableFuture<Void> send(UnsentOutput output, byte[] body) {
+        Trail trail = output.trail();
+        String key = output.kanban().routingConnectionKey();
         return switch (output.way()) {
             case NEXT ->
-                next.add(to -> to.send(
-                                Target.after(instance.service(), kanban.routingConnectionKey(), instance.number()),
-                                to.sender().encode(kanban),
-                                trail)
-                        .logged());
+                next.add(
+                        body.length,
+                        to -> to.send(Target.after(instance.service(), key, instance.number()), body, trail)
+                                .logged());
             case OWN_QUEUE ->
                 ownQueue.add(
-                        to -> to.sender().send(Target.before(instance.service(), instance.number()), kanban, trail));
-            case DEAD ->
-                park(
-                        TrailHeaders.write(trail, KanbanCodec.JSON),
-                        KanbanSender.encode(kanban, KanbanLimits.GRPC),
-                        output.reason());
+                        body.length,
+                        to -> to.sender().send(Target.before(instance.service(), instance.number()), body, trail));
+            case DEAD -> park(TrailHeaders.write(trail, KanbanCodec.JSON), body, output.reason());
         };
     }
 
@@ -78,7 +94,8 @@ final class RuleOutbox implements AutoCloseable {
                         reason);
         DeadHeaders.Dead why =
                 new DeadHeaders.Dead(reason, queue, instance.service(), instance.number(), clock.instant());
-        return dead.add(to -> to.sender().forward(Target.dead(queue), DeadHeaders.of(properties, why), body));
+        return dead.add(
+                body.length, to -> to.sender().forward(Target.dead(queue), DeadHeaders.of(properties, why), body));
     }
 
     int unconfirmed() {

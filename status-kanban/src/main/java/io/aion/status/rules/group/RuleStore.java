@@ -1,20 +1,26 @@
 package io.aion.status.rules.group;
 
+import io.aion.rules.Erasure;
+import io.aion.services.change.StateLoss;
 import io.aion.status.rules.journal.Commit;
 import io.aion.status.rules.journal.RuleJournal;
+import io.aion.status.rules.plan.RuleDefinition;
 import io.aion.topology.Names;
 import io.aion.topology.Names.Instance;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.data.redis.connection.DataType;
 import org.springframework.data.redis.core.Cursor;
+import org.springframework.data.redis.core.RedisCallback;
 import org.springframework.data.redis.core.ScanOptions;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.core.script.RedisScript;
@@ -40,6 +46,51 @@ public final class RuleStore {
             return 1
             """.formatted(RuleJournal.VERSION), Long.class);
 
+    /**
+     * Makes a hash that of a wanted rule. The other keys are those of its former names: it takes the one that was used last. Then it sets
+     * the entries of another kind or form aside, and takes back those of its own. They are named after the seed, which outlasts a rename.
+     */
+    private static final RedisScript<Long> CLAIM = RedisScript.of("""
+            local own, kind, form, aside = KEYS[1], ARGV[1], ARGV[2], ARGV[3]
+            local function unused(key)
+              return redis.call('EXISTS', key) == 0 and math.huge or tonumber(redis.call('HGET', key, 'unused') or -1)
+            end
+            local function moveEntries(from, to)
+              for _, field in ipairs(redis.call('HKEYS', from)) do
+                if field:sub(1, 6) == 'entry:' then
+                  redis.call('HSET', to, field, redis.call('HGET', from, field))
+                  redis.call('HDEL', from, field)
+                end
+              end
+            end
+            local last = own
+            for i = #KEYS, 2, -1 do
+              if unused(own) >= 0 and unused(KEYS[i]) <= unused(last) then last = KEYS[i] end
+            end
+            if unused(last) == math.huge then return 0 end
+            if last ~= own then redis.call('RENAME', last, own) end
+            redis.call('HDEL', own, 'unused')
+            local was = redis.call('HMGET', own, 'kind', 'form', 'seed')
+            local old = aside .. was[3] .. ':' .. was[1] .. (was[2] or form)
+            local new = aside .. was[3] .. ':' .. kind .. form
+            if old ~= new then
+              redis.call('HSET', old, 'kind', was[1], 'version', 1, 'service', ARGV[4])
+              moveEntries(own, old)
+              moveEntries(new, own)
+              redis.call('DEL', new)
+              redis.call('HSET', own, 'kind', kind, 'form', form)
+            end
+            return 1
+            """, Long.class);
+
+    /** It counts hours, because the wall clock may jump. Nor would an earlier release take an expiry from a state that it uses again. */
+    private static final RedisScript<Long> AGE = RedisScript.of("""
+            if redis.call('EXISTS', KEYS[1]) == 1 and redis.call('HINCRBY', KEYS[1], 'unused', ARGV[1]) > %d then
+              return redis.call('DEL', KEYS[1])
+            end
+            return 0
+            """.formatted(StateLoss.KEPT_DAYS * 24), Long.class);
+
     private final StringRedisTemplate redis;
     private final String prefix;
 
@@ -49,21 +100,28 @@ public final class RuleStore {
         prefix = "aion:{rules:" + namespace + "}:";
     }
 
-    /** @param renamedFrom the earlier name of its microservice, whose fields it takes over; may be empty */
-    Map<String, String> read(Instance instance, String renamedFrom) {
-        String former = key(new Instance(renamedFrom, instance.number()));
-        if (!renamedFrom.isEmpty() && redis.hasKey(former)) {
-            redis.renameIfAbsent(former, key(instance));
+    /** The fields of an instance, also if it has had another name, or was removed for a time. */
+    Map<String, String> read(RuleDefinition rule) {
+        Instance instance = rule.instance();
+        if (!rule.isLeaving()) {
+            List<String> keys = Stream.concat(Stream.of(instance.service()), rule.formerNames().stream())
+                    .map(name -> key(new Instance(name, instance.number())))
+                    .toList();
+            redis.execute(CLAIM, keys, rule.kind(), rule.form(), prefix + "aside:", instance.service());
         }
         return redis.<String, String>opsForHash().entries(key(instance));
     }
 
     /** Stores all commits, or none. */
     void write(Map<Instance, Commit> commits) {
+        write(commits, this::key);
+    }
+
+    private <K> void write(Map<K, Commit> commits, Function<K, String> key) {
         List<String> keys = new ArrayList<>();
         List<Map<String, Object>> changes = new ArrayList<>();
         commits.forEach((instance, commit) -> {
-            keys.add(key(instance));
+            keys.add(key.apply(instance));
             List<String> written = commit.written().entrySet().stream()
                     .flatMap(field -> Stream.of(field.getKey(), field.getValue()))
                     .toList();
@@ -76,26 +134,60 @@ public final class RuleStore {
         }
     }
 
+    /** Whether Redis is writing its file, or waits to. False if it has no file, or does not let this user ask. */
+    boolean isSyncing() {
+        try {
+            Properties info = redis.execute((RedisCallback<Properties>)
+                    connection -> connection.serverCommands().info("persistence"));
+            return info != null
+                    && Stream.of("aof_pending_bio_fsync", "aof_buffer_length")
+                            .anyMatch(name -> !info.getProperty(name, "0").equals("0"));
+        } catch (DataAccessException e) {
+            if (String.valueOf(e.getMostSpecificCause().getMessage()).startsWith("NOPERM")) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
     /** Whether no instance has fields. */
     public boolean isEmpty() {
-        try (Cursor<String> keys = hashes()) {
-            return keys.stream().noneMatch(key -> key.startsWith(prefix));
-        }
+        return others(List.of()).isEmpty();
     }
 
-    /** Deletes the fields of all other instances. */
-    public void retain(Collection<Instance> instances) {
-        Set<String> kept = instances.stream().map(this::key).collect(Collectors.toSet());
-        try (Cursor<String> keys = hashes()) {
-            keys.stream()
-                    .filter(key -> key.startsWith(prefix) && !kept.contains(key))
-                    .forEach(redis::delete);
-        }
+    /** Notes that all other states have been unused for so many more hours, and deletes those that are too old. */
+    public void ageOthers(Collection<Instance> used, int hours) {
+        others(used).forEach(key -> redis.execute(AGE, List.of(key), Integer.toString(hours)));
     }
 
-    private Cursor<String> hashes() {
-        return redis.scan(
-                ScanOptions.scanOptions().count(1_000).type(DataType.HASH).build());
+    /**
+     * Erases from all other states, and counts the entries that this changes.
+     *
+     * @param erasures says what goes, for each microservice
+     */
+    public int eraseOthers(Collection<Instance> used, Function<String, Erasure> erasures, boolean dryRun) {
+        int changed = 0;
+        for (String key : others(used)) {
+            Map<String, String> stored = redis.<String, String>opsForHash().entries(key);
+            String service = stored.getOrDefault(
+                    "service", key.substring(prefix.length()).replaceFirst("-[0-9]+$", ""));
+            Commit commit = RuleJournal.erase(stored, erasures.apply(service));
+            changed += commit.written().size() + commit.removed().size();
+            if (!dryRun) {
+                write(Map.of(key, commit), Function.identity());
+            }
+        }
+        return changed;
+    }
+
+    private Set<String> others(Collection<Instance> instances) {
+        Set<String> known = instances.stream().map(this::key).collect(Collectors.toSet());
+        try (Cursor<String> keys = redis.scan(
+                ScanOptions.scanOptions().count(1_000).type(DataType.HASH).build())) {
+            return keys.stream()
+                    .filter(key -> key.startsWith(prefix) && !known.contains(key))
+                    .collect(Collectors.toSet());
+        }
     }
 
     private String key(Instance instance) {

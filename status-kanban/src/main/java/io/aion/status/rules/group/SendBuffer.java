@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,9 @@ final class SendBuffer implements AutoCloseable {
 
     /** Two batches of kanban that go in memory. Less than the prefetch, which the other rules of the group need too. */
     private static final int FULL = 200;
+    /** Two such batches of large kanban. */
+    private static final long FULL_BYTES = 512 << 10;
+
     /** In milliseconds. A queue that has room confirms much sooner. */
     private static final long STALLED_AFTER = 2_000;
 
@@ -28,6 +32,7 @@ final class SendBuffer implements AutoCloseable {
     /** When each unconfirmed message was added. */
     private final Queue<Long> added = new LinkedBlockingQueue<>();
 
+    private final AtomicLong bytes = new AtomicLong();
     private @Nullable OutputSender sender;
 
     /** @param open called for the first message; most buffers never get one */
@@ -36,13 +41,17 @@ final class SendBuffer implements AutoCloseable {
     }
 
     /** Returns at once, also if it is full. */
-    CompletableFuture<Void> add(Message message) {
+    synchronized CompletableFuture<Void> add(int size, Message message) {
+        bytes.addAndGet(size);
         OutputSender current = sender == null ? open.get() : sender;
         sender = current;
         added.add(Uptime.millis());
         return CompletableFuture.supplyAsync(() -> send(message, current), thread)
                 .thenCompose(confirm -> confirm)
-                .whenComplete((_, _) -> added.remove());
+                .whenComplete((_, _) -> {
+                    added.remove();
+                    bytes.addAndGet(-size);
+                });
     }
 
     int size() {
@@ -54,7 +63,7 @@ final class SendBuffer implements AutoCloseable {
     }
 
     boolean isFull() {
-        return added.size() >= FULL;
+        return added.size() >= FULL || bytes.get() >= FULL_BYTES;
     }
 
     /** For how many milliseconds the oldest message has waited. */
@@ -71,7 +80,7 @@ final class SendBuffer implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         thread.shutdownNow();
         if (sender != null) {
             sender.close();

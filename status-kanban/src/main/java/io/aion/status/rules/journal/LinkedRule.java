@@ -11,16 +11,22 @@ import io.aion.kanban.Trail;
 import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.message.LogBatch;
 import io.aion.messaging.message.Target;
+import io.aion.rules.EarlierWindows;
 import io.aion.rules.Output;
 import io.aion.rules.Refusal;
+import io.aion.rules.Rule;
 import io.aion.rules.RuleInput;
 import io.aion.rules.Step;
 import io.aion.status.rules.plan.RuleDefinition;
 import io.aion.topology.Names.Instance;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One instance of a rule in its group. A kanban runs through it and through all rules that follow in one call, and changes only
@@ -31,8 +37,13 @@ public final class LinkedRule {
     /** A rule is woken this many milliseconds late, for a kanban that is still on its way. */
     public static final long SLACK = 1_000;
 
+    /** Of each field that stays in an output that is too large. */
+    private static final KanbanLimits SMALL = new KanbanLimits(4_096, 10, 0, 1_000, 4_096, 4_096);
+
+    private static final int MAX_SMALL_FIELDS = 50;
+
     /** What an instance asks of its host, and tells it. */
-    public interface Host {
+    public interface Host extends EarlierWindows {
 
         /** The wall clock in microseconds. */
         long micros();
@@ -48,9 +59,6 @@ public final class LinkedRule {
 
         /** It has given that kanban up. */
         void refused(String reason);
-
-        /** An output that no kanban has caused can't be sent. */
-        void lost(String reason);
 
         /** The log needs the receipt of a kanban. */
         void receipt(Trail trail);
@@ -70,9 +78,16 @@ public final class LinkedRule {
     private final RuleJournal journal;
     private final Function<Instance, LinkedRule> group;
     private final Host host;
+
+    /** The rule while the host knows that no kanban waits. */
+    private final Rule byClock;
+
+    /** The rule while it gets a kanban. If an older one may follow, it leaves the closing of windows to the clock. */
+    private final Rule byKanban;
+
     private final FlowIds flows;
     private final boolean handsOnEach;
-    private final boolean scheduled;
+    private final boolean wakesByKanban;
 
     /** @param group finds the rules that follow it */
     public LinkedRule(RuleDefinition definition, RuleJournal journal, Function<Instance, LinkedRule> group, Host host) {
@@ -81,9 +96,11 @@ public final class LinkedRule {
         this.group = group;
         this.host = host;
         instance = definition.instance();
+        byClock = journal.rule.after(host);
+        byKanban = journal.rule.after((_, _) -> definition.closesByClock());
         flows = new FlowIds(journal.seed);
         handsOnEach = definition.has(Trait.HANDS_ON_EACH);
-        scheduled = definition.has(Trait.SOURCE);
+        wakesByKanban = !definition.has(Trait.SOURCE) && !definition.closesByClock();
     }
 
     /** Lets the rule look at its state, which may be of other settings. Start the rules that follow it first. */
@@ -95,7 +112,7 @@ public final class LinkedRule {
     public boolean wake(long until) {
         boolean due = journal.nextTime() <= until;
         if (due) {
-            apply(journal.rule.wake(journal.state, journal.state.nextName(), until));
+            apply(byClock.wake(journal.state, journal.state.nextName(), until));
         }
         return due;
     }
@@ -124,15 +141,14 @@ public final class LinkedRule {
             return;
         }
         if (host.takesDirectly()) {
-            handle(one.kanban(), trail, one.time())
-                    .ifPresent(reason -> journal.add(one.kanban(), trail, UnsentOutput.Way.DEAD, reason));
+            handle(one.kanban(), trail, one.time()).ifPresent(reason -> add(one, trail, UnsentOutput.Way.DEAD, reason));
         } else {
-            journal.add(one.kanban(), trail, UnsentOutput.Way.OWN_QUEUE, "");
+            add(one, trail, UnsentOutput.Way.OWN_QUEUE, "");
         }
     }
 
     private Optional<String> handle(Kanban kanban, Trail trail, long time) {
-        while (!scheduled && journal.nextTime() <= time - SLACK) {
+        while (wakesByKanban && journal.nextTime() <= time - SLACK) {
             wake(time - SLACK);
         }
         host.entered(trail);
@@ -143,13 +159,17 @@ public final class LinkedRule {
         try {
             // Payloads are freed when the kanban is acknowledged, long before an alarm may pass it on.
             Kanban given = handsOnEach ? kanban : Payloads.without(kanban);
-            step = journal.rule.receive(
-                    journal.state, new RuleInput(given, trail.service(), time, entered / 1_000), now);
+            step = byKanban.receive(journal.state, new RuleInput(given, trail.service(), time, entered / 1_000), now);
             // A receipt has the ordinal 0.
             int ordinal = handsOnEach ? 0 : 1;
             for (Output output : step.outputs()) {
-                finished.add(
-                        finish(output, output.time() == time ? continued(trail, ordinal++, entered) : begun(output)));
+                Trail its = output.time() == time ? continued(trail, ordinal++, entered) : begun(output);
+                if (handsOnEach) {
+                    finished.add(finish(output, its));
+                } else {
+                    // A kanban is not to blame for the window that it closes.
+                    finishOrPark(output, its).ifPresent(finished::add);
+                }
             }
         } catch (Refusal e) {
             journal.change(e.noted());
@@ -178,12 +198,40 @@ public final class LinkedRule {
     private void apply(Step step) {
         journal.change(step);
         for (Output output : step.outputs()) {
-            try {
-                handOn(finish(output, begun(output)));
-            } catch (BadKanban | KanbanRefused e) {
-                host.lost(String.valueOf(e.getMessage()));
-            }
+            finishOrPark(output, begun(output)).ifPresent(this::handOn);
         }
+    }
+
+    private Optional<Finished> finishOrPark(Output output, Trail trail) {
+        try {
+            return Optional.of(finish(output, trail));
+        } catch (BadKanban | KanbanRefused e) {
+            Map<String, @Nullable Object> small = new LinkedHashMap<>();
+            output.metadata().entrySet().stream()
+                    .filter(LinkedRule::isSmall)
+                    .limit(MAX_SMALL_FIELDS)
+                    .forEach(field -> small.put(field.getKey(), field.getValue()));
+            journal.add(
+                    Kanban.of(small),
+                    trail,
+                    UnsentOutput.Way.DEAD,
+                    "this output of the rule can't be sent, and lacks its large fields here: " + e.getMessage(),
+                    SMALL.maxBytes());
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isSmall(Map.Entry<String, @Nullable Object> field) {
+        try {
+            KanbanCodec.toJson(Kanban.of(Collections.singletonMap(field.getKey(), field.getValue())), SMALL);
+            return true;
+        } catch (BadKanban e) {
+            return false;
+        }
+    }
+
+    private void add(Finished one, Trail trail, UnsentOutput.Way way, String reason) {
+        journal.add(one.kanban(), trail, way, reason, one.copy().body().length);
     }
 
     /** Checks key and size, so that the same outputs are refused inside the group as on a queue. */
@@ -200,7 +248,7 @@ public final class LinkedRule {
     private void handOn(Finished one) {
         Optional<List<Instance>> targets = definition.targetsInside(one.kanban().routingConnectionKey());
         if (targets.isEmpty()) {
-            journal.add(one.kanban(), one.copy().trail().withSent(0), UnsentOutput.Way.NEXT, "");
+            add(one, one.copy().trail().withSent(0), UnsentOutput.Way.NEXT, "");
             return;
         }
         host.copy(one.copy(), targets.get().isEmpty());

@@ -1,12 +1,15 @@
 package io.aion.status.rules.journal;
 
 import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
+import io.aion.rules.Erasure;
 import io.aion.rules.Rule;
 import io.aion.rules.RuleState;
 import io.aion.rules.StateEntry;
 import io.aion.rules.Step;
 import io.aion.status.rules.plan.RuleDefinition;
+import io.aion.topology.Names.Instance;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -35,7 +38,11 @@ public final class RuleJournal {
     /** While the rule only waits, its clock is worth a commit after so long. A kill loses the time since then. */
     private static final long STORE_CLOCK_EVERY = 10_000;
 
+    /** A commit has several copies of its outputs in memory. */
+    private static final long LARGE_OUTPUTS = 256 << 10;
+
     private static final String KIND = "kind";
+    private static final String FORM = "form";
     private static final String NOW = "now";
     private static final String SEED = "seed";
     private static final String HANDLED_COUNT = "handled";
@@ -58,6 +65,7 @@ public final class RuleJournal {
     private long storedNow;
     private long handledCount;
     private long outputCount;
+    private long outputBytes;
 
     /** The next commit. Many kanban change one entry, so only the commit encodes it. */
     private final Map<String, Supplier<String>> written = new HashMap<>();
@@ -95,7 +103,34 @@ public final class RuleJournal {
         outputs.sort(Comparator.comparingLong(UnsentOutput::sequence));
         needsStore = rule.keepsState() || !outputs.isEmpty() || !removed.isEmpty();
         written.put(KIND, definition::kind);
+        written.put(FORM, definition::form);
         written.put(SEED, () -> seed);
+    }
+
+    /** What an erasure changes in the stored fields of an instance that does not run. */
+    public static Commit erase(Map<String, String> stored, Erasure erasure) {
+        RuleState state = new RuleState();
+        Set<String> removed = new HashSet<>();
+        stored.forEach((field, value) -> {
+            if (field.startsWith(ENTRY)) {
+                Map.Entry<String, StateEntry> entry = StoredValues.entry(value);
+                state.put(entry.getKey(), entry.getValue());
+            } else if (field.startsWith(OUTPUT)) {
+                UnsentOutput output = StoredValues.output(0, value, new Instance("", 0));
+                if (erasure.covers(
+                        output.kanban().metadata(),
+                        KanbanId.time(output.trail().flow()).orElse(0))) {
+                    removed.add(field);
+                }
+            }
+        });
+        Map<String, String> written = new HashMap<>();
+        if (stored.get(KIND) instanceof String kind) {
+            Step step = Rule.eraseRemoved(kind, state, erasure);
+            step.removed().forEach(name -> removed.add(ENTRY + name));
+            step.written().forEach((name, entry) -> written.put(ENTRY + name, StoredValues.entry(name, entry)));
+        }
+        return new Commit(number(stored, VERSION), written, removed);
     }
 
     /** Whether the rule has a state, or the store has something left that must go. */
@@ -158,7 +193,8 @@ public final class RuleJournal {
         handled.remove(id);
     }
 
-    void add(Kanban kanban, Trail trail, UnsentOutput.Way way, String reason) {
+    void add(Kanban kanban, Trail trail, UnsentOutput.Way way, String reason, int bytes) {
+        outputBytes += bytes;
         UnsentOutput unsent = new UnsentOutput(++outputCount, kanban, trail, way, reason);
         outputs.add(unsent);
         written.put(OUTPUT + outputCount, () -> StoredValues.output(unsent));
@@ -170,10 +206,16 @@ public final class RuleJournal {
         return outputs.size();
     }
 
+    /** Whether those should be taken before the rule makes more. */
+    public boolean hasLargeOutputs() {
+        return outputBytes >= LARGE_OUTPUTS;
+    }
+
     /** The outputs to send, in order; at first also the stored ones. Store a commit before sending them. */
     public List<UnsentOutput> takeOutputs() {
         List<UnsentOutput> taken = List.copyOf(outputs);
         outputs.clear();
+        outputBytes = 0;
         return taken;
     }
 
@@ -196,6 +238,11 @@ public final class RuleJournal {
         Commit commit = new Commit(version++, fields, Set.copyOf(removed));
         skipCommit();
         return commit;
+    }
+
+    /** A commit without changes. The store refuses it if it has lost an earlier one. */
+    public Commit check() {
+        return new Commit(version, Map.of(), Set.of());
     }
 
     /** Takes the place of {@link #commit} in a group without a store. */

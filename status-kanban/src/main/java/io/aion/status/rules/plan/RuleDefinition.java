@@ -9,6 +9,7 @@ import io.aion.services.ReadyMade;
 import io.aion.topology.InMemoryKeys;
 import io.aion.topology.Names;
 import io.aion.topology.Names.Instance;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,18 +18,22 @@ import java.util.Set;
 /**
  * All that services.yml says about one instance of a rule. The host starts its group anew if it changes.
  *
+ * @param formerNames of its microservice, the most recent first
  * @param device this device's name
  * @param inMemory the keys with which it sends in memory
  * @param keys of its entries of {@code nextService}
  * @param inside the entries whose kanban stay in the group, with their targets
  * @param upstream the instances before which kanban wait that may still reach it
  * @param awaited those of them for which it also waits while they have received a kanban and not finished it
+ * @param rulesBefore those of them that are rules, and in no loop with it
+ * @param closesByClock whether it is a window whose kanban come by several ways, or from other windows. A kanban then does not show that all earlier ones have come
  */
 public record RuleDefinition(
         Instance instance,
         ReadyMade readyMade,
         RuleContext context,
-        String renamedFrom,
+        Role role,
+        List<String> formerNames,
         String device,
         boolean strictOrder,
         boolean receivesInMemory,
@@ -36,7 +41,31 @@ public record RuleDefinition(
         Set<String> keys,
         Map<String, List<Instance>> inside,
         Set<Instance> upstream,
-        Set<Instance> awaited) {
+        Set<Instance> awaited,
+        Set<Instance> rulesBefore,
+        boolean closesByClock) {
+
+    /** Why an instance runs. */
+    public enum Role {
+        /** The file has it. */
+        WANTED,
+        /** The file no longer has it. It works off its queue, and its time stands still. */
+        DRAINING,
+        /** A number of a window that {@code scale} no longer has. It also sends its open windows, on time. */
+        CLOSING
+    }
+
+    /** Whether the file no longer has it. */
+    public boolean isLeaving() {
+        return role != Role.WANTED;
+    }
+
+    /** What it keeps fields by. It can't use kept fields of another form. */
+    public String form() {
+        return readyMade.settings().containsKey("keep")
+                ? "by " + readyMade.settings().getOrDefault("by", "")
+                : "";
+    }
 
     /** The name of its ready-made. */
     public String kind() {
@@ -50,7 +79,12 @@ public record RuleDefinition(
 
     /** Parses its settings. */
     public Rule rule() {
-        return Rule.of(kind(), readyMade.settings(), context);
+        Map<String, Object> settings = new HashMap<>(readyMade.settings());
+        if (role == Role.CLOSING) {
+            // It would never end.
+            settings.remove("empty");
+        }
+        return Rule.of(kind(), settings, context);
     }
 
     /** The name of its folder in {@code Data}. */

@@ -9,10 +9,12 @@ import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.topology.Names.Instance;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,25 +23,29 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Divides the rules of a file into groups that hand on to each other without a queue. */
 public final class RuleGroups {
 
     private final ServicesFile file;
-    private final InstanceRoutes routes;
+    private final Map<Instance, ServicesFile> leaving;
+    private final Map<ServicesFile, InstanceRoutes> routesByFile = new IdentityHashMap<>();
     private final Map<Instance, Microservice> services = new LinkedHashMap<>();
     private final Map<Instance, Set<Instance>> senders = new HashMap<>();
 
-    private RuleGroups(ServicesFile file) {
+    private RuleGroups(ServicesFile file, Map<Instance, ServicesFile> leaving) {
         this.file = file;
-        routes = InstanceRoutes.of(file);
+        this.leaving = leaving;
         for (Microservice service : file.microservices().values()) {
             for (int number = 1; number <= service.scale(); number++) {
                 services.put(new Instance(service.name(), number), service);
             }
         }
+        leaving.forEach((instance, last) ->
+                services.put(instance, last.microservice(instance.service()).orElseThrow()));
         services.forEach((sender, service) -> service.nextService().keySet().stream()
-                .flatMap(key -> local(routes.entry(service, key, sender.number())).stream())
+                .flatMap(key -> local(routes(sender).entry(service, key, sender.number())).stream())
                 .forEach(target ->
                         senders.computeIfAbsent(target, _ -> new HashSet<>()).add(sender)));
     }
@@ -50,12 +56,17 @@ public final class RuleGroups {
      * @param ownName counts if the file names no device
      */
     public static Set<List<RuleDefinition>> of(ServicesFile file, String ownName) {
-        return new RuleGroups(file).groups(file.deviceName().isEmpty() ? ownName : file.deviceName());
+        return of(file, Map.of(), ownName);
+    }
+
+    /** The same with instances that the file no longer has, each by the last file that had it. */
+    public static Set<List<RuleDefinition>> of(ServicesFile file, Map<Instance, ServicesFile> leaving, String ownName) {
+        return new RuleGroups(file, leaving).groups(file.deviceName().isEmpty() ? ownName : file.deviceName());
     }
 
     /** The microservices of this device whose kanban can reach this one, also by way of others; and itself. */
     public static Set<String> before(ServicesFile file, String service) {
-        RuleGroups graph = new RuleGroups(file);
+        RuleGroups graph = new RuleGroups(file, Map.of());
         return reach(new Instance(service, 1), graph.senders, _ -> true).stream()
                 .map(Instance::service)
                 .collect(Collectors.toSet());
@@ -84,8 +95,7 @@ public final class RuleGroups {
     }
 
     private RuleDefinition define(Instance rule, String device) {
-        // Without sources: writes that wait for a machine that is away must not hide its silence.
-        Set<Instance> upstream = reach(rule, senders, one -> service(one).hasQueue() && !has(one, Trait.SOURCE));
+        Set<Instance> upstream = reach(rule, senders, this::passesOn);
         upstream.remove(rule);
         // Of a user's program, the board may learn seconds late that it has finished. An alarm can't wait for that.
         Set<Instance> awaited = upstream.stream()
@@ -93,24 +103,59 @@ public final class RuleGroups {
                         !isRule(one) && (service(one).readyMade().isPresent() || !has(rule, Trait.RAISES_ALARMS)))
                 .collect(Collectors.toSet());
         Microservice service = service(rule);
+        Set<Instance> rulesBefore = upstream.stream()
+                .filter(one ->
+                        isRule(one) && !reach(one, senders, this::passesOn).contains(rule))
+                .collect(Collectors.toSet());
+        boolean merges = Stream.concat(Stream.of(rule), upstream.stream())
+                .map(one -> senders.getOrDefault(one, Set.of()))
+                .anyMatch(its -> its.size() > 1 && !Collections.disjoint(its, upstream));
         return new RuleDefinition(
                 rule,
                 service.readyMade().orElseThrow(),
-                file.ruleContext(service),
-                service.renamedFrom(),
+                leaving.getOrDefault(rule, file).ruleContext(service),
+                role(rule),
+                file.formerNames(rule.service()),
                 device,
                 service.order() == Microservice.Order.STRICT,
                 service.inMemory(),
-                routes.inMemoryKeys(service),
+                routes(rule).inMemoryKeys(service),
                 service.nextService().keySet(),
                 inside(rule),
                 upstream,
-                awaited);
+                awaited,
+                rulesBefore,
+                service.isWindow()
+                        && (merges
+                                || rulesBefore.stream()
+                                        .anyMatch(one -> service(one).isWindow())));
+    }
+
+    private RuleDefinition.Role role(Instance rule) {
+        if (!leaving.containsKey(rule)) {
+            return RuleDefinition.Role.WANTED;
+        }
+        return service(rule).isWindow()
+                        && file.microservice(rule.service())
+                                .filter(Microservice::isWindow)
+                                .isPresent()
+                ? RuleDefinition.Role.CLOSING
+                : RuleDefinition.Role.DRAINING;
+    }
+
+    /** Not a source: writes that wait for a machine that is away must not hide its silence. */
+    private boolean passesOn(Instance instance) {
+        return service(instance).hasQueue() && !has(instance, Trait.SOURCE);
+    }
+
+    private InstanceRoutes routes(Instance instance) {
+        return routesByFile.computeIfAbsent(leaving.getOrDefault(instance, file), InstanceRoutes::of);
     }
 
     /** RabbitMQ routes a kanban to all targets of its entry, so an entry stays inside whole or not at all. */
     private Map<String, List<Instance>> inside(Instance rule) {
         Microservice service = service(rule);
+        InstanceRoutes routes = routes(rule);
         // A loop needs its queues. So does a target of an entry that leaves: kanban of other keys would overtake.
         Set<Instance> queued = reach(rule, senders, this::isRule);
         Map<String, List<Instance>> inside = new TreeMap<>();
@@ -167,7 +212,7 @@ public final class RuleGroups {
     }
 
     private boolean isRule(Instance instance) {
-        return service(instance).isRule();
+        return services.get(instance) instanceof Microservice service && service.isRule();
     }
 
     private Microservice service(Instance instance) {

@@ -222,8 +222,8 @@ class KillPropertyTest {
         }
 
         @Override
-        public void lost(String reason) {
-            throw new AssertionError(reason);
+        public boolean owe(long from, long until) {
+            return false;
         }
 
         @Override

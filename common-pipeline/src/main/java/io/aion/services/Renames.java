@@ -1,0 +1,43 @@
+package io.aion.services;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+
+/**
+ * The earlier names of microservices, over a row of files. {@code renamedFrom} leads only forwards, and only one step. But the file of
+ * a rollback does not know the name that it takes back.
+ *
+ * @param latest for each earlier name, the last name of its microservice; the most recent rename first
+ */
+public record Renames(Map<String, String> latest) {
+
+    static final Renames NONE = new Renames(Map.of());
+
+    public Renames {
+        latest = Ordered.copy(latest);
+    }
+
+    /** The renames after one more file. */
+    Renames then(Map<String, Microservice> services) {
+        SequencedMap<String, String> names = new LinkedHashMap<>(latest);
+        // What the file says comes first.
+        services.values().forEach(one -> rename(names, one.renamedFrom(), one.name(), services.keySet()));
+        services.keySet().stream()
+                .filter(names::containsKey)
+                .forEach(name -> rename(names, name, name, services.keySet()));
+        names.keySet().removeAll(services.keySet());
+        return new Renames(names);
+    }
+
+    private static void rename(SequencedMap<String, String> names, String from, String to, Set<String> present) {
+        String last = names.getOrDefault(from, from);
+        if (!from.isEmpty() && !present.contains(last)) {
+            names.replaceAll((_, name) -> name.equals(last) ? to : name);
+            names.putFirst(last, to);
+        } else if (!from.isEmpty()) {
+            names.put(from, to);
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.aion.services.change;
+
+import io.aion.catalog.Trait;
+import io.aion.services.Fault;
+import io.aion.services.Microservice;
+import io.aion.services.ServicesFile;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What a change takes from the states of rules. It goes by the two files alone, so it does not know whether a state is empty. */
+public final class StateLoss {
+
+    /** For so many days of its running, AION keeps a state that no rule uses. */
+    public static final int KEPT_DAYS = 7;
+
+    private static final String KEPT = "AION keeps them for " + KEPT_DAYS + " days, and a rollback brings them back";
+    private static final String GONE = "a rollback does not bring them back";
+
+    private StateLoss() {}
+
+    /** A warning for each rule that loses something. */
+    public static List<Fault> warnings(ServicesFile before, ServicesFile after) {
+        Map<String, Microservice> successors =
+                new HashMap<>(after.following(before).renamed());
+        successors.putAll(after.microservices());
+        return before.microservices().values().stream()
+                .filter(one -> one.isRule() && !contents(one).isEmpty())
+                .flatMap(one -> loss(one, successors.get(one.name())).stream())
+                .toList();
+    }
+
+    private static Optional<Fault> loss(Microservice was, @Nullable Microservice is) {
+        String contents = contents(was);
+        if (is == null) {
+            return warning(
+                    1,
+                    was,
+                    "is removed with its " + contents,
+                    KEPT + ". For a new name, write renamedFrom: " + was.name());
+        }
+        if (!is.isRule() || !contents.equals(contents(is)) || (!kept(was).isEmpty() && differ(was, is, "by"))) {
+            return warning(is.line(), is, "begins anew, without its " + contents, KEPT);
+        }
+        if (was.has(Trait.RAISES_ALARMS)
+                && (differ(was, is, "by")
+                        || differ(was, is, "time")
+                        || settings(was).containsKey("when") != settings(is).containsKey("when"))) {
+            return warning(is.line(), is, "clears its " + contents, GONE);
+        }
+        List<String> dropped =
+                kept(was).stream().filter(field -> !kept(is).contains(field)).toList();
+        if (!dropped.isEmpty()) {
+            return warning(is.line(), is, "forgets the kept values of " + String.join(", ", dropped), GONE);
+        }
+        // The windows of a number that goes still close.
+        return is.scale() < was.scale() && !is.isWindow()
+                ? warning(is.line(), is, "loses the " + contents + " of each number above " + is.scale(), KEPT)
+                : Optional.empty();
+    }
+
+    /** Empty if a person would miss nothing. */
+    private static String contents(Microservice rule) {
+        if (rule.has(Trait.RAISES_ALARMS)) {
+            return "raised and shelved alarms";
+        }
+        return rule.isWindow() ? "open windows" : kept(rule).isEmpty() ? "" : "kept fields";
+    }
+
+    private static List<String> kept(Microservice rule) {
+        return settings(rule).get("keep") instanceof Map<?, ?> keep
+                ? keep.keySet().stream().map(Object::toString).toList()
+                : List.of();
+    }
+
+    private static boolean differ(Microservice was, Microservice is, String setting) {
+        return !Objects.equals(settings(was).get(setting), settings(is).get(setting));
+    }
+
+    private static Map<String, Object> settings(Microservice rule) {
+        return rule.readyMade().orElseThrow().settings();
+    }
+
+    private static Optional<Fault> warning(int line, Microservice rule, String loss, String hint) {
+        return Optional.of(new Fault(
+                Fault.Severity.WARNING, "services.yml", line, 1, "the rule '" + rule.name() + "' " + loss, hint));
+    }
+}

@@ -1,0 +1,63 @@
+package io.aion.spring;
+
+import io.aion.services.ServicesFile;
+import io.aion.services.parser.ServicesParser;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads what this device has run, from the revisions that the service broker keeps. For one thread. */
+public final class RevisionHistory {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RevisionHistory.class);
+
+    private final Path folder;
+    private final Pattern matters;
+    private String last = "";
+
+    /** @param matters spares the parser all revisions before the first one that has this in its text */
+    public RevisionHistory(Path folder, Pattern matters) {
+        this.folder = folder;
+        this.matters = matters;
+    }
+
+    /** The valid files that it has not given yet, oldest first. */
+    public List<ServicesFile> readNew() {
+        List<ServicesFile> files = new ArrayList<>();
+        for (String name :
+                names(folder).filter(one -> one.compareTo(last) > 0).sorted().toList()) {
+            try {
+                byte[] content = Files.readAllBytes(ownPart(folder, name));
+                if (!last.isEmpty()
+                        || matters.matcher(new String(content, StandardCharsets.UTF_8))
+                                .find()) {
+                    last = name;
+                    ServicesParser.parseAccepted(content, name).file().ifPresent(files::add);
+                }
+            } catch (IOException e) {
+                LOG.debug("the revision {} has just been dropped, or can't be read: {}", name, e.toString());
+            }
+        }
+        return files;
+    }
+
+    static Stream<String> names(Path folder) {
+        return Stream.ofNullable(folder.toFile()
+                        .list((_, name) -> ServicesView.REVISION.matcher(name).matches()))
+                .flatMap(Arrays::stream);
+    }
+
+    /** The file with what this device runs of a revision. */
+    static Path ownPart(Path folder, String name) {
+        Path part = folder.resolve(name + ServicesView.OWN_PART);
+        return Files.exists(part) ? part : folder.resolve(name);
+    }
+}

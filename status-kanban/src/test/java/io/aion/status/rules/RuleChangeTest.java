@@ -1,0 +1,136 @@
+package io.aion.status.rules;
+
+import static io.aion.testing.Patience.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanId;
+import io.aion.kanban.Trail;
+import io.aion.rules.Rule;
+import io.aion.spring.erase.Erased;
+import io.aion.spring.erase.Person;
+import io.aion.spring.erase.Wanted;
+import io.aion.status.gateway.Wires;
+import io.aion.status.rules.group.RuleStore;
+import io.aion.testing.OnRabbitMq;
+import io.aion.testing.TestRedis;
+import io.aion.topology.Names;
+import io.aion.topology.Names.Instance;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Changes of the file, and their rollbacks. */
+@OnRabbitMq
+class RuleChangeTest extends HostedRules {
+
+    private static final String WARM = "  warm: {readyMade: {alarm: {by: badge, when: temp > 7, text: Warm}}}\n";
+    private static final String RAISED = "Warm 2025-03-02T08:00:00.000Z";
+
+    @Test
+    void aRollbackBringsTheStateBack() throws Exception {
+        try (Wires wires = new Wires("warm", "hot");
+                Running host = new Running(wires, TestRedis.get())) {
+            host.follow(WARM);
+            put(wires, "warm", 0, Map.of("badge", "B-17", "temp", 12));
+            host.awaitAlarms("warm", RAISED);
+
+            host.follow(WARM.replace("warm: {", "hot: {renamedFrom: warm, "));
+            host.awaitAlarms("hot", RAISED);
+            host.follow(WARM);
+            host.awaitAlarms("warm", RAISED);
+
+            host.follow("  warm: {readyMade: {window: {every: 1h, fields: {temp: [max]}}}}\n");
+            host.awaitAlarms("warm");
+            host.follow(WARM);
+            host.awaitAlarms("warm", RAISED);
+
+            remove(wires, host);
+            host.follow(WARM);
+            host.awaitAlarms("warm", RAISED);
+        }
+    }
+
+    @Test
+    void theStateOfARemovedRuleCanBeErasedAndGoesAfterAWeek() throws Exception {
+        try (Wires wires = new Wires("warm");
+                Running host = new Running(wires, TestRedis.get())) {
+            host.follow(WARM);
+            put(wires, "warm", 0, Map.of("badge", "B-erased", "temp", 12));
+            put(wires, "warm", 0, Map.of("badge", "B-stays", "temp", 12));
+            host.awaitAlarms("warm", RAISED, RAISED);
+            remove(wires, host);
+
+            Wanted person =
+                    new Wanted(Person.of("key", "B-erased", List.of("badge")), null, Instant.now(), List.of(), false);
+            assertThat(host.host.erase(person, List.of())).isEqualTo(new Erased(1, ""));
+            RuleStore store = new RuleStore(host.redis, host.address.virtualHost());
+            store.ageOthers(List.of(), 7 * 24);
+            assertThat(host.redis.opsForHash().entries(host.key("warm")).toString())
+                    .contains("B-stays")
+                    .doesNotContain("B-erased");
+
+            store.ageOthers(List.of(), 1);
+            assertThat(store.isEmpty()).isTrue();
+        }
+    }
+
+    @Test
+    @Tag("more")
+    void aRuleThatWasRemovedBeforeTheStartWorksOffItsQueueInOrder() throws Exception {
+        try (Wires wires = new Wires("between", "warm");
+                Running host = new Running(wires, TestRedis.get())) {
+            String cleared = wires.tap("warm", "cleared.1");
+            for (int n = 0; n < 200; n++) {
+                wires.put(
+                        n < 150 ? "between" : "warm",
+                        Kanban.of(Map.of("badge", "B", "temp", n % 2 == 0 ? 12 : 0)),
+                        Trail.first(KanbanId.first(at(n * 5_000L)), "test", 1, n + 1));
+            }
+            keepRevision(WARM
+                    + "  between: {readyMade: {compute: {set: {x: temp}}}, nextService: {default: [{name: warm}]}}\n");
+            host.follow(WARM);
+
+            assertThat(take(wires, cleared, 100)).hasSize(100);
+            assertThat(wires.take(Names.DEAD)).isEmpty();
+            awaitGone(host, "between");
+        }
+    }
+
+    @Test
+    @Tag("more")
+    void aWindowWaitsForTheQueueOfItsEarlierName() throws Exception {
+        String sum = "  sum: {readyMade: {window: {every: 100ms, wait: 100ms, fields: {n: [sum]}}}}\n";
+        try (Wires wires = new Wires("sum", "total", "control");
+                Running host = new Running(wires, TestRedis.get())) {
+            String rows = wires.tap("total", "default.1");
+            String control = wires.tap("control", "raised.1");
+            put(wires, "total", 0, Map.of("n", 1));
+            put(wires, "sum", 1, Map.of("n", 4));
+            keepRevision(sum);
+            host.follow(sum.replace("sum: {", "total: {renamedFrom: sum, ")
+                    + "  control: {readyMade: {alarm: {silence: 4s}}}\n");
+
+            take(wires, control, 1);
+            put(wires, "total", 1, Map.of("n", 4));
+            wires.delete(Names.beforeQueue("sum", 1));
+
+            assertThat(take(wires, rows, 1).getFirst().kanban().metadata()).containsEntry("n", Map.of("sum", 5L));
+        }
+    }
+
+    private static void remove(Wires wires, Running host) throws IOException {
+        host.follow("  other: {}\n");
+        wires.delete(Names.beforeQueue("warm", 1));
+        awaitGone(host, "warm");
+    }
+
+    private static void awaitGone(Running host, String service) {
+        await().atMost(SOON)
+                .until(() ->
+                        host.host.read(new Instance(service, 1), Rule::alarms).isEmpty());
+    }
+}

@@ -1,0 +1,168 @@
+package io.aion.status.rules.journal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.aion.services.parser.ServicesParser;
+import io.aion.status.rules.plan.RuleDefinition;
+import io.aion.status.rules.plan.RuleGroups;
+import io.aion.testing.Seeds;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Numbered readings pass computes, two windows in a row and an alarm. A seed picks the repeats, kills, backlogs and changes of the
+ * file meanwhile, and {@link MeterModel} checks what comes out. {@code -Daion.seeds=10000} runs more seeds.
+ */
+class RuleModelTest {
+
+    private static final long START = Instant.parse("2026-03-02T08:00:08Z").toEpochMilli();
+    private static final int STEPS = 40;
+    private static final int ALL = Integer.MAX_VALUE;
+
+    private static final String FILE = """
+            microservices:
+              first: {readyMade: {compute: {set: {hot: raw > 5}}}, nextService: {default: [{name: %s}, {name: high}]}}
+              between: {readyMade: {compute: {by: m, keep: {n: 0}, forgetAfter: 3s}}, nextService: {default: [%s]}}
+              short:
+                readyMade: {window: {every: %s, wait: %s, empty: %s, by: m, time: at, fields: {n: [list], c: [increase], s: [seconds]}}}
+                nextService: {default: [{name: wrap}]}
+              wrap: {readyMade: {compute: {set: {row: $}}}, nextService: {default: [{name: long}]}}
+              long: {readyMade: {window: {every: %s, fields: {row: [list]}}}}
+              high: {readyMade: {alarm: {when: hot, by: m, time: at, %s}}}
+            """;
+
+    private final Map<String, List<RuleDefinition>> parsed = new HashMap<>();
+
+    @Test
+    void eachReadingCountsOnceWhateverHappens() {
+        Seeds.forEach(200, random -> new Run(random).check());
+    }
+
+    @Test
+    @Tag("more")
+    void alsoForThousandsOfSeeds() {
+        Seeds.forEach(3_000, random -> new Run(random).check());
+    }
+
+    private enum Flow {
+        LIVE,
+        SLOW,
+        HELD,
+        DOWN
+    }
+
+    private final class Run {
+        private final Random random;
+        private final boolean gapless;
+        private final List<MeterModel> meters;
+        private final SimulatedGroup group = new SimulatedGroup(START);
+        private final List<List<RuleDefinition>> files = new ArrayList<>();
+        private Flow flow = Flow.LIVE;
+        private long now = START;
+
+        Run(Random random) {
+            this.random = random;
+            gapless = random.nextBoolean();
+            // Without empty windows, no rule can know that a reading is still on its way.
+            meters = List.of(new MeterModel("a", 0), new MeterModel("b", gapless ? random.nextInt(8_000) : 0));
+        }
+
+        void check() {
+            apply(anyFile());
+            meters.forEach(meter -> read(meter, false));
+            for (int step = 0; step < STEPS; step++) {
+                pass(1 + random.nextInt(random.nextInt(10) == 0 ? 12_000 : 1_500));
+                read(pick(meters), false);
+                disturb();
+            }
+            flow = Flow.LIVE;
+            pass(1_000);
+            meters.forEach(meter -> read(meter, true));
+            pass(90_000);
+
+            List<?> rows = sentBy("long")
+                    .<Object>flatMap(one -> ((List<?>) MeterModel.at(one, "row", "list")).stream())
+                    .toList();
+            for (MeterModel meter : meters) {
+                Predicate<Object> its = one -> MeterModel.at(one, "m").equals(meter.name);
+                meter.checkRows(rows.stream().filter(its).toList(), gapless);
+                meter.checkAlarms(sentBy("high").filter(its).toList(), 6_000);
+            }
+        }
+
+        private void disturb() {
+            switch (random.nextInt(20)) {
+                case 0 -> group.repeat(1 + random.nextInt(5));
+                case 1 -> group.start(files.getLast());
+                case 2, 3 -> apply(anyFile());
+                case 4 -> apply(pick(files));
+                case 5, 6 -> flow = pick(List.of(Flow.values()));
+                case 7 -> flow = Flow.LIVE;
+                default -> {}
+            }
+        }
+
+        private void apply(List<RuleDefinition> file) {
+            boolean killedMeanwhile = random.nextInt(4) == 0;
+            if (!killedMeanwhile) {
+                group.commit();
+            }
+            files.add(file);
+            group.start(file);
+        }
+
+        private List<RuleDefinition> anyFile() {
+            boolean direct = random.nextBoolean();
+            String text = FILE.formatted(
+                    direct ? "short" : "between",
+                    direct ? "" : "{name: short}",
+                    pick(List.of("3s", "5s", "20s")),
+                    pick(List.of("1s", "4s")),
+                    gapless,
+                    pick(List.of("10s", "30s")),
+                    pick(List.of("for: 0s", "for: 2s, clearAfter: 3s", "for: 6s, clearAfter: 1s")));
+            return parsed.computeIfAbsent(
+                    text,
+                    _ -> Collections.max(
+                            RuleGroups.of(
+                                    ServicesParser.parse(text.getBytes(UTF_8), "services.yml")
+                                            .file()
+                                            .orElseThrow(),
+                                    ""),
+                            Comparator.comparingInt(List::size)));
+        }
+
+        private void read(MeterModel meter, boolean last) {
+            group.enqueue(meter.name + now, meter.read(now, random, last), now);
+            group.work(flow == Flow.LIVE ? ALL : flow == Flow.SLOW ? random.nextInt(2) : 0);
+        }
+
+        private void pass(long millis) {
+            for (long left = millis; left > 0; left -= 1_000) {
+                now += Math.min(left, 1_000);
+                group.pass(Math.min(left, 1_000), flow == Flow.DOWN);
+                group.work(flow == Flow.LIVE ? ALL : 0);
+            }
+        }
+
+        private Stream<Object> sentBy(String rule) {
+            return group.sent.stream()
+                    .filter(one -> one.trail().service().equals(rule))
+                    .map(one -> one.kanban().metadata());
+        }
+
+        private <T> T pick(List<T> choices) {
+            return choices.get(random.nextInt(choices.size()));
+        }
+    }
+}
