@@ -33,11 +33,14 @@ microservices:
     readyMade:
       compute:
         by: packer
-        keep: {order: null, least: null, most: null, perMinute: null, reason: Stopped}
+        keep: {order: null, least: null, most: null, perMinute: null, reason: Stopped, lastGood: null}
         where: $exists(code)
         set:
           reason: "code = 1 ? 'Stopped' : reason"      # a start forgets the reason
           state: "code = 1 ? 'Running' : code = 0 ? 'Idle' : code = null ? 'Offline' : reason"
+          made: "good != null and lastGood != null and good > lastGood ? good - lastGood : 0"
+          ideal: "perMinute ? made * 60 / perMinute : 0"   # the seconds that their own recipe gives these packs
+          lastGood: "good != null ? good : lastGood"
     nextService: {default: [{name: stopped}, {name: weight}, {name: shift}]}
 
   stopped:
@@ -51,17 +54,19 @@ microservices:
       window:
         cron: &shifts "0 6,14,22 * * *"
         soFar: 10s                     # for the screen
+        empty: yes                     # a packer that is away has a row too
         by: packer
-        fields: {state: [seconds], good: [increase], bad: [increase], perMinute: [mean]}   # seconds in each value
+        fields: {state: [seconds], good: [increase], bad: [increase], made: [sum], ideal: [sum], perMinute: [timeMean]}
         counterBits: {good: 16, bad: 16}
     nextService: {default: [{name: oee}], soFar: [{name: oee}]}
-  oee:                                 # good packs, against what the recipes allow in the shift
+  oee:                                 # the ideal time of the good packs, against the time in which they were counted
     readyMade:
       compute:
         set:
-          possible: "perMinute.mean ? perMinute.mean * $sum(state.seconds.*) / 60 : 0"
+          perPack: "made.sum > 0 ? ideal.sum / made.sum : 0"   # 'made' only weighs: 'increase' knows of overflows
+          measured: "good.increaseSeconds ?? $sum([0, state.seconds.*])"
           row.packer: packer
-          row.oee: "possible > 0 ? $round(100 * good.increase / possible) : null"
+          row.oee: "perMinute.timeMean ? $round(100 * good.increase * perPack / measured) : null"
           row.good: good.increase
           row.bad: bad.increase
           row.seconds: state.seconds
