@@ -57,8 +57,8 @@ class KanbanWaysTest extends OwnedTopology {
     @Test
     void whileAnEdgeChangesEachKanbanTakesOneWay() throws Exception {
         apply(sendingTo("a"));
-        CompletableFuture<Void> changes =
-                CompletableFuture.runAsync(() -> List.of("b", "a", "b").forEach(next -> apply(sendingTo(next))));
+        CompletableFuture<Void> changes = CompletableFuture.runAsync(
+                () -> List.of("b", "a", "b").forEach(next -> apply(sendingTo(next))), Thread::startVirtualThread);
         AtomicLong sent = new AtomicLong();
         await().pollInterval(Duration.ofMillis(2)).until(() -> {
             publish("after.sensor", "default.1", Long.toString(sent.incrementAndGet()));
