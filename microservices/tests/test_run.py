@@ -29,7 +29,7 @@ def package(tmp_path):
         (tmp_path / name / "settings.json").write_text("{}")
         (tmp_path / name / "main.py").write_text(f"import {name}")
         (tmp_path / name / "requirements.txt").write_text(f"{name}==1\n")
-        (tmp_path / name / "requirements.lock").write_text(f"{name}==1 --hash=sha256:{hashlib.sha256(wheel.read_bytes()).hexdigest()}\n")
+        (tmp_path / name / "requirements.lock.txt").write_text(f"{name}==1 --hash=sha256:{hashlib.sha256(wheel.read_bytes()).hexdigest()}\n")
     return tmp_path
 
 
@@ -60,12 +60,12 @@ def test_installed_packages_outlast_an_update_of_python_and_of_aion(package):
     shutil.rmtree(home)
     home.mkdir()
     earlier.rename(home / "environment")
-    shutil.copy(package / "two/requirements.lock", package / "one")
+    shutil.copy(package / "two/requirements.lock.txt", package / "one")
     assert "an earlier AION installed\none runs" in run(package, "one")
 
 
 def test_each_lock_is_of_todays_list():
     for file in [*ALL.glob("*requirements.txt"), *ALL.glob("*/*requirements.txt")]:
         named = " ".join(line for line in file.read_text().splitlines() if line[:1].isalpha())
-        lock = file.with_suffix(".lock")
+        lock = file.with_suffix(".lock.txt")
         assert lock.exists() and lock.read_text().splitlines()[0].endswith(f"for: {named}"), f"{file} has changed: run microservices/lock"

@@ -64,8 +64,8 @@ ready_made_files() {
   for wheel in "$1"/wheels/*.whl; do python3 -m zipfile -e "$wheel" "$packages" || return; done
   ready_made_sources | tar -x -C "$root" && mv "$root/aion" "$packages/" || return
   for name in . "${@:3}"; do
-    for lock in "$root/microservices/$name"/*requirements.lock; do
-      [ ! -f "$lock" ] || install -D "$lock" "$environment/installed/$name/$(basename "$lock" .lock).txt" || return
+    for lock in "$root/microservices/$name"/*requirements.lock.txt; do
+      [ ! -f "$lock" ] || install -D "$lock" "$environment/installed/$name/$(basename "$lock" .lock.txt).txt" || return
     done
   done
   mkdir "$environment/bin" && printf '#!/bin/sh\nexec python3 "$@"\n' >"$environment/bin/python" &&

@@ -67,8 +67,8 @@ final class ReadyMadeCopy {
         try (DirectoryStream<Path> sources = Files.newDirectoryStream(folder, "*.{py,json,txt,html,js}")) {
             for (Path source : sources) {
                 String name = source.getFileName().toString();
-                // Its tests need AION's own test servers.
-                if (!name.startsWith("test")) {
+                // Its tests need AION's own test servers, and a lock would not follow the copy's list.
+                if (!name.startsWith("test") && !name.endsWith(".lock.txt")) {
                     // A copy has one list of packages.
                     String path = name.equals("optional-requirements.txt") ? "requirements.txt" : prefix + name;
                     files.merge(path, Files.readString(source), String::concat);
