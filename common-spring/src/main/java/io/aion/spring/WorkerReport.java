@@ -77,8 +77,9 @@ public record WorkerReport(
         /** Why it can't run the AION of this part, if it has tried. */
         public Optional<String> upgradeFault(ServicesFile part) {
             return Optional.ofNullable(failedUpgrade)
-                    .filter(failed -> part.aionId().equals(Optional.of(failed.id())))
-                    .map(failed -> "can't run the AION in " + part.aionArchives() + ": " + failed.reason());
+                    .filter(failed -> part.aionId().orElse("installed").equals(failed.id()))
+                    .map(failed -> "can't run the AION in "
+                            + (part.aionId().isEmpty() ? "its package" : part.aionArchives()) + ": " + failed.reason());
         }
     }
 

@@ -1,0 +1,40 @@
+# shellcheck shell=bash
+# bash next-version.sh AION_HOME RUNNING: the launcher asks this every few seconds. If the worker's part names another AION than the
+# running one, this unpacks it and prints its id, followed by the reason if it can't run here. Else it prints nothing.
+# Launchers of earlier packages call it too, so arguments and answer must stay. If it fails, they ask that of their own package.
+set -uo pipefail
+home=$1 running=$2 upgrades=$1/upgrades
+
+main() {
+  local why=''
+  grep -qsF '# This file comes from the master: ' "$home/config/services.yml" || return 0
+  wanted=$(awk '{ gsub(/["\047\r]/, "") } /^aionArchives: / { folder = "./" $2 } /^# program / && $4 == folder { id = $3 }
+    END { print folder ? id : "installed" }' "$home/config/services.yml")
+  [ -n "$wanted" ] && [ "$wanted" != "$running" ] && ! grep -qsxF "$wanted" "$upgrades/failed" || return 0
+  if [ "$wanted" != installed ] && [ ! -x "$upgrades/$wanted/scripts/service" ]; then
+    [ -d "$home/programs/versions/$wanted" ] || return 0 # it has not come yet
+    why=$(unpack)
+    rm -rf "$upgrades/new"
+  fi
+  echo "$wanted $why"
+}
+
+# unpack: the archive for this processor, while the old version works on. Prints why it can't.
+unpack() {
+  local platform archive new=$upgrades/new
+  read -r _ _ platform <"${BASH_SOURCE[0]%/*}/../../VERSION"
+  for archive in "$home/programs/versions/$wanted"/*.tar.gz; do
+    [[ $(tar -xzOf "$archive" --wildcards --no-wildcards-match-slash --occurrence '*/VERSION') == "AION "*" $platform" ]] || continue
+    rm -rf "$new" "${upgrades:?}/$wanted"
+    { mkdir "$new" && tar -xzf "$archive" -C "$new" --strip-components=1 --no-same-owner; } || refuse "its archive can't be unpacked; is the disk full?"
+    [ -x "$new/scripts/launcher" ] || refuse "it is older than the first AION that a master can send"
+    "$new/java/bin/java" -version >&2 || refuse "its Java does not run here"
+    "$new/scripts/share-classes" "$new/java" >&2
+    { sync -f "$new" && mv "$new" "$upgrades/$wanted"; } || refuse "it can't be written to the disk"
+    return
+  done
+  refuse "no archive of AION is for $platform"
+}
+refuse() { echo "$1" && exit; }
+
+main
