@@ -7,6 +7,7 @@ import io.aion.fleet.help.RabbitPost;
 import io.aion.fleet.workers.DeviceApi;
 import io.aion.messaging.BrokerAddress;
 import io.aion.send.api.HealthController;
+import io.aion.send.trust.HttpProxy;
 import io.aion.spring.AionHome;
 import io.aion.spring.AionProperties;
 import io.aion.spring.ManagementQueues;
@@ -57,10 +58,15 @@ class HealthConfiguration {
             LocalDeviceView device,
             AionProperties aion,
             BrokerAddress address,
+            SendAnythingProperties properties,
             Clock clock) {
         RabbitPost post =
                 new RabbitPost(address, new ManagementQueues(aion.rabbitmq().managementUrl(), address), clock);
-        return new HelpCaller(health, homeWatch, home, device.view()::current, device::name, post, clock);
+        HelpCaller caller = new HelpCaller(health, homeWatch, home, device.view()::current, device::name, post, clock);
+        if (!properties.proxy().isEmpty()) {
+            caller.useProxy(new HttpProxy(properties.proxy()));
+        }
+        return caller;
     }
 
     @Bean

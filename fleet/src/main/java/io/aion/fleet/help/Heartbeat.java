@@ -6,6 +6,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import org.jspecify.annotations.Nullable;
 
 /** Calls the URL of a monitor, which tells a person when the calls stop. Times are milliseconds since AION's start. */
 final class Heartbeat {
@@ -15,12 +16,17 @@ final class Heartbeat {
     private static final int WITHIN_MS = 10_000;
 
     private final SecretFiles secrets;
+    private volatile @Nullable HeartbeatProxy proxy;
     private String called = "";
     private long dueAt;
     private volatile String failure = "";
 
     Heartbeat(SecretFiles secrets) {
         this.secrets = secrets;
+    }
+
+    void useProxy(HeartbeatProxy through) {
+        proxy = through;
     }
 
     /** Calls if that is due, and a new URL at once. An empty URL turns it off. */
@@ -41,7 +47,28 @@ final class Heartbeat {
         return failure;
     }
 
-    private static String call(String url) {
+    private String call(String url) {
+        if (!(proxy instanceof HeartbeatProxy through)) {
+            return callDirectly(url);
+        }
+        String fault;
+        try {
+            int status = through.get(URI.create(url), Duration.ofMillis(WITHIN_MS));
+            if (status / 100 == 2) {
+                return "";
+            }
+            fault = "the answer is " + status;
+        } catch (IllegalArgumentException e) {
+            return callDirectly(url);
+        } catch (IOException e) {
+            fault = String.valueOf(e.getMessage());
+        }
+        // A proxy may not reach a monitor in the device's own network.
+        String direct = callDirectly(url);
+        return direct.isEmpty() ? "" : direct + ". Through the proxy: " + fault;
+    }
+
+    private static String callDirectly(String url) {
         try {
             if (!(URI.create(url).toURL().openConnection() instanceof HttpURLConnection connection)) {
                 return "its URL must begin with http:// or https://";

@@ -42,6 +42,11 @@ public final class HelpCaller implements AutoCloseable {
         heartbeat = new Heartbeat(new SecretFiles(home.root().resolve("secrets")));
     }
 
+    /** Sends the heartbeat through this proxy, and directly only if that fails. */
+    public void useProxy(HeartbeatProxy proxy) {
+        heartbeat.useProxy(proxy);
+    }
+
     /** Returns at once. */
     public void start() {
         thread.start();

@@ -1,20 +1,26 @@
 package io.aion.send.trust;
 
+import io.aion.fleet.help.HeartbeatProxy;
 import io.aion.fleet.workers.ConnectionFaults;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 import org.springframework.util.StringUtils;
 
-/** An HTTP proxy that opens tunnels by CONNECT (RFC 9110). It sees only TLS. The JDK's own can't send a password with CONNECT by default. */
-public final class HttpProxy {
+/** An HTTP proxy that opens tunnels by CONNECT (RFC 9110). The JDK's own can't send a password with CONNECT by default. */
+public final class HttpProxy implements HeartbeatProxy {
 
     private static final int LONGEST_ANSWER = 16 << 10;
+    private static final Pattern STATUS = Pattern.compile("HTTP/\\S+ (\\d{3})");
     private static final Pattern URL = Pattern.compile("http://(?:(.+)@)?([^@/\\s]+):(\\d{1,5})/?");
 
     private final String host;
@@ -59,6 +65,44 @@ public final class HttpProxy {
         } catch (IOException e) {
             throw new IOException("the proxy " + host + ":" + port + ": " + ConnectionFaults.describe(e), e);
         }
+    }
+
+    @Override
+    public int get(URI url, Duration within) throws IOException {
+        return get(url, within, (SSLSocketFactory) SSLSocketFactory.getDefault());
+    }
+
+    int get(URI url, Duration within, SSLSocketFactory tls) throws IOException {
+        if (url.getHost() == null || !url.toString().matches("(?i)https?:.*")) {
+            throw new IllegalArgumentException("not a URL of HTTP");
+        }
+        boolean secure = url.getScheme().equalsIgnoreCase("https");
+        String name = url.getHost().replaceAll("[\\[\\]]", "");
+        int tlsPort = url.getPort() < 0 ? 443 : url.getPort();
+        String authority = url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort());
+        String request = (url.getRawPath().isEmpty() ? "/" : "") + url.toURL().getFile() + " HTTP/1.1\r\nHost: "
+                + authority + "\r\nUser-Agent: AION\r\nConnection: close\r\n";
+        try (Socket socket = secure ? tunnel(name, tlsPort, within) : TlsHandshaker.reach(host, port, within);
+                SocketDeadline _ = new SocketDeadline(socket, within)) {
+            if (!secure) {
+                // Most proxies open no tunnel to port 80.
+                return ask(socket, "GET http://" + authority + request + authorization);
+            }
+            SSLSocket secured = (SSLSocket) tls.createSocket(socket, name, tlsPort, false);
+            SSLParameters parameters = secured.getSSLParameters();
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            secured.setSSLParameters(parameters);
+            return ask(secured, "GET " + request);
+        }
+    }
+
+    private static int ask(Socket socket, String head) throws IOException {
+        socket.getOutputStream().write((head + "\r\n").getBytes(StandardCharsets.UTF_8));
+        Matcher status = STATUS.matcher(status(socket.getInputStream()));
+        if (!status.lookingAt()) {
+            throw new IOException("its answer is not HTTP");
+        }
+        return Integer.parseInt(status.group(1));
     }
 
     /** Byte by byte, because what follows the head belongs to TLS. */
