@@ -1,149 +1,170 @@
 # shellcheck shell=bash
-# The packages as users have them: the archive beside neither JDK nor clone; the Debian package on a Debian of its own, with
-# systemd. Sourced by scripts/system-test, whose checks follow one another.
+# The Debian package on fresh machines with systemd and without internet, by the commands of README and the manual. Sourced by
+# scripts/system-test, whose checks follow one another.
+#
+#   1  Debian 13: the shop, whose alarm must outlast everything    3  Debian 13: replaces the shop
+#   2  Debian 12: becomes its master                               4  Debian 13: has the last release first
+# shellcheck disable=SC2016,SC2034 # variables of the machines' shells; `m` is for machines.sh
 
-box=aion-package-test-$$
+last_release=3f2ba0da
 
-packages_are_made() {
-  "$here/package" 2>"$own/made" || bad "$(cat "$own/made")"
-  sed -n 's|.* \(target/.*\.deb\):.*|\1|p' "$own/made" >"$own/deb"
-  sed -n 's|.* \(target/.*\.tar\.gz\):.*|\1|p' "$own/made" >"$own/archive"
+# Under the names that the manual uses.
+the_machines_get_the_packages() {
+  local share=$own/machines/share
+  mkdir -p "$share"
+  cp "$project/$(cat "$own/deb")" "$share/aion_VERSION_amd64.deb"
+  cp "$project/$(cat "$own/archive")" "$share/aion-1.3.0.tar.gz"
+  awk '/^```$/ { exit } on { print } /^```yaml/ { on = 1 }' "$project/README.md" >"$share/services.yml"
+  { echo "deviceName: shop" && sed 's/for: 10m/for: 1s/' "$share/services.yml"; } >"$share/shop.yml"
+  echo "open sesame" >"$share/my-passphrase"
+  chmod -R a+rX "$share"
 }
 
-an_archive_runs_without_jdk_and_clone() {
-  local state=$own/state-package root bare
-  mkdir "$own/unpacked"
-  tar -xzf "$project/$(cat "$own/archive")" -C "$own/unpacked"
-  root=$(echo "$own"/unpacked/aion-*/)
-  # No HOME, no JAVA_HOME, and of the path only what every Debian has.
-  bare=(env -i PATH=/usr/bin:/bin "${root}bin/aion")
-  # A copy of the example, which people change.
-  cp "${root}examples/host-watch/services.yml" "$own/mine.yml"
-  "${bare[@]}" run "$own/mine.yml" --state "$state" --ports "$(free_base)" --for 5s >"$own/out" 2>"$own/err" || bad "$(cat "$own/err")"
-  has "$(tail -n 1 "$own/out")" '"lost":0'
-  lacks "$(tail -n 1 "$own/out")" '"kanban":0,'
-  same "$("${bare[@]}" --version)" "$(cat "${root}VERSION")"
-  refused "${bare[@]}" get services --url http://127.0.0.1:1
-  (cd "$own/unpacked" && "${bare[@]}" new service mine --lang python) 2>"$own/err" || bad "$(cat "$own/err")"
-  ls "$own"/unpacked/mine/lib/aion_kanban-*.whl >/dev/null || bad "the new microservice has no client"
-  "$here/servers" forget --state "$state" >/dev/null 2>&1 || true
+installs() {
+  typed "$(from_page README.md 'sudo apt install ./aion')"
+  typed "$(from_page docs/operating/package.md 'sudo systemctl disable')"
+  same "$(shell 'ss -Hltn' | grep -vE '127.0.0.1|::1')" ""
 }
 
-installed_missing() { # true where there can be none; prints why
-  local program
-  for program in docker mmdebstrap dpkg-deb; do
-    command -v "$program" >/dev/null || { echo "there is no $program"; return; }
-  done
-  docker info >/dev/null 2>&1 || { echo "no Docker engine answers"; return; }
-  return 1
+follows_readme() { # SUITE
+  new_machine "$1"
+  installs
+  typed "systemd-run -u terminal --uid user --same-dir -p KillMode=mixed -p KillSignal=INT -E AION_READY_LIMIT=600 $(from_page README.md 'aion run')"
+  the_screen_shows 3.25
+  typed 'systemctl stop terminal'
+  typed "$(from_page README.md 'sudo systemctl enable' 'sudo aionctl apply')"
+  the_screen_shows 4.25
+  same "$(shell 'ps -C java -o user=' | sort -u)" aion
+}
+readme_gives_the_fridges_on_debian_13() { m=1 && follows_readme trixie; }
+readme_gives_the_fridges_on_debian_12() { m=2 && follows_readme bookworm; }
+
+reading() { echo "mosquitto_pub -t shop/$1 -m '{\"fridge\": \"$1\", \"temp\": $2}'"; }
+the_screen_shows() { # TEMPERATURE
+  prints "$(reading f01 "$1"); $(declare -f ask_as_the_screen); ask_as_the_screen" "f01.*${1/./\\.}"
+  prints 'curl -fsS localhost:8100' '<script.*assets/'
+}
+# Over the page's WebSocket: one text frame, with a mask of zeros.
+ask_as_the_screen() {
+  exec 3<>/dev/tcp/127.0.0.1/8100
+  printf '%s\r\n' 'GET /aion/socket HTTP/1.1' 'Host: localhost:8100' 'Connection: Upgrade' 'Upgrade: websocket' 'Sec-WebSocket-Version: 13' \
+    'Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==' '' >&3
+  read -r _ <&3
+  printf '\x81\x8d\0\0\0\0{"show":true}' >&3
+  timeout 2 cat <&3 | tr -cd '[:print:]'
 }
 
-installed_down() { { docker rm -f "$box" && docker rmi -f "$box"; } >/dev/null 2>&1 || true; }
-
-a_debian_boots() {
-  local groups=/sys/fs/cgroup
-  mmdebstrap --quiet --variant=minbase --include=systemd-sysv,dbus,procps bookworm "$own/debian.tar" 2>"$own/said" || bad "$(cat "$own/said")"
-  docker import "$own/debian.tar" "$box" >/dev/null
-  rm "$own/debian.tar"
-  # systemd makes its control groups below that of the container.
-  [ ! -d $groups/systemd ] || groups=$groups/systemd
-  docker run -d --name "$box" --cap-add SYS_ADMIN --cgroupns host -v "$groups:$groups" --tmpfs /run --tmpfs /run/lock \
-    -e container=docker "$box" /sbin/init >/dev/null
-  until_true 60 booted || bad "systemd does not start in a container here: $(docker logs "$box" 2>&1 | tail -n 5)"
+raises_an_alarm() {
+  typed 'aionctl apply -f shop.yml --timeout 2m'
+  prints "$(reading f07 9); $(api_call board/alarms)" 'f07 has 9'
+  # A write to the cache before a transaction of AION is what Redis 8.0 replayed wrongly.
+  typed "$cache set mine:last 1 ex 600; $(api_call static/orders) -f --json '{\"order\": 17}'; aionctl alarm seen warm f07 --timeout 2m"
+  keeps_its_state
 }
-booted() { [[ $(docker exec "$box" systemctl is-system-running 2>/dev/null) =~ running|degraded ]]; }
-
-# inside COMMAND...: as root on that Debian.
-inside() { docker exec -e DEBIAN_FRONTEND=noninteractive "$box" "$@" 2>"$own/said" || bad "$*:" "$(tail -n 20 "$own/said")"; }
-state_of_aion() { docker exec "$box" systemctl is-active aion || true; }
-
-an_installed_package_runs_a_file() {
-  docker cp "$project/$(cat "$own/deb")" "$box:/root/first.deb"
-  inside apt-get update >/dev/null
-  inside apt-get install -y --no-install-recommends /root/first.deb >/dev/null
-  same "$(state_of_aion)" inactive
-  # As AION on Kubernetes leaves its data on a node.
-  inside install -d -o 10010 -g 10010 /var/lib/aion/prj /var/lib/aion/prj/volumes
-  inside systemctl enable --now aion >/dev/null
-  inside aionctl apply -f /usr/share/doc/aion/examples/host-watch/services.yml >/dev/null
-  until_true 60 handled_by recorder || bad "the example does not run: $(inside journalctl -u aion -n 40)"
-  same "$(inside ps -C java -o user= | sort -u)" aion
-  same "$(inside stat -c %u /var/lib/aion/prj/volumes)" 10010
+cache='redis-cli -p $(sed -n s/^redis=//p /var/lib/aion/servers/ports)'
+# No reading of f07 comes again, so only stored state can give this.
+keeps_its_state() {
+  prints "$(api_call board/alarms) | jq -r '.[] | select(.seen) | .state + \" \" + .text'" '^raised f07 has 9'
+  prints "$(api_call static/orders)" '"order":17'
 }
 
-# Power fails, and the network stays away.
-a_device_goes_on_by_itself_after_a_power_cut() {
-  docker network disconnect bridge "$box"
-  docker kill "$box" >/dev/null
-  docker start "$box" >/dev/null
-  until_true 180 flows || bad "nothing flows: $(inside journalctl -u aion -b -n 40)"
-  docker network connect bridge "$box"
-}
-# Of the last seconds: those from before the power cut are in the log too.
-flows() { [[ $(docker exec "$box" aionctl get kanban --service recorder --from 2s --limit 1 2>/dev/null) == *recorder* ]]; }
-
-newest_flow() { docker exec "$box" aionctl get kanban --service recorder --limit 1 -o json 2>/dev/null | sed -n 's/.*"flow" : "\(.*\)".*/\1/p'; }
-
-handled_by() { [[ $(docker exec "$box" aionctl get kanban --service "$1" --limit 1 2>/dev/null) == *"$1"* ]]; }
-
-an_upgrade_keeps_kanban_log_revisions_and_settings() {
-  local revisions flow
-  leave_a_kanban_waiting
-  inside sh -c 'echo aion.device-name=press-4 >>/etc/aion/aion.properties'
-  revisions=$(inside aionctl get revisions | wc -l)
-  flow=$(newest_flow)
-  [ -n "$flow" ] || bad "recorder's kanban has no flow"
-
-  a_later_version "$project/$(cat "$own/deb")" "$own/later.deb"
-  docker cp "$own/later.deb" "$box:/root/later.deb"
-  inside apt-get install -y /root/later.deb >/dev/null
-  has "$(inside dpkg -s aion)" +later
-  same "$(state_of_aion)" active
-  until_true 30 waits || bad "the kanban that waited is gone: $(inside aionctl get services)"
-  has "$(inside aionctl get kanban --flow "$flow")" recorder
-  same "$(inside aionctl get revisions | wc -l)" "$revisions"
-  inside grep -q press-4 /etc/aion/aion.properties
+a_seen_alarm_outlasts_a_write_to_the_cache_and_a_power_cut() {
+  m=1
+  raises_an_alarm
+  machine cut 1 && machine boot 1
+  the_screen_shows 5.25
+  keeps_its_state
 }
 
-a_later_version() { # DEB NEW
-  dpkg-deb -R "$1" "$own/later"
-  sed -i 's/^Version: .*/&+later/' "$own/later/DEBIAN/control"
-  dpkg-deb --root-owner-group -Zgzip -z1 -b "$own/later" "$2" >/dev/null
-  rm -r "$own/later"
+it_outlasts_a_rewrite_of_the_file_of_redis_and_a_reboot() {
+  m=1
+  typed "$cache"' --user aion --pass $(cat /var/lib/aion/servers/secret) bgrewriteaof'
+  prints 'cat /var/lib/aion/servers/redis/appendonlydir/*.manifest' 'seq [2-9] type b'
+  reboots
+  keeps_its_state
 }
 
-# For a microservice that takes none.
-leave_a_kanban_waiting() {
-  inside sh -c 'printf "microservices:\n  late: {command: [sleep, 1000]}\n" >/root/late.yml'
-  inside aionctl apply -f /root/late.yml >/dev/null
-  until_true 30 sent_by_hand
-  until_true 30 waits || bad "nothing waits: $(inside aionctl get services)"
+damaged_data_go_aside_and_come_back_as_the_manual_says() {
+  m=1
+  typed 'cd /var/lib/aion/servers; echo nonsense >>redis/appendonlydir/appendonly.aof.manifest; kill -KILL $(cut -d" " -f1 run/redis.pid)'
+  prints 'cat /var/lib/aion/notices/repaired.redis' 'has begun without them'
+  typed 'sed -i /nonsense/d /var/lib/aion/servers/redis/*.damaged-*/*.manifest'
+  typed "$(from_page docs/operating/recovery.md 'sudo systemctl stop' 'sudo systemctl start' | sed 's|rabbitmq/data|redis/appendonlydir|g; s/TIME/*/')"
+  keeps_its_state
 }
-sent_by_hand() { docker exec "$box" aionctl send late --metadata '{"kept": true}' >/dev/null 2>&1; }
-waits() { [[ $(docker exec "$box" aionctl get services -o json 2>/dev/null) == *'"waiting" : 1'* ]]; }
 
-a_nightly_backup_restores_a_purged_device() {
-  local token
-  token=$(inside cat /var/lib/aion/token)
-  refused docker exec "$box" systemctl start aion-backup
-  has "$(inside cat /var/lib/aion/notices/backup-failed)" passphrase
-  inside sh -c 'mkdir -p /var/lib/aion/secrets && echo "open sesame" >/var/lib/aion/secrets/backup-passphrase && systemctl start aion-backup'
-  inside sh -c 'mv /var/lib/aion/backups/* /root/saved && apt-get purge -y aion && apt-get install -y --no-install-recommends /root/later.deb' >/dev/null
-  inside sh -c 'echo "open sesame" | aion restore /root/saved' >/dev/null
-  same "$(state_of_aion)" active
-  same "$(inside cat /var/lib/aion/token)" "$token"
-  has "$(inside aionctl get services)" late
-  inside grep -q press-4 /etc/aion/aion.properties
+the_shop_joins_a_master() {
+  m=2
+  typed 'printf "deviceName: office\nmicroservices: {}\n" | aionctl apply -f - --timeout 2m; aionctl device invite --address 10.77.0.2 >code'
+  m=1 typed 'aionctl device join $(cat code) --manage --timeout 2m'
+  prints "$(api_call workers)" '"shop"'
+  typed 'sed "s/^deviceName: shop/deviceName: office/; s/^    readyMade:/    targetNode: shop\n&/; /^pages:/,\$d" shop.yml >office.yml
+    aionctl apply -f office.yml --timeout 2m'
+  prints "$(api_call workers)" '"state":"current"'
+}
+
+the_alarm_outlasts_an_upgrade_from_the_master_with_a_reboot_in_it() {
+  m=2
+  typed "$(from_page docs/operating/upgrade.md 'sudo install')"
+  typed '{ cat office.yml; echo "aionArchives: aion-1.3.0"; } | aionctl apply -f - --timeout 5m'
+  m=1
+  prints 'cat /var/lib/aion/upgrades/running' '^[0-9a-f]{64}$'
+  reboots
+  prints 'cat /var/lib/aion/upgrades/proven' '^[0-9a-f]{64}$'
+  prints 'ps -C java -o args=' '/upgrades/.*all-in-one'
+  keeps_its_state
+}
+
+a_nightly_backup_brings_the_alarm_to_a_second_machine() {
+  m=1
+  refused shell 'systemctl start aion-backup'
+  prints 'cat /var/lib/aion/notices/backup-failed' passphrase
+  typed "$(from_page docs/operating/backup.md 'sudo -u aion mkdir' 'sudo systemctl enable')"
+  typed 'echo "# of the shop" >>/etc/aion/aion.properties; systemctl start aion-backup; cp $(ls -t /var/lib/aion/backups/* | head -n 1) FILE'
+  machine remove 1
+  m=3
+  new_machine trixie
+  installs
+  typed "ln -s /share /mnt/stick; $(from_page docs/operating/backup.md 'sudo aion restore') <my-passphrase"
+  typed 'grep "of the shop" /etc/aion/aion.properties'
+  prints 'cat /var/lib/aion/upgrades/proven' '^[0-9a-f]{64}$'
+  m=2 prints "$(api_call workers)" '"state":"current"'
+  keeps_its_state
+  machine remove 2 && machine remove 3
+}
+
+the_last_release_is_packaged() {
+  local clone=$project/.run/released/$last_release
+  if ! compgen -G "$clone/target/aion_*.deb" >/dev/null; then
+    rm -rf "$clone" && git clone -q --no-checkout "$project" "$clone" && git -C "$clone" checkout -q "$last_release"
+    JAVA_HOME=$("$here/jdk") "$clone/scripts/package"
+  fi
+  install -m 644 "$clone"/target/aion_*.deb "$own/machines/share/released.deb"
+}
+
+an_upgrade_from_the_last_release_keeps_alarm_kanban_log_and_settings() {
+  local revisions
+  m=4
+  new_machine trixie
+  # As AION on Kubernetes leaves its data on a node. That release also needs the folder to start.
+  typed 'install -d -o 10010 -g 10010 /var/lib/aion/prj /var/lib/aion/prj/volumes; apt install ./released.deb
+    systemctl disable --now rabbitmq-server redis-server; echo "# mine" >>/etc/aion/aion.properties; systemctl enable --now aion
+    sed -i "/^microservices:/a\  late: {command: [sleep, 10000]}" shop.yml'
+  raises_an_alarm
+  typed 'aionctl send late --metadata "{}" --timeout 2m'
+  revisions=$(shell "$(api_call file/revisions) | jq -c 'map(.id)'")
+  typed 'apt install -o Dpkg::Options::=--force-confold ./aion_VERSION_amd64.deb; systemctl is-active aion; grep mine /etc/aion/aion.properties'
+  keeps_its_state
+  prints 'aionctl get services -o json' '"waiting" : 1'
+  prints "$(api_call 'kanban?service=warm')" f07
+  same "$(shell "$(api_call file/revisions) | jq -c 'map(.id)'")" "$revisions"
+  the_screen_shows 6.25
 }
 
 removing_leaves_the_data_and_purging_takes_them() {
-  inside apt-get remove -y aion >/dev/null
-  same "$(docker exec "$box" ps -u aion -o pid= | wc -l)" 0
-  inside test -s /var/lib/aion/config/services.yml
-  inside test -s /etc/aion/aion.properties
-  inside apt-get purge -y aion >/dev/null
-  same "$(inside ls -A /var/lib/aion)" prj
-  inside rm -r /var/lib/aion
-  same "$(docker exec "$box" sh -c 'ls -d /etc/aion /usr/lib/aion' 2>/dev/null)" ""
-  ! docker exec "$box" getent passwd aion || bad "purge leaves the user"
+  m=4
+  typed 'apt remove aion; test -s /var/lib/aion/config/services.yml; test -s /etc/aion/aion.properties'
+  same "$(shell 'ps -u aion -o args=')" ""
+  typed 'apt purge aion; test ! -e /etc/aion; test ! -e /usr/lib/aion; ! getent passwd aion'
+  same "$(shell 'ls -A /var/lib/aion; stat -c %u /var/lib/aion/prj/volumes' | xargs)" "prj 10010"
 }

@@ -1,0 +1,27 @@
+# shellcheck shell=bash
+# The archive as users have it, beside neither JDK nor clone. Sourced by scripts/system-test.
+
+packages_are_made() {
+  "$here/package" 2>"$own/made" || bad "$(cat "$own/made")"
+  sed -n 's|.* \(target/.*\.deb\):.*|\1|p' "$own/made" >"$own/deb"
+  sed -n 's|.* \(target/.*\.tar\.gz\):.*|\1|p' "$own/made" >"$own/archive"
+}
+
+an_archive_runs_without_jdk_and_clone() {
+  local state=$own/state-package root bare
+  mkdir "$own/unpacked"
+  tar -xzf "$project/$(cat "$own/archive")" -C "$own/unpacked"
+  root=$(echo "$own"/unpacked/aion-*/)
+  # No HOME, no JAVA_HOME, and of the path only what every Debian has.
+  bare=(env -i PATH=/usr/bin:/bin "${root}bin/aion")
+  # A copy of the example, which people change.
+  cp "${root}examples/host-watch/services.yml" "$own/mine.yml"
+  "${bare[@]}" run "$own/mine.yml" --state "$state" --ports "$(free_base)" --for 5s >"$own/out" 2>"$own/err" || bad "$(cat "$own/err")"
+  has "$(tail -n 1 "$own/out")" '"lost":0'
+  lacks "$(tail -n 1 "$own/out")" '"kanban":0,'
+  same "$("${bare[@]}" --version)" "$(cat "${root}VERSION")"
+  refused "${bare[@]}" get services --url http://127.0.0.1:1
+  (cd "$own/unpacked" && "${bare[@]}" new service mine --lang python) 2>"$own/err" || bad "$(cat "$own/err")"
+  ls "$own"/unpacked/mine/lib/aion_kanban-*.whl >/dev/null || bad "the new microservice has no client"
+  "$here/servers" forget --state "$state" >/dev/null 2>&1 || true
+}
