@@ -8,7 +8,7 @@
 # What was made once, or by a person. aion-microservices the service broker makes again from services.yml and the folder.
 kept_objects=(secret/aion-rabbitmq secret/aion-redis secret/aion-mysql secret/aion-mongo-express secret/aion-rabbitmq-tls secret/aion-authority
   secret/dockerhub configmap/fluentd-outputs configmap/aion-settings secret/aion-settings configmap/aion-services secret/aion-avis secret/aion-datasweeper
-  secret/aion-sendanything secret/aion-backup)
+  secret/aion-sendanything secret/aion-backup secret/aion-secrets)
 faults=() partial='' stopped=no
 
 fault() { faults+=("$@"); }
@@ -66,6 +66,8 @@ whose() {
   [ -n "$given" ] || [ -z "$host" ] || [ -z "$("$kubectl" -n "$worker" get deployments -l "$aion" -o name)" ] || namespace=$worker
   image=$("$kubectl" -n "$namespace" get deployment aion-servicebroker -o 'jsonpath={.spec.template.spec.containers[0].image}' 2>/dev/null) ||
     { fault "There is no AION in namespace $namespace." "  To list all:  kubectl get deployments -A -l $aion" && return 1; }
+  [ -z "$("$kubectl" -n "$namespace" get statefulset redis-cluster -o 'jsonpath={.spec.template.spec.volumes[*].persistentVolumeClaim}')" ] ||
+    { fault "The AION in namespace $namespace keeps its data on a volume claim." "  To back it up:  scripts/aionctl -n $namespace backup FOLDER" && return 1; }
   placed=$("$kubectl" -n "$namespace" get statefulset rabbitmq -o 'jsonpath={.spec.template.spec.nodeSelector.kubernetes\.io/hostname}')
   [ "${host:-$placed}" = "${placed:-$host}" ] || { fault "The AION in namespace $namespace runs on node $placed, not on $host (HOST=)." && return 1; }
   host=${placed:-$host}

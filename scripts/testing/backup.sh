@@ -19,6 +19,7 @@ case "\$*" in
   version*) ;;
   "get nodes"*) echo "edge edge True" ;;
   *"get deployment aion-servicebroker"*) [[ \$* == *"-n edge "* ]] && [ ! -e no-aion ] && echo registry/aion-servicebroker:1 ;;
+  *persistentVolumeClaim*) [ ! -e claim ] || echo '{"claimName":"aion"}' ;;
   *"get statefulset rabbitmq"*) echo edge ;;
   *"get deployments,statefulsets"*image=*) printf 'image=%s\n' registry/aion-servicebroker:1 rabbitmq:4.3-management ;;
   *"get deployments,statefulsets"* | *"get deployments -l"*) [ -e no-aion ] || { [[ \$* =~ component=([a-z]+) ]]; echo "deployment.apps/\${BASH_REMATCH[1]:-aion}"; } ;;
@@ -76,6 +77,9 @@ test_backup_says_all_that_is_wrong_at_once() {
   has "$output" "edge.aion already exists"
   has "$output" "no AION in namespace"
   [ ! -e "$own/log" ] || bad "something was changed: $(cat "$own/log")"
+  mv "$own/no-aion" "$own/claim"
+  refused backup_edge
+  has "$output" "aionctl -n edge backup"
   refused k8s backup
   has "$output" "TO is missing"
   refused k8s backup --to /no/such/folder/file
@@ -159,6 +163,7 @@ test_restore_of_backups_of_earlier_versions() {
 
 # The whole namespace and the node's folder are gone in between, as after a disk that broke.
 kanban_that_wait_are_in_a_backup() {
+  a_backup_of_running_pods_restores_without_kubernetes
   kanban send 51 5
   no_forwards
   quietly aion backup HOST=master TO="$work/prj.aion"
@@ -175,24 +180,9 @@ kanban_that_wait_are_in_a_backup() {
   no_forwards
 }
 
-# The alarm is raised in the backup, and gone with Redis's files.
-a_live_backup_brings_an_alarm_back() {
-  local ctl=("$here/aionctl" -n prj)
-  mkdir -p "$work/live" "$work/alarm"
-  "${ctl[@]}" get file >"$work/live/before.yml"
-  { grep '^deviceName:' "$work/live/before.yml" || true; } >"$work/alarm/services.yml"
-  echo 'microservices: {too-high: {readyMade: {alarm: {when: bar > 180}}}}' >>"$work/alarm/services.yml"
-  quietly "${ctl[@]}" apply -f "$work/alarm/services.yml"
-  quietly "${ctl[@]}" send too-high -m '{"bar": 200}'
-  # shellcheck disable=SC2329 # called by its name
-  is_raised() { [[ $("${ctl[@]}" get alarms 2>&1) == *too-high*raised* ]]; }
-  until_true 120 is_raised || bad "no alarm"
-  quietly "${ctl[@]}" backup "$work/live/file" <<<passphrase
-  refused "${ctl[@]}" restore "$work/live/file" <<<passphrase
-  has "$output" "AION runs there"
-  quietly "$here/k8s" stop all
-  on master rm -rf /var/lib/aion/prj/volumes/redis/appendonlydir
-  quietly "${ctl[@]}" restore "$work/live/file" <<<passphrase
-  quietly "$here/k8s" start all
-  until_true 120 is_raised || bad "the alarm is gone"
+a_backup_of_running_pods_restores_without_kubernetes() {
+  quietly "$here/aionctl" -n prj backup "$work/live" <<<passphrase
+  quietly "$here/aionctl" restore "$work/live" --state "$work/restored" <<<passphrase
+  same "$(cat "$work/restored/home/token")" "$(on master cat /var/lib/aion/prj/token)"
+  grep -qa '^aion:.*:default' "$work/restored/redis/appendonly.aof" || bad "the backup has no key of AION"
 }

@@ -38,7 +38,7 @@ final class ClusterHome {
     private static void shareWithGroup(Path home, Path file) throws IOException {
         if (Files.isSymbolicLink(file)
                 || file.startsWith(home.resolve("Data/.sweeper"))
-                || !Files.getOwner(file).equals(Files.getOwner(home))) {
+                || !Files.getOwner(file).equals(Files.getOwner(Path.of("/proc/self")))) {
             return;
         }
         int mode = (int) Files.getAttribute(file, "unix:mode", NOFOLLOW_LINKS);

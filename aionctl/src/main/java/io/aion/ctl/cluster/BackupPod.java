@@ -15,7 +15,11 @@ import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,7 +50,15 @@ public record BackupPod(Kubectl kubectl) {
 
     /** Runs {@code aionctl backup} with these arguments, and returns what it said. Throws its {@link Failure}. */
     public String backup(String passphrase, List<String> arguments, OutputStream file) throws IOException {
-        return run("exec " + AIONCTL + " \"$@\"", arguments, line(passphrase), file);
+        // kubectl may end well although the last bytes are missing.
+        String script = "cd /var/tmp && " + AIONCTL + " \"$@\" >file && sha256sum file >&2 && cat file";
+        MessageDigest arrived = sha256();
+        String said = run(script, arguments, line(passphrase), new DigestOutputStream(file, arrived));
+        String sum = "\n" + HexFormat.of().formatHex(arrived.digest()) + "  file";
+        if (!said.contains(sum)) {
+            throw new IOException("the backup did not arrive whole; try again");
+        }
+        return said.replace(sum, "");
     }
 
     /** Returns what the restore said. Throws its {@link Failure}, and one if AION runs. */
@@ -113,6 +125,14 @@ public record BackupPod(Kubectl kubectl) {
         return """
                 {"apiVersion": "v1", "kind": "Pod", "metadata": {"generateName": "aionctl-"}, "spec": %s}
                 """.formatted(JsonWriter.line(new Json.Obj(spec)));
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private static InputStream line(String text) {

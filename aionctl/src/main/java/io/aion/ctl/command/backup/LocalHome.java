@@ -126,6 +126,8 @@ record LocalHome(Path root) {
     }
 
     private void handOver(Path path) throws IOException {
-        Files.setAttribute(path, "posix:owner", Files.getOwner(root), NOFOLLOW_LINKS);
+        if (System.getProperty("user.name").equals("root")) {
+            Files.setAttribute(path, "posix:owner", Files.getOwner(root), NOFOLLOW_LINKS);
+        }
     }
 }
