@@ -19,6 +19,7 @@ microservices:
     readyMade: {camera: {url: "http://$(AION_HOST_SIMULATOR):8101/snapshot"}}
     nextService: {default: [{name: inspect}]}
   inspect:
+    inMemory: yes                      # so that no frame is written to the disk
     readyMade:
       # These flaws score far above good parts, so twice the limit still finds them, and spares good ones.
       inspect: {pictures: pictures, product: "{product}", tolerance: 200}
@@ -61,3 +62,5 @@ pages:
       - {value: inspect.inspection.limit, label: Limit}
       - {value: inspect.inspection.taught, label: Good pictures}
       - {value: inspect.inspection.falseRejects, label: Expected false rejects, unit: "%"}
+      - {picture: rejects, label: Last reject, caption: [part, score], button: This one was good, send: {inspect: {teach: good}}}
+      - {lookup: find, label: Find a part, fields: {part: Part number}}
