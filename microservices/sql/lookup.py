@@ -2,6 +2,7 @@
 
 import contextlib
 import csv
+import io
 import json
 import re
 import shutil
@@ -83,12 +84,12 @@ class Lookup:
     def _write(self, work: aion.Work, file: Path) -> None:
         zone, empty = local_time.plant_zone(), True
         # Excel needs the byte order mark to read UTF-8.
-        with file.open("w", encoding="utf-8-sig", newline="") as text:
+        with file.open("wb") as binary, io.TextIOWrapper(binary, "utf-8-sig", newline="") as text:
             sheet = csv.writer(text)
 
             def write(names: list[str], row: Sequence[object]) -> None:
                 nonlocal empty
-                if text.buffer.tell() > FILE_BYTES:
+                if binary.tell() > FILE_BYTES:
                     raise Enough
                 sheet.writerows([_cell(value, zone) for value in line] for line in ([names, row] if empty else [row]))
                 empty = False

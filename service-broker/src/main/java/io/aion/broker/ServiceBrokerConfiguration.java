@@ -40,6 +40,7 @@ import io.aion.fleet.desired.DesiredSettings;
 import io.aion.fleet.desired.ServicesDir;
 import io.aion.fleet.master.FleetStore;
 import io.aion.fleet.master.LogTrials;
+import io.aion.fleet.master.OutsideChanges;
 import io.aion.fleet.master.ProgramApply;
 import io.aion.fleet.master.ProgramSweeper;
 import io.aion.fleet.master.TrialRunner;
@@ -211,7 +212,7 @@ public class ServiceBrokerConfiguration {
     OutsideChanges outsideChanges(AuditLog log, AionHome home, DesiredFile file) {
         OutsideChanges changes = new OutsideChanges(log, home);
         changes.version(AionVersion.current());
-        file.onRevision(changes::revision);
+        changes.follow(file);
         return changes;
     }
 

@@ -2,8 +2,15 @@ package io.aion.fleet.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aion.spring.AionHome;
+import io.aion.spring.audit.AuditEntry;
+import io.aion.spring.audit.AuditLog;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
@@ -49,10 +56,29 @@ class UpgradeRolloutTest {
         }
     }
 
+    @Test
+    void theAuditLogHasTheOrderAndItsTakingBack() throws Exception {
+        try (SimulatedFleet fleet = upgrading()) {
+            fleet.upgradeFault = "its Java does not run here";
+            fleet.runToEnd();
+            List<AuditEntry> entries = new ArrayList<>();
+            audit().read(Instant.EPOCH, entries::add);
+            assertThat(entries)
+                    .filteredOn(entry -> entry.action().equals("upgrade"))
+                    .extracting(entry -> entry.subject().replaceFirst(",.*", ""))
+                    .containsExactly("workers to the AION in next", "workers to their installed AION");
+        }
+    }
+
+    private AuditLog audit() {
+        return new AuditLog(new AionHome(folder), Clock.systemUTC());
+    }
+
     private SimulatedFleet upgrading() throws Exception {
         Path archives = Files.createDirectories(folder.resolve("next"));
         new GZIPOutputStream(Files.newOutputStream(archives.resolve("aion-2.tar.gz"))).close();
         SimulatedFleet fleet = new SimulatedFleet(folder, 3, new Random(1));
+        new OutsideChanges(audit(), new AionHome(folder)).follow(fleet.file());
         fleet.upgradeHangs = true;
         fleet.apply("aionArchives: next\n" + SimulatedFleet.text("new"));
         fleet.run(10);

@@ -1,6 +1,9 @@
-package io.aion.broker;
+package io.aion.fleet.master;
 
+import io.aion.fleet.desired.Author;
+import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.Revision;
+import io.aion.services.DevicePart;
 import io.aion.spring.AionHome;
 import io.aion.spring.OwnFile;
 import io.aion.spring.audit.AuditEntry;
@@ -11,8 +14,8 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Records in the audit log what changes without a call over HTTP: AION's version, and a services.yml that was edited or taken back. */
-final class OutsideChanges {
+/** Records in the audit log what changes without a call of its own: AION's version, that of the workers, and a services.yml that was edited or taken back. */
+public final class OutsideChanges {
 
     private static final Logger LOG = LoggerFactory.getLogger(OutsideChanges.class);
     private static final Set<String> WITHOUT_CALL = Set.of("file", "rollout", "original");
@@ -20,12 +23,13 @@ final class OutsideChanges {
     private final AuditLog log;
     private final AionHome home;
 
-    OutsideChanges(AuditLog log, AionHome home) {
+    public OutsideChanges(AuditLog log, AionHome home) {
         this.log = log;
         this.home = home;
     }
 
-    void version(String version) {
+    /** Records this version of AION, if the last start had another. */
+    public void version(String version) {
         ifChanged(
                 ".version",
                 version,
@@ -37,7 +41,29 @@ final class OutsideChanges {
                         AuditEntry.DONE));
     }
 
-    void revision(Revision revision) {
+    /** Records the revisions of this file from now on. */
+    public void follow(DesiredFile file) {
+        file.onRevision(revision -> {
+            revision(revision);
+            orderedUpgrade(file, revision.author());
+        });
+    }
+
+    /** A new archive in the same folder is an order too, so the id of the folder's content counts. */
+    private void orderedUpgrade(DesiredFile file, Author author) {
+        String ordered = file.parts().values().stream()
+                .map(DevicePart::file)
+                .flatMap(part -> part.aionId().map(id -> "the AION in " + part.aionArchives() + ", " + id).stream())
+                .findFirst()
+                .orElse("their installed AION");
+        ifChanged(".ordered", ordered, before -> {
+            if (!before.isEmpty()) {
+                log.add("upgrade", author.name(), author.via(), "workers to " + ordered, "ordered");
+            }
+        });
+    }
+
+    private void revision(Revision revision) {
         if (WITHOUT_CALL.contains(revision.author().via())) {
             ifChanged(
                     ".revision",
