@@ -1,6 +1,6 @@
 # make help lists what there is. Recipes are scripts/*, which say more about themselves.
 .DEFAULT_GOAL := help
-.PHONY: help build clients lint test test-more test-mongodb test-long test-clients conformance system-test run format clean bench images docker-build docker-push package release bundle build-single build-master build-worker apply apply-master apply-worker delete delete-master delete-worker status certificates directories backup restore
+.PHONY: help build clients lint test test-more test-mongodb test-long test-clients conformance system-test endurance run format clean bench images docker-build docker-push package release bundle build-single build-master build-worker apply apply-master apply-worker delete delete-master delete-worker status certificates directories backup restore
 MAKEFLAGS += --no-print-directory
 
 help: ## this list
@@ -41,6 +41,9 @@ test-clients: ## the clients' own tests in Python, Go and Node; LANGUAGES="pytho
 
 system-test: ## the packages, the images, and AION on a cluster of two nodes, where one can be had
 	@scripts/system-test
+
+endurance: ## random changes and failures, with every reading counted; SEED=7, FOR=10m, ON=clone|package, STEPS=file of a failed run
+	@testing/endurance/run "$(or $(ON),clone)" $(if $(SEED),--seed "$(SEED)") $(if $(FOR),--for "$(FOR)") $(if $(STEPS),--steps "$(STEPS)")
 
 bench: ## the figures of README; WHAT=name for one of them, WHAT=figures for docs/reference/figures.md
 	@scripts/bench $(WHAT)
