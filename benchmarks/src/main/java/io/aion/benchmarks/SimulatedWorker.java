@@ -74,7 +74,7 @@ final class SimulatedWorker {
 
     /** As {@code aionctl device join CODE --manage}, without connecting. */
     void join(String code) throws IOException {
-        sockets.masterChoice().obey(sockets.join(code, Set.of()).name());
+        sockets.masterChoice().obey(sockets.joining().join(code, Set.of()).name());
     }
 
     void connect() {

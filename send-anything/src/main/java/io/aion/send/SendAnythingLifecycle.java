@@ -115,7 +115,7 @@ final class SendAnythingLifecycle implements SmartLifecycle {
 
     private void follow() {
         sockets.follow(file.current());
-        if (expected.getAsBoolean() || sockets.admissions().isOpen()) {
+        if (expected.getAsBoolean() || sockets.joining().admissions().isOpen()) {
             begin();
         }
         if (file.any()) {

@@ -136,23 +136,27 @@ public final class TrustController {
                     asked.address() == null || asked.address().isBlank() ? here : place(asked.address(), here.port());
             return new Invited(
                     asked.devices() instanceof Integer count
-                            ? sockets.inviteMany(
-                                    place.host(), place.port(), count, Objects.requireNonNullElse(asked.days(), 0))
-                            : sockets.invite(place.host(), place.port(), allow));
+                            ? sockets.joining()
+                                    .inviteMany(
+                                            place.host(),
+                                            place.port(),
+                                            count,
+                                            Objects.requireNonNullElse(asked.days(), 0))
+                            : sockets.joining().invite(place.host(), place.port(), allow));
         });
     }
 
     /** The devices that wait for admission. */
     @GetMapping("/api/trust/applicants")
     List<Admissions.Applicant> applicants() {
-        return sockets.admissions().waiting();
+        return sockets.joining().admissions().waiting();
     }
 
     /** Admits a waiting device. It joins as a worker when it asks next. */
     @PutMapping("/api/trust/applicants/{id}")
     List<Admissions.Applicant> admit(@PathVariable String id, @RequestBody Admit asked) {
         return change(() -> {
-            sockets.admissions().admit(id, Objects.requireNonNullElse(asked.name(), ""));
+            sockets.joining().admissions().admit(id, Objects.requireNonNullElse(asked.name(), ""));
             return applicants();
         });
     }
@@ -163,7 +167,7 @@ public final class TrustController {
         Set<String> allow = names(asked.allow());
         return change(() -> {
             port.readName();
-            TrustedDevice joined = sockets.join(asked.code() == null ? "" : asked.code(), allow);
+            TrustedDevice joined = sockets.joining().join(asked.code() == null ? "" : asked.code(), allow);
             port.begin();
             if (Boolean.TRUE.equals(asked.manage())) {
                 master.manage(joined.name(), true);

@@ -58,7 +58,7 @@ public final class Enrolment implements AutoCloseable {
 
     /** The choice of the master comes last, so that a device that is cut off before it does all again. */
     private void join() throws IOException, InterruptedException {
-        TrustedDevice master = sockets.join(invitation, Set.of());
+        TrustedDevice master = sockets.joining().join(invitation, Set.of());
         broker.apply(
                 master.name(),
                 "deviceName: " + JsonMapper.shared().writeValueAsString(master.knownAs()) + "\nmicroservices: {}\n");

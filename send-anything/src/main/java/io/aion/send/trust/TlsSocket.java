@@ -17,7 +17,8 @@ import javax.net.ssl.SSLEngineResult.Status;
 import javax.net.ssl.SSLException;
 
 /**
- * A connection over TLS. Unlike Java's own it closes at once, also while a thread writes to somebody who reads nothing. Its end without
+ * A connection over TLS. An {@code SSLSocket} can't replace it, because netty's fast BoringSSL comes only as an {@code SSLEngine}.
+ * Unlike Java's own it closes at once, also while a thread writes to somebody who reads nothing. Its end without
  * a word is no danger: frames tell their length, and each kanban has its answer.
  */
 final class TlsSocket extends SocketWrapper {

@@ -15,11 +15,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,9 +30,6 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TrustedSockets.class);
     /** The first byte of TLS. Unencrypted frames are so short that theirs is 0. */
     private static final int TLS = 0x16;
-    /** {@code aionctl} waits for 10 s. */
-    private static final Duration JOIN_WITHIN = Duration.ofSeconds(8);
-
     /** Each takes up to 250 kB of memory. */
     private static final int MOST_HANDSHAKES = 32;
     /** Connections that have sent nothing yet. Each takes only a file descriptor and a virtual thread. */
@@ -46,15 +41,13 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     private final TlsHandshaker handshaker;
     private final TrustedDevices devices;
     private final MasterChoice masterChoice;
-    private final Admissions admissions;
-    private final Invitations invitations = new Invitations(System::nanoTime);
+    private final Joining joining;
     private final PendingHandshakes handshakes = new PendingHandshakes(MOST_HANDSHAKES);
     /** Counted apart, so that they never end the handshake of a device. */
     private final PendingHandshakes silent = new PendingHandshakes(MOST_SILENT);
 
     private final Map<TlsSocket, String> open = new ConcurrentHashMap<>();
     private final PlainSockets plain = new PlainSockets();
-    private volatile @Nullable HttpProxy proxy;
     private volatile Consumer<AcceptedSocket> workers = accepted -> close(accepted.socket());
 
     /**
@@ -72,17 +65,18 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
         handshaker = new TlsHandshaker(tls, this::closed);
         devices = new TrustedDevices(folder.resolve("trusted"), clock);
         masterChoice = new MasterChoice(folder.resolve("master"), devices);
-        admissions = new Admissions(folder.resolve("invitation"), devices, name, clock);
+        Admissions admissions = new Admissions(folder.resolve("invitation"), devices, name, clock);
+        joining = new Joining(name, tls, handshaker, devices, masterChoice, admissions, plain);
     }
 
     /** Joins, and reaches the master, through this proxy from now on. Other workers are mostly neighbours, and are reached directly. */
     public void useProxy(HttpProxy through) {
-        proxy = through;
+        joining.useProxy(through);
     }
 
-    /** The devices that wait with an invitation for many. */
-    public Admissions admissions() {
-        return admissions;
+    /** How other devices come to be trusted. */
+    public Joining joining() {
+        return joining;
     }
 
     /** Which device may manage this one. */
@@ -109,60 +103,6 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
     /** Whether a device is connected now. */
     public boolean isConnected(String device) {
         return open.containsValue(device);
-    }
-
-    /**
-     * Invites a device.
-     *
-     * @param host by which that one reaches this one
-     * @param allowed what it may send to here
-     * @return a code for {@link #join}
-     */
-    public String invite(String host, int port, Set<String> allowed) {
-        return new JoinCode(host, port, invitations.add(allowed).letters()).toString();
-    }
-
-    /** Replaces the invitation for many devices. Its code also names the key of this device. */
-    public String inviteMany(String host, int port, int count, int days) throws IOException {
-        return new JoinCode(host, port, admissions.invite(count, days)) + "+"
-                + Admissions.id(tls.key().id());
-    }
-
-    /**
-     * Joins the device that has printed the code.
-     *
-     * @param allowed what it may send to here
-     * @throws IllegalArgumentException if this is no code
-     * @throws IOException for a person, if the devices have not joined
-     */
-    public TrustedDevice join(String typed, Set<String> allowed) throws IOException {
-        String[] parts = typed.strip().split("\\+", 2);
-        JoinCode code = JoinCode.read(parts[0]);
-        try (TlsSocket socket = handshaker.dial(
-                        byProxy(code.host(), code.port(), JOIN_WITHIN), JOIN_WITHIN, DeviceTls::joining);
-                SocketDeadline _ = new SocketDeadline(socket, JOIN_WITHIN)) {
-            JoinHandshake handshake = new JoinHandshake(tls.key().id(), name.get(), devices);
-            TrustedDevice joined = parts.length == 2
-                    ? handshake.apply(socket, code.letters(), parts[1])
-                    : handshake.ask(socket, code.letters(), allowed);
-            plain.endAll();
-            masterChoice.remember(new MasterAddress(joined.name(), code.host(), code.port()));
-            LOG.info("joined device {} at {}", joined.name(), code.host());
-            return joined;
-        } catch (DeviceRefused e) {
-            throw e;
-        } catch (IOException e) {
-            throw new IOException(
-                    "no device answers to the code at " + code.host() + ":" + code.port() + ": "
-                            + ConnectionFaults.describe(e),
-                    e);
-        }
-    }
-
-    private Socket byProxy(String host, int port, Duration within) throws IOException {
-        return proxy instanceof HttpProxy through
-                ? through.tunnel(host, port, within)
-                : TlsHandshaker.reach(host, port, within);
     }
 
     /** Trusts a device no longer, and ends its connections. @return whether it was trusted */
@@ -219,7 +159,9 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
         try {
             boolean master = masterChoice.master().equals(Optional.of(device));
             socket = handshaker.dial(
-                    master ? byProxy(host, port, within) : TlsHandshaker.reach(host, port, within), within, purpose);
+                    master ? joining.byProxy(host, port, within) : TlsHandshaker.reach(host, port, within),
+                    within,
+                    purpose);
         } catch (IOException e) {
             // A refusal, so that nobody gets its kanban in the original's protocol.
             throw new DeviceRefused(ConnectionFaults.describe(e));
@@ -315,26 +257,13 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
             }
             handshakes.add(socket);
             TlsSocket accepted = handshaker.accept(socket, in);
-            return accepted.protocol().equals(DeviceTls.JOIN) ? answered(accepted) : Optional.of(entered(accepted));
+            return accepted.protocol().equals(DeviceTls.JOIN)
+                    ? joining.answered(accepted)
+                    : Optional.of(entered(accepted));
         } finally {
             silent.remove(socket);
             handshakes.remove(socket);
         }
-    }
-
-    private Optional<AcceptedSocket> answered(TlsSocket accepted) {
-        try (accepted) {
-            new JoinHandshake(tls.key().id(), name.get(), devices)
-                    .answer(accepted, invitations, admissions)
-                    .ifPresent(joined -> {
-                        plain.endAll();
-                        LOG.info("device {} has joined, from {}", joined.name(), accepted.getRemoteSocketAddress());
-                    });
-            accepted.shutdownOutput();
-        } catch (IOException e) {
-            LOG.warn("a device at {} has not joined: {}", accepted.getRemoteSocketAddress(), e.getMessage());
-        }
-        return Optional.empty();
     }
 
     private AcceptedSocket entered(TlsSocket accepted) throws IOException {

@@ -75,7 +75,7 @@ final class SocketDevice implements AutoCloseable {
     }
 
     static void join(SocketDevice inviting, SocketDevice joining) throws IOException {
-        joining.sockets.join(inviting.invite(), Set.of());
+        joining.sockets.joining().join(inviting.invite(), Set.of());
     }
 
     /** Both say something, twice. */
@@ -90,7 +90,7 @@ final class SocketDevice implements AutoCloseable {
     }
 
     String invite(String... allowed) {
-        return sockets.invite("127.0.0.1", port, Set.of(allowed));
+        return sockets.joining().invite("127.0.0.1", port, Set.of(allowed));
     }
 
     Socket connect(SocketDevice other) throws IOException {

@@ -41,7 +41,7 @@ class TrustedSocketsTest {
                 SocketDevice two =
                         new SocketDevice("edge-2", false, IN_1970, Duration.ofDays(30), SocketDevice.WITHIN)) {
             String typed = one.invite("recorder").replace("-", " ").toLowerCase(java.util.Locale.ROOT);
-            TrustedDevice joined = two.sockets.join(typed, Set.of("all"));
+            TrustedDevice joined = two.sockets.joining().join(typed, Set.of("all"));
             assertThat(joined.name()).isEqualTo("edge-1");
             assertThat(one.sockets.devices().named("edge-2").orElseThrow().allowed())
                     .containsExactly("recorder");

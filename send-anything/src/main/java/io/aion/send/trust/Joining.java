@@ -1,0 +1,129 @@
+package io.aion.send.trust;
+
+import io.aion.fleet.workers.ConnectionFaults;
+import io.aion.fleet.workers.MasterChoice;
+import io.aion.send.protocol.DeviceRefused;
+import io.aion.send.protocol.DeviceSockets.AcceptedSocket;
+import io.aion.services.split.Worker.MasterAddress;
+import java.io.IOException;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Invites other devices, and joins them, so that each trusts the key of the other. */
+public final class Joining {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Joining.class);
+    /** {@code aionctl} waits for 10 s. */
+    private static final Duration JOIN_WITHIN = Duration.ofSeconds(8);
+
+    private final Supplier<String> name;
+    private final DeviceTls tls;
+    private final TlsHandshaker handshaker;
+    private final TrustedDevices devices;
+    private final MasterChoice masterChoice;
+    private final Admissions admissions;
+    private final PlainSockets plain;
+    private final Invitations invitations = new Invitations(System::nanoTime);
+    private volatile @Nullable HttpProxy proxy;
+
+    Joining(
+            Supplier<String> name,
+            DeviceTls tls,
+            TlsHandshaker handshaker,
+            TrustedDevices devices,
+            MasterChoice masterChoice,
+            Admissions admissions,
+            PlainSockets plain) {
+        this.name = name;
+        this.tls = tls;
+        this.handshaker = handshaker;
+        this.devices = devices;
+        this.masterChoice = masterChoice;
+        this.admissions = admissions;
+        this.plain = plain;
+    }
+
+    /** The devices that wait with an invitation for many. */
+    public Admissions admissions() {
+        return admissions;
+    }
+
+    /**
+     * Invites a device.
+     *
+     * @param host by which that one reaches this one
+     * @param allowed what it may send to here
+     * @return a code for {@link #join}
+     */
+    public String invite(String host, int port, Set<String> allowed) {
+        return new JoinCode(host, port, invitations.add(allowed).letters()).toString();
+    }
+
+    /** Replaces the invitation for many devices. Its code also names the key of this device. */
+    public String inviteMany(String host, int port, int count, int days) throws IOException {
+        return new JoinCode(host, port, admissions.invite(count, days)) + "+"
+                + Admissions.id(tls.key().id());
+    }
+
+    /**
+     * Joins the device that has printed the code.
+     *
+     * @param allowed what it may send to here
+     * @throws IllegalArgumentException if this is no code
+     * @throws IOException for a person, if the devices have not joined
+     */
+    public TrustedDevice join(String typed, Set<String> allowed) throws IOException {
+        String[] parts = typed.strip().split("\\+", 2);
+        JoinCode code = JoinCode.read(parts[0]);
+        try (TlsSocket socket = handshaker.dial(
+                        byProxy(code.host(), code.port(), JOIN_WITHIN), JOIN_WITHIN, DeviceTls::joining);
+                SocketDeadline _ = new SocketDeadline(socket, JOIN_WITHIN)) {
+            JoinHandshake handshake = new JoinHandshake(tls.key().id(), name.get(), devices);
+            TrustedDevice joined = parts.length == 2
+                    ? handshake.apply(socket, code.letters(), parts[1])
+                    : handshake.ask(socket, code.letters(), allowed);
+            plain.endAll();
+            masterChoice.remember(new MasterAddress(joined.name(), code.host(), code.port()));
+            LOG.info("joined device {} at {}", joined.name(), code.host());
+            return joined;
+        } catch (DeviceRefused e) {
+            throw e;
+        } catch (IOException e) {
+            throw new IOException(
+                    "no device answers to the code at " + code.host() + ":" + code.port() + ": "
+                            + ConnectionFaults.describe(e),
+                    e);
+        }
+    }
+
+    void useProxy(HttpProxy through) {
+        proxy = through;
+    }
+
+    Socket byProxy(String host, int port, Duration within) throws IOException {
+        return proxy instanceof HttpProxy through
+                ? through.tunnel(host, port, within)
+                : TlsHandshaker.reach(host, port, within);
+    }
+
+    Optional<AcceptedSocket> answered(TlsSocket accepted) {
+        try (accepted) {
+            new JoinHandshake(tls.key().id(), name.get(), devices)
+                    .answer(accepted, invitations, admissions)
+                    .ifPresent(joined -> {
+                        plain.endAll();
+                        LOG.info("device {} has joined, from {}", joined.name(), accepted.getRemoteSocketAddress());
+                    });
+            accepted.shutdownOutput();
+        } catch (IOException e) {
+            LOG.warn("a device at {} has not joined: {}", accepted.getRemoteSocketAddress(), e.getMessage());
+        }
+        return Optional.empty();
+    }
+}
