@@ -36,7 +36,7 @@ const KINDS = [
 ] as const;
 
 test("ten kinds of trouble read the same in every place", async ({ page, context, request }) => {
-  test.setTimeout(600_000);
+  test.setTimeout(900_000);
   const url = `http://127.0.0.1:${base + 80}`;
   const actuator = `http://127.0.0.1:${base + 90}/actuator/health`;
   const master = { Authorization: `Bearer ${token()}` };

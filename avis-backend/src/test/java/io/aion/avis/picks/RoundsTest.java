@@ -159,10 +159,7 @@ class RoundsTest {
                                     .getOrDefault(
                                             "onTime", pick.reason().values().get("text")))
                     .containsExactlyInAnyOrder(
-                            "2 outage no PLC",
-                            "1 rollout press gave up",
-                            "1 cycle 97.5",
-                            "1 error reader is down. exited 1");
+                            "2 outage no PLC", "1 rollout press gave up", "1 cycle 97.5", "1 error reader is down.");
         }
     }
 

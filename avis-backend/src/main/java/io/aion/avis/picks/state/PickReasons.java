@@ -73,7 +73,8 @@ final class PickReasons {
             case STUCK -> Code.STUCK;
             default -> Code.ERROR;
         };
-        String text = code == Code.ERROR ? (trouble.text() + ". " + trouble.reason()).strip() : trouble.reason();
+        // Other reasons quote log lines, which have their own picks.
+        String text = code == Code.ERROR ? trouble.text() + "." : trouble.reason();
         Map<String, Object> values = new HashMap<>(trouble.figures());
         values.putAll(
                 Map.of("trouble", trouble.code(), "text", text, SINCE, trouble.since(), "cause", trouble.cause()));
