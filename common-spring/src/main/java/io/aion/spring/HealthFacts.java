@@ -64,7 +64,7 @@ public record HealthFacts(
     /** What an instance does. */
     public enum Condition {
         RUNNING,
-        /** It has no reason to run now. */
+        /** It has no reason to run now, or is a job that keeps its schedule. */
         RESTING,
         STARTING,
         /** It should start, and AION knows what prevents that. */

@@ -76,7 +76,7 @@ final class Troubles {
                 .toList();
     }
 
-    /** The instance in the worst trouble of each microservice, in the order of services.yml. */
+    /** The instance in the worst trouble of each microservice. */
     static Collection<Instance> worstInstances(HealthFacts facts) {
         Map<String, Instance> worst = new LinkedHashMap<>();
         for (Instance one : facts.broker().instances()) {

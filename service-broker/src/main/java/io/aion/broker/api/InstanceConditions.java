@@ -10,6 +10,7 @@ import io.aion.broker.instances.InstanceId;
 import io.aion.broker.instances.InstanceState;
 import io.aion.broker.instances.InstanceStatus;
 import io.aion.broker.instances.Launchable;
+import io.aion.broker.instances.Mode;
 import io.aion.broker.instances.Stuck;
 import io.aion.spring.HealthFacts;
 import io.aion.spring.HealthFacts.Condition;
@@ -28,6 +29,8 @@ final class InstanceConditions {
 
     /** One question takes several requests to Kubernetes. Most pods run before the first one is due. */
     private static final long ASK_EVERY_MS = 15_000;
+
+    private static final long USUAL_START_MS = 30_000;
 
     private static final Set<CauseCode> PASSING =
             Set.of(CauseCode.STARTING, CauseCode.NOT_YET, CauseCode.ENDING, CauseCode.NOT_READY);
@@ -77,11 +80,16 @@ final class InstanceConditions {
                         .orElse(status.state().reason(now));
         // A job may have run between two looks.
         long waited = Math.min(steadyMs - wait.began, age(status.lastExit().map(Exit::ended), now));
+        Condition condition = shouldStart(facts) ? starting(cause.orElseThrow().code()) : condition(status);
+        // The next run of a job is no retry, so its trouble stays what it was between the runs.
+        boolean onSchedule = status.mode() == Mode.INTERVAL
+                && (condition == Condition.RUNNING
+                        || (condition == Condition.STARTING && age(status.since(), now) < USUAL_START_MS));
         return new HealthFacts.Instance(
                 facts.id().service(),
                 facts.id().number(),
                 status.state().text(),
-                shouldStart(facts) ? starting(cause.orElseThrow().code()) : condition(status),
+                onSchedule ? Condition.RESTING : condition,
                 status.state().runs() && status.since().isPresent() ? age(status.since(), now) : waited,
                 status.failures(),
                 status.restarts(),
