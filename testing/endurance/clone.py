@@ -1,5 +1,6 @@
 """A device under `make run`. Nothing restarts its servers, so the test does."""
 
+import contextlib
 import os
 import subprocess
 from pathlib import Path
@@ -42,7 +43,7 @@ class Clone(Device):
             raise RuntimeError(f"AION does not start: see {log.name}")
 
     def stop(self) -> None:
-        while pids := processes(f"ENDURANCE={self.folder}") + processes(f"AION_HOME={self.home}"):
+        while pids := processes(f"ENDURANCE={self.folder}") + processes(f"AION_HOME={self.home}") + self._redis():
             send_signal(pids, "KILL")
         if self.script:
             self.script.wait()
@@ -74,6 +75,12 @@ class Clone(Device):
 
     def reinstall(self) -> None:
         self._run_again("TERM")
+
+    def _redis(self) -> list[int]:
+        """Redis writes its title over its environment, so its folder must show that it is this device's."""
+        with contextlib.suppress(OSError):  # it has ended
+            return [pid for pid in self.pids("redis") if Path(f"/proc/{pid}/cwd").readlink().is_relative_to(self.state.resolve())]
+        return []
 
     def _run_again(self, signal: str) -> None:
         assert self.script
