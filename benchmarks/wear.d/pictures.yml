@@ -4,4 +4,7 @@ microservices:
     nextService: {default: [{name: drop}]}
   drop:
     inMemory: yes
-    readyMade: {compute: {where: at < 0}}
+    startup: yes
+    always: yes
+    command: ["@CLONE@/.run/ready-made/environment/bin/python", -c, "import aion; aion.run(lambda work: None)"]
+    env: {PYTHONPATH: "@CLONE@/clients/python/src"}

@@ -1,0 +1,13 @@
+"""noise_video.py FILE: writes a video whose frames have about 345 kB as the camera's JPEG."""
+
+import sys
+
+import cv2
+import numpy as np
+
+WIDTH, HEIGHT = 736, 528
+
+video = cv2.VideoWriter(sys.argv[1], cv2.CAP_OPENCV_MJPEG, cv2.VideoWriter.fourcc(*"MJPG"), 2, (WIDTH, HEIGHT))
+for seed in range(4):
+    video.write(np.random.default_rng(seed).integers(0, 256, (HEIGHT, WIDTH, 3), dtype=np.uint8))
+video.release()
