@@ -15,8 +15,8 @@ rows() {
 print(*sqlite3.connect(f"file:/var/lib/aion/config/{sys.argv[1]}?mode=ro", uri=True).execute("select count(*) from " + sys.argv[2]).fetchone())' "$2" "$3" 2>/dev/null
 }
 has_rows() { [[ $(rows "$@") == [1-9]* ]]; }
-# finished SERVICE TEXT: whether the log has such a kanban.
-finished() { [[ $(http_get "$forwarded" "/api/kanban?service=$1&limit=20") == *"$2"* ]]; }
+# log_has_kanban SERVICE TEXT: whether the log has such a kanban.
+log_has_kanban() { [[ $(http_get "$forwarded" "/api/kanban?service=$1&limit=20") == *"$2"* ]]; }
 
 # apply_example NAME: and opens its screen at the address that apply prints.
 apply_example() {
@@ -38,14 +38,14 @@ the_fridges_run_unchanged() {
   apply_example fridges
   soon has_rows prj shop.db readings
   forward aion-kanban-replicator 11082
-  soon finished fridge '"most":4'
+  soon log_has_kanban fridge '"most":4'
   no_forwards
 }
 
 the_line_runs_unchanged() {
   apply_example line
   forward aion-kanban-replicator 11082
-  soon finished line '"perMinute":60'
+  soon log_has_kanban line '"perMinute":60'
   no_forwards
 }
 
