@@ -105,8 +105,10 @@ public final class RuleGroup implements AutoCloseable {
 
     /** Of each instance. Empty if the group does not answer within 5 s. */
     public Optional<List<RuleSnapshot>> snapshots() {
-        return call(current ->
-                current.members.values().stream().map(GroupMember::snapshot).toList());
+        return call(current -> current.members.values().stream()
+                .filter(member -> !member.definition.isLeaving())
+                .map(GroupMember::snapshot)
+                .toList());
     }
 
     /**

@@ -71,8 +71,8 @@ public final class RuleStore {
             if last ~= own then redis.call('RENAME', last, own) end
             redis.call('HDEL', own, 'unused')
             local was = redis.call('HMGET', own, 'kind', 'form', 'seed')
-            local old = aside .. was[3] .. ':' .. was[1] .. (was[2] or form)
-            local new = aside .. was[3] .. ':' .. kind .. form
+            local old = aside .. (was[3] or own) .. ':' .. was[1] .. (was[2] or form)
+            local new = aside .. (was[3] or own) .. ':' .. kind .. form
             if old ~= new then
               redis.call('HSET', old, 'kind', was[1], 'version', 1, 'service', ARGV[4])
               moveEntries(own, old)
