@@ -65,6 +65,13 @@ final class WindowStart {
         if (old.latest < next.latest) {
             return;
         }
+        // After a rollback, the new spans may be closed beyond this time. Those seconds stay in the old ones.
+        while (settings.empty && !old.open.isEmpty() && old.last().end() < next.closedUntil) {
+            WindowEntry.Window last = old.last();
+            old.open.put(
+                    last.end(), new WindowEntry.Window(last.end(), 2 * last.end() - last.start(), new HashMap<>()));
+        }
+        old.holdUntil(Math.max(reached, next.closedUntil), settings);
         next.continueFrom(old);
         if (!old.open.isEmpty() && (next.holdsValues() || settings.empty)) {
             next.openAt(Math.max(reached, next.closedUntil), settings.spans);
