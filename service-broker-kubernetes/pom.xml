@@ -65,6 +65,11 @@
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-model-batch</artifactId>
     </dependency>
+    <!-- The NetworkPolicy of pages. -->
+    <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-model-networking</artifactId>
+    </dependency>
     <!-- The lease by which one of several brokers acts. -->
     <dependency>
       <groupId>io.fabric8</groupId>
