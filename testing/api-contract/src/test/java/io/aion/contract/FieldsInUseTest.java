@@ -31,9 +31,9 @@ class FieldsInUseTest {
                 .forEach(schema -> known.addAll(schema.path("properties").propertyNames()));
         Map<String, Path> used = new HashMap<>();
         try (Stream<Path> files = Files.walk(Path.of("../../aionctl/src/main/java"))) {
-            // Restore reads a backup, and no answer.
+            // Restore reads a backup, and BackupPod an object of Kubernetes.
             for (Path file : files.filter(Files::isRegularFile)
-                    .filter(file -> !file.endsWith("Restore.java"))
+                    .filter(file -> !file.endsWith("Restore.java") && !file.endsWith("BackupPod.java"))
                     .toList()) {
                 String source = Files.readString(file);
                 found(ADDED, source).forEach(known::add);
