@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 class HangWatchTest extends RealProcesses {
 
     private static final String PROGRAM = """
-            import heartbeat, signal
+            import signal
+            from readymade import heartbeat
             heart = heartbeat.Heartbeat()
             signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGUSR1])
             for count in range(1, 99):
@@ -24,7 +25,7 @@ class HangWatchTest extends RealProcesses {
 
     @Test
     void killsOnlyAfterTwoMinutesWithoutABeat() throws Exception {
-        String modules = Path.of("../microservices/readymade").toAbsolutePath().toString();
+        String modules = Path.of("../microservices").toAbsolutePath().toString();
         start("exec python3 -B -c \"$PROGRAM\"", Map.of("PROGRAM", PROGRAM, "PYTHONPATH", modules));
         long pid = awaitPid();
         HangWatch watch = new HangWatch(new Notices(new AionHome(home)));

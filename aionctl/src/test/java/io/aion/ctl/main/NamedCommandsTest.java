@@ -1,8 +1,8 @@
-package io.aion.ctl;
+package io.aion.ctl.main;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.ctl.main.Commands;
+import io.aion.ctl.Env;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -91,7 +91,9 @@ class NamedCommandsTest {
 
     private static void accept(Code code, List<String> words) {
         try {
-            Commands.line(nobody()).parseArgs(words.toArray(String[]::new));
+            List<String> rest =
+                    NamespaceOption.take(nobody(), words.toArray(String[]::new)).rest();
+            Commands.line(nobody()).parseArgs(rest.toArray(String[]::new));
         } catch (MissingParameterException e) {
             assertThat(code.whole()).as("%s: %s", code, e.getMessage()).isFalse();
         } catch (ParameterException e) {
