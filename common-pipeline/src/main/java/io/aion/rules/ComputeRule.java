@@ -1,7 +1,6 @@
 package io.aion.rules;
 
 import io.aion.kanban.Kanban;
-import io.aion.services.change.Changes;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
