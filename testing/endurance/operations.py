@@ -36,6 +36,8 @@ class Operations:
         def attempt() -> bool:
             for alarm in self.device.call("GET", "/board/alarms?all=true"):
                 if alarm["service"] == name(self.versions[-1], "hot") and alarm["by"] == {"machine": machine}:
+                    if action == "unshelve" and not alarm["shelved"]:
+                        return True
                     request = {key: alarm[key] for key in ("service", "by", "since")}
                     self.device.call(
                         "POST", f"/board/alarms/{action}", request | ({"duration": "7d", "reason": "Repair"} if action == "shelve" else {})
