@@ -31,6 +31,12 @@ public final class Names {
     /** Of the exchanges that exist for a moment while a route changes. */
     public static final String SWITCH_PREFIX = "aion.switch.";
 
+    /** Of the exchange through which a source's kanban go while they may be {@linkplain #HELD held}. */
+    public static final String HOLD_PREFIX = "aion.hold.";
+
+    /** The queue in which new kanban wait for their routes while an edge is moved. */
+    public static final String HELD = BEFORE_PREFIX + "routes";
+
     private static final String DEFAULT_SUFFIX = ".default";
     /** This makes a key of three words. The key of a kanban has two, so no connection key can collide with it. */
     private static final String RECEIPT_PREFIX = "kanban.receipt.";

@@ -60,7 +60,10 @@ public final class Board {
     private final CycleBoard cycles = new CycleBoard();
 
     private InstanceRoutes routes = InstanceRoutes.of(ServicesFile.empty());
-    private InstanceRoutes formerRoutes = routes;
+
+    /** Those by which RabbitMQ may still route. */
+    private final List<InstanceRoutes> formerRoutes = new ArrayList<>();
+
     private Set<Instance> known = Set.of();
     private Set<Instance> waitedFor = Set.of();
     private Set<String> handingOn = Set.of();
@@ -80,12 +83,18 @@ public final class Board {
 
     /**
      * The file has changed. Until the change has surely been carried out (the grace), a kanban is expected only where
-     * both the old and the new file send it.
+     * the new file and all those of that time send it.
      */
     public void routes(ServicesFile file, long now) {
-        boolean first = known.isEmpty();
-        formerRoutes = first ? InstanceRoutes.of(file) : routes;
+        InstanceRoutes before = routes;
         routes = InstanceRoutes.of(file);
+        forgetFormerRoutes(now);
+        if (!known.isEmpty()) {
+            formerRoutes.add(before);
+        }
+        // The board learns of a file after the service broker, and held kanban take the new edges.
+        Set<InstanceRoutes.Edge> edges = Set.copyOf(routes.edges());
+        before.edges().stream().filter(edge -> !edges.contains(edge)).forEach(edge -> expected.forget(edge.target()));
         changed = now;
         countedAt = countedAt == 0 ? now : countedAt;
         Set<Instance> all = new HashSet<>();
@@ -201,8 +210,20 @@ public final class Board {
         expected.forget(service);
     }
 
+    /** A person has dropped a kanban that this instance gave up, perhaps before RabbitMQ counted it in {@code dead}. */
+    public void dropped(Instance instance, String id) {
+        expected.forget(instance, id);
+    }
+
+    /** Kanban wait in a queue of no instance while a change is carried out. Nobody can tell them from lost ones. */
+    public void detoured() {
+        expected.depthsUnknown();
+    }
+
     /** RabbitMQ has counted its queues. */
     public void depths(Depths newest, long now) {
+        // No change is carried out while RabbitMQ is away.
+        changed = depths == null ? now : changed;
         depths = newest;
         countedAt = now;
         queues.keySet()
@@ -303,8 +324,9 @@ public final class Board {
         for (Destination target : targets) {
             unlogged.logged(target.service(), record.id());
         }
-        if (Math.abs(now - changed) < micros(limits.grace())) {
-            List<Destination> former = formerRoutes.targets(record.service(), record.key(), record.number());
+        forgetFormerRoutes(now);
+        for (InstanceRoutes one : formerRoutes) {
+            List<Destination> former = one.targets(record.service(), record.key(), record.number());
             targets = targets.stream().filter(former::contains).toList();
         }
         for (Destination target : targets) {
@@ -316,6 +338,12 @@ public final class Board {
                     queue.sent(record.id(), record.flow());
                 }
             }
+        }
+    }
+
+    private void forgetFormerRoutes(long now) {
+        if (depths != null && Math.abs(now - changed) >= micros(limits.grace())) {
+            formerRoutes.clear();
         }
     }
 

@@ -77,6 +77,12 @@ final class Expected {
         open.keySet().removeIf(instance -> instance.service().equals(service));
     }
 
+    void forget(Instance target, String id) {
+        if (open.get(target) instanceof Recent<String, Long> expected) {
+            expected.remove(id);
+        }
+    }
+
     /** Forgets the instances that the file no longer has. */
     void retain(Predicate<Instance> known) {
         open.keySet().removeIf(known.negate());

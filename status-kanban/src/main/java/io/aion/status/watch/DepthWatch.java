@@ -109,6 +109,9 @@ public final class DepthWatch implements AutoCloseable {
             // would look newly given up.
             newest.replaceAll((name, queue) ->
                     queue.counted() || !PARKED.contains(name) ? queue : counts.getOrDefault(name, queue));
+            if (newest.keySet().stream().anyMatch(DepthWatch::isDetour)) {
+                board.detoured();
+            }
             counts = newest;
             counts.values().removeIf(queue -> !queue.counted());
             counted = true;
@@ -138,6 +141,11 @@ public final class DepthWatch implements AutoCloseable {
             }
         });
         return new Depths(waiting, counted, held(Names.DEAD), held(Names.UNROUTED));
+    }
+
+    private static boolean isDetour(String queue) {
+        return queue.equals(Names.HELD)
+                || (queue.startsWith(Names.BEFORE_PREFIX) && queue.endsWith(Names.SECOND_SUFFIX));
     }
 
     private long held(String queue) {

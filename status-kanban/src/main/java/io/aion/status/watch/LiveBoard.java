@@ -3,6 +3,7 @@ package io.aion.status.watch;
 import io.aion.log.DirectCopy;
 import io.aion.log.EmptiedNotice;
 import io.aion.log.LogEntry;
+import io.aion.messaging.message.ByHand;
 import io.aion.messaging.message.Micros;
 import io.aion.services.ServicesFile;
 import io.aion.status.board.Board;
@@ -95,6 +96,9 @@ public final class LiveBoard {
             if (LogRecord.sentAgain(entry).orElse(null) instanceof SentAgain again) {
                 board.sentAgain(again);
             }
+            LogRecord.byHand(entry, ByHand.DROPPED)
+                    .ifPresent(instance ->
+                            board.dropped(instance, entry.trail().parents().getFirst()));
             String receiver = DirectCopy.receiver(entry);
             if (!receiver.isEmpty()) {
                 board.sentDirectly(receiver, entry.id());
@@ -111,6 +115,10 @@ public final class LiveBoard {
 
     synchronized void depths(Optional<Depths> depths) {
         depths.ifPresentOrElse(newest -> board.depths(newest.withHeld(stillWaiting), now()), board::depthsUnknown);
+    }
+
+    synchronized void detoured() {
+        board.detoured();
     }
 
     synchronized void tick(long now, long passed, boolean reading, Map<Instance, ProcessWaits> waits) {

@@ -101,6 +101,16 @@ final class LogRecord {
 
     /** The kanban that a person has sent again, if that is what the message says. */
     static Optional<SentAgain> sentAgain(LogEntry entry) {
+        return byHand(entry, ByHand.SENT_AGAIN)
+                .map(instance -> new SentAgain(
+                        instance,
+                        entry.trail().parents().getFirst(),
+                        entry.trail().flow(),
+                        entry.trail().sent()));
+    }
+
+    /** The instance that gave up the message's parent, if the message says that a person has done this to it. */
+    static Optional<Instance> byHand(LogEntry entry, String action) {
         Trail trail = entry.trail();
         if (!ByHand.isRecord(trail.service(), trail.parents())) {
             return Optional.empty();
@@ -108,9 +118,8 @@ final class LogRecord {
         try {
             Kanban body = KanbanCodec.fromJson(entry.body());
             return Optional.of(ByHand.read(body.connectionKey(), body.metadata()))
-                    .filter(done -> done.action().equals(ByHand.SENT_AGAIN))
-                    .map(done ->
-                            new SentAgain(done.instance(), trail.parents().getFirst(), trail.flow(), trail.sent()));
+                    .filter(done -> done.action().equals(action))
+                    .map(ByHand::instance);
         } catch (BadKanban e) {
             return Optional.empty();
         }

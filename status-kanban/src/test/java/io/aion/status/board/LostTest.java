@@ -237,6 +237,40 @@ class LostTest extends BoardFixture {
     }
 
     @Test
+    void whatWaitsOnADetourIsNotLost() {
+        handle("b", send("a", START), START, START);
+        send("a", START);
+
+        board.detoured();
+        depths(0, START + 20 * SECOND);
+
+        assertThat(lost(START + 30 * SECOND)).isZero();
+        assertThat(lost(START + 40 * SECOND)).as("the detour is long gone").isEqualTo(1);
+    }
+
+    @Test
+    void whatWasDroppedBeforeItWasCountedAsDeadIsNotLost() {
+        handle("b", send("a", START), START, START);
+
+        board.dropped(B, send("a", START));
+
+        assertThat(lost(START + 60 * SECOND)).isZero();
+    }
+
+    @Test
+    void anEdgeThatGoesAndComesBackMakesNoFalseLoss() {
+        handle("b", send("a", START), START, START);
+        send("a", START);
+
+        board.routes(Chains.file(Chains.service("a", "c"), Chains.service("b"), Chains.service("c")), START);
+        board.routes(chain(), START);
+        board.routes(chain(), START);
+        send("a", START);
+
+        assertThat(lost(START + 60 * SECOND)).isZero();
+    }
+
+    @Test
     void aNewEdgeIsExpectedOnceItIsSurelyBound() {
         handle("b", send("a", START), START, START);
         handle("c", "some", START, START);
