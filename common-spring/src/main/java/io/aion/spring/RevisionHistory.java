@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -29,11 +31,14 @@ public final class RevisionHistory {
         this.matters = matters;
     }
 
-    /** The valid files that it has not given yet, oldest first. */
+    /** The valid files that it has not given yet, oldest first, up to the one in effect. */
     public List<ServicesFile> readNew() {
         List<ServicesFile> files = new ArrayList<>();
-        for (String name :
-                names(folder).filter(one -> one.compareTo(last) > 0).sorted().toList()) {
+        String newest = inEffect(folder).orElse("");
+        for (String name : names(folder)
+                .filter(one -> one.compareTo(last) > 0 && one.compareTo(newest) <= 0)
+                .sorted()
+                .toList()) {
             try {
                 byte[] content = Files.readAllBytes(ownPart(folder, name));
                 if (!last.isEmpty()
@@ -47,6 +52,18 @@ public final class RevisionHistory {
             }
         }
         return files;
+    }
+
+    /** The name of the newest revision that does not wait. */
+    public static Optional<String> inEffect(Path folder) {
+        return names(folder)
+                .sorted(Comparator.reverseOrder())
+                .filter(name -> !waits(folder, name))
+                .findFirst();
+    }
+
+    static boolean waits(Path folder, String name) {
+        return Files.exists(folder.resolve(name + ServicesView.WAITS));
     }
 
     static Stream<String> names(Path folder) {

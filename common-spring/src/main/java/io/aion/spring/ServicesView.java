@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -27,6 +28,9 @@ public final class ServicesView {
     /** Ends the name of a file beside a revision for several devices. It has what this device runs of it. */
     public static final String OWN_PART = ".part";
 
+    /** Ends the name of an empty file beside a revision that has not taken effect, because it moves an edge. */
+    public static final String WAITS = ".waits";
+
     private static final Logger LOG = LoggerFactory.getLogger(ServicesView.class);
     private static final FileTime NEVER = FileTime.fromMillis(0);
     /** The service broker takes no larger one. */
@@ -38,6 +42,7 @@ public final class ServicesView {
     private FileTime seen = NEVER;
     private volatile ServicesFile current = ServicesFile.empty();
     private volatile boolean any;
+    private volatile long lookedAt = System.nanoTime();
 
     /**
      * Of the newest revision beside that file, from the first {@link #look} on; of the file itself until there is one. The
@@ -50,6 +55,14 @@ public final class ServicesView {
 
     /** The last good file; empty until there is one. */
     public ServicesFile current() {
+        return current;
+    }
+
+    /** The same, after a look if the last one is older than this, as when the process has stood still. */
+    public ServicesFile current(Duration maxAge) {
+        if (System.nanoTime() - lookedAt > maxAge.toNanos()) {
+            look();
+        }
         return current;
     }
 
@@ -78,7 +91,17 @@ public final class ServicesView {
         } catch (IOException e) {
             // Not there yet, or just being replaced: the next look tells.
             LOG.debug("{} can't be read now: {}", path, e.toString());
+        } finally {
+            lookedAt = System.nanoTime();
         }
+    }
+
+    /** Whether a newer file waits to take effect. Reads the folder. */
+    public boolean hasWaiting() {
+        return RevisionHistory.names(revisions())
+                .max(Comparator.naturalOrder())
+                .filter(name -> RevisionHistory.waits(revisions(), name))
+                .isPresent();
     }
 
     /** The folder with the revisions. */
@@ -87,8 +110,7 @@ public final class ServicesView {
     }
 
     private Path newest() {
-        return RevisionHistory.names(revisions())
-                .max(Comparator.naturalOrder())
+        return RevisionHistory.inEffect(revisions())
                 .map(name -> RevisionHistory.ownPart(revisions(), name))
                 .orElse(written);
     }

@@ -199,6 +199,7 @@ public class ServiceBrokerConfiguration {
                 services -> warnings(services, properties, topology, launches),
                 leadership::acts,
                 clock);
+        topology.serve(file);
         file.onChange(topology::desire);
         if (file.known()) {
             topology.desire(file.current());

@@ -3,18 +3,19 @@ package io.aion.fleet.desired;
 import io.aion.services.DevicePart;
 import io.aion.services.Fault;
 import io.aion.services.ServicesFile;
+import io.aion.services.change.MovedEdges;
 import io.aion.services.split.SplitFile;
 import io.aion.services.split.Worker;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * The file that says what runs. Read again when it changes, whoever changed it; a wrong one changes nothing and its
  * faults are named, the last good one goes on to count, over a restart too (it is the newest revision).
  */
-public final class DesiredFile implements Desired, AutoCloseable {
+public final class DesiredFile implements Desired, WaitingFile, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(DesiredFile.class);
     private final ServicesSource source;
@@ -37,7 +38,7 @@ public final class DesiredFile implements Desired, AutoCloseable {
     private final Function<ServicesFile, List<Fault>> warnings;
     private final BooleanSupplier acts;
     private final SourceReader reader;
-    private final List<Consumer<ServicesFile>> listeners = new CopyOnWriteArrayList<>();
+    private final RunningFile running = new RunningFile();
     private volatile SplitFile split = SplitFile.wrong(List.of());
     private volatile byte[] good = new byte[0];
     private volatile List<Fault> faults = List.of();
@@ -90,17 +91,38 @@ public final class DesiredFile implements Desired, AutoCloseable {
 
     @Override
     public ServicesFile current() {
-        return split.own().orElse(ServicesFile.empty());
+        return running.file().orElse(ServicesFile.empty());
     }
 
     @Override
     public boolean known() {
-        return split.own().isPresent();
+        return running.file().isPresent();
     }
 
     @Override
     public void onChange(Consumer<ServicesFile> listener) {
-        listeners.add(listener);
+        running.onChange(listener);
+    }
+
+    @Override
+    public Optional<MovedEdges> awaited() {
+        if (running.awaited().isPresent()) {
+            // The service broker that acts may have gone on.
+            run(true, () -> {});
+        }
+        return running.awaited();
+    }
+
+    @Override
+    public synchronized void proceed(MovedEdges drained) {
+        if (running.awaited().equals(Optional.of(drained))) {
+            run(false, this::keep);
+        }
+    }
+
+    /** Returns when no file waits to take effect, or after so long. */
+    public void awaitEffect(Duration limit) throws InterruptedException {
+        running.await(limit);
     }
 
     /** The last valid file, after a change of the workers or a take-back has had its effect on it. */
@@ -165,7 +187,7 @@ public final class DesiredFile implements Desired, AutoCloseable {
     /** Keeps the last good file among the revisions, if it is not there yet and that is for this process to do. */
     public synchronized void keep() {
         if (good.length > 0 && acts.getAsBoolean()) {
-            revisions.keep(good, split.ownText(), source.place());
+            revisions.keep(good, split.ownText(), running.awaited().isPresent(), source.place());
             revision = revisions.newest();
             revision.ifPresent(revisionListener);
         }
@@ -187,12 +209,13 @@ public final class DesiredFile implements Desired, AutoCloseable {
         boolean changed = !Arrays.equals(content, good);
         List<Fault> all = new ArrayList<>(next.faults());
         all.addAll(warnings.apply(next.own().get().following(current())));
+        MovedEdges.of(current(), next.own().get()).ifPresent(moved -> all.add(moved.warning()));
         FileFaults.replacesPart(source.name(), good).filter(_ -> changed).ifPresent(all::addFirst);
         return Applied.between(split, next, changed, all);
     }
 
     /**
-     * Replaces the file, if the new one has no error; whoever listens knows when this returns.
+     * Replaces the file, if the new one has no error; whoever listens knows when this returns, unless it must wait.
      *
      * @throws CannotApply where the file or its revision can't be written, or it comes from elsewhere
      */
@@ -246,15 +269,24 @@ public final class DesiredFile implements Desired, AutoCloseable {
     }
 
     private void recall() throws IOException {
+        for (Revision kept : revisions.fromInEffect()) {
+            recall(kept);
+        }
         for (Revision kept : revisions.list()) {
-            byte[] content = revisions.content(kept.id()).orElse(new byte[0]);
-            SplitFile recalled = parseAccepted(content);
-            if (recalled.own().isPresent()) {
-                split = recalled.following(revisions.withRenames());
-                good = content;
-                revision = Optional.of(kept);
-                return;
+            if (!known()) {
+                recall(kept);
             }
+        }
+    }
+
+    private void recall(Revision kept) throws IOException {
+        byte[] content = revisions.content(kept.id()).orElse(new byte[0]);
+        SplitFile recalled = parseAccepted(content);
+        if (recalled.own().isPresent()) {
+            split = recalled.following(split.own().orElseGet(revisions::withRenames));
+            good = content;
+            revision = Optional.of(kept);
+            running.follow(split.own().orElseThrow(), true, () -> {});
         }
     }
 
@@ -332,16 +364,17 @@ public final class DesiredFile implements Desired, AutoCloseable {
     }
 
     private void use(SplitFile parsed, byte[] content) {
-        SplitFile next = parsed.following(current());
-        boolean differs = !next.own().equals(split.own());
-        split = next;
+        split = parsed.following(split.own().orElse(ServicesFile.empty()));
         good = content;
-        keep();
-        if (differs) {
-            ServicesFile file = current();
+        run(true, this::keep);
+    }
+
+    private synchronized void run(boolean mayWait, Runnable keep) {
+        if (running.follow(split.own().orElseThrow(), mayWait && !revisions.isInEffect(good), keep)) {
             log.info(
-                    "{}: {} microservices", source.place(), file.microservices().size());
-            listeners.forEach(listener -> listener.accept(file));
+                    "{}: {} microservices",
+                    source.place(),
+                    current().microservices().size());
         }
     }
 }

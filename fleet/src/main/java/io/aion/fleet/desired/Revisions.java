@@ -66,10 +66,25 @@ final class Revisions {
         }
     }
 
-    /** The newest file, with the renames of all. A hand-over may be unfinished when the service broker starts. */
+    /** The file in effect, with the renames of all. A hand-over may be unfinished when the service broker starts. */
     ServicesFile withRenames() {
         return new RevisionHistory(folder, Pattern.compile("renamedFrom"))
                 .readNew().stream().reduce(ServicesFile.empty(), (before, file) -> file.following(before));
+    }
+
+    /** Whether this text is the revision in effect. */
+    boolean isInEffect(byte[] content) {
+        return RevisionHistory.inEffect(folder)
+                .filter(id -> id.endsWith(ending(content)))
+                .isPresent();
+    }
+
+    /** The revision in effect and those that wait, oldest first. */
+    List<Revision> fromInEffect() throws IOException {
+        String first = RevisionHistory.inEffect(folder).orElse("");
+        return list().reversed().stream()
+                .filter(one -> one.id().compareTo(first) >= 0)
+                .toList();
     }
 
     Optional<byte[]> content(String id) throws IOException {
@@ -83,10 +98,10 @@ final class Revisions {
         }
     }
 
-    /** The same as {@link #keep(byte[], Optional)}. A failure is logged once, and is the {@link #failure} until it is made good. */
-    void keep(byte[] content, Optional<String> ownPart, String place) {
+    /** The same as {@link #keep(byte[], Optional, boolean)}. A failure is logged once, and is the {@link #failure} until it is made good. */
+    void keep(byte[] content, Optional<String> ownPart, boolean waits, String place) {
         try {
-            keep(content, ownPart);
+            keep(content, ownPart, waits);
             failure = "";
         } catch (IOException e) {
             if (failure.isEmpty()) {
@@ -117,29 +132,41 @@ final class Revisions {
      * Keeps a file that has just become the good one, unless it is the newest already; drops the oldest.
      *
      * @param ownPart what this device runs of a file for several devices. It also changes when a worker joins
+     * @param waits whether the revision before it stays in effect for now
      */
-    void keep(byte[] content, Optional<String> ownPart) throws IOException {
+    void keep(byte[] content, Optional<String> ownPart, boolean waits) throws IOException {
         List<Revision> all = list();
         if (!all.isEmpty()) {
             Optional<byte[]> newest = content(all.getFirst().id());
             if (newest.isPresent() && Arrays.equals(newest.get(), content)) {
                 keepPart(all.getFirst().id(), ownPart);
+                if (!waits) {
+                    Files.deleteIfExists(folder.resolve(all.getFirst().id() + ServicesView.WAITS));
+                }
                 return;
             }
         }
         Files.createDirectories(folder);
-        String id = TIME.format(next(all)) + "-" + TextVersion.of(content).substring(0, 12) + ".yml";
+        String id = TIME.format(next(all)) + ending(content);
         // First: other services must never see the revision without it, also after a kill.
         keepPart(id, ownPart);
+        if (waits) {
+            OwnFile.shared(folder.resolve(id + ServicesView.WAITS)).write(new byte[0]);
+        }
         OwnFile.shared(folder.resolve(id)).write(content);
         OwnFile.shared(folder.resolve(id + AUTHOR))
                 .write((author.via() + "\n" + author.name()).getBytes(StandardCharsets.UTF_8));
         List<Revision> now = list();
-        for (Revision old : now.subList(Math.min(kept, now.size()), now.size())) {
+        for (Revision old : now.subList(Math.min(Math.max(kept, fromInEffect().size()), now.size()), now.size())) {
             Files.deleteIfExists(folder.resolve(old.id() + AUTHOR));
             Files.deleteIfExists(folder.resolve(old.id()));
             keepPart(old.id(), Optional.empty());
+            Files.deleteIfExists(folder.resolve(old.id() + ServicesView.WAITS));
         }
+    }
+
+    private static String ending(byte[] content) {
+        return "-" + TextVersion.of(content).substring(0, 12) + ".yml";
     }
 
     private void keepPart(String id, Optional<String> part) throws IOException {

@@ -22,6 +22,7 @@ import io.aion.spring.audit.AuditFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -44,6 +45,10 @@ public final class FileController {
     private static final String YAML = "application/yaml;charset=UTF-8";
     private static final String BEARER = "Bearer ";
     private static final String ANY = "*";
+
+    /** For a file that moves an edge. It takes effect later by itself, so no client need run into its time limit. */
+    private static final Duration EFFECT_WAIT = Duration.ofSeconds(25);
+
     private final DesiredFile file;
     private final FolderApply folder;
     private final PublishedPorts ports;
@@ -102,7 +107,7 @@ public final class FileController {
             @RequestParam(defaultValue = "") String upload,
             @RequestHeader(name = "If-Match", defaultValue = ANY) String ifMatch,
             HttpServletRequest request)
-            throws CannotApply, IOException {
+            throws CannotApply, IOException, InterruptedException {
         byte[] text = orEmpty(content);
         if (dryRun) {
             AuditFilter.skip(request);
@@ -116,6 +121,9 @@ public final class FileController {
                 there ->
                         ifMatch.equals(ANY) || ifMatch.contains('"' + TextVersion.of(ProgramPins.without(there)) + '"'),
                 Author.of(CallerHeaders.user(request), CallerHeaders.client(request)));
+        if (applied.changed()) {
+            file.awaitEffect(EFFECT_WAIT);
+        }
         return answer(applied.wrong() ? applied : applied.withAddresses(ports.addresses()), text);
     }
 

@@ -3,11 +3,13 @@ package io.aion.broker.rabbit;
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Delivery;
+import com.rabbitmq.client.Envelope;
 import com.rabbitmq.client.Return;
 import com.rabbitmq.client.ShutdownSignalException;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.connection.QueueDepths;
 import io.aion.messaging.connection.QueueDepths.Depth;
+import io.aion.messaging.message.Target;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -57,6 +59,11 @@ public final class KanbanMover {
         String exchange();
 
         String key();
+
+        /** Where one kanban goes; empty if it is done. */
+        default Optional<Target> target(Envelope sent) {
+            return Optional.of(new Target(exchange(), key()));
+        }
 
         /** The headers of a moved kanban; given without RabbitMQ's own. */
         default Map<String, Object> headers(Map<String, Object> headers) {
@@ -170,8 +177,9 @@ public final class KanbanMover {
     String publish(Channel channel, List<Delivery> batch, Destination to, AtomicReference<@Nullable Return> returned)
             throws IOException, InterruptedException {
         for (Delivery delivery : batch) {
-            channel.basicPublish(
-                    to.exchange(), to.key(), true, properties(delivery.getProperties(), to), delivery.getBody());
+            if (to.target(delivery.getEnvelope()).orElse(null) instanceof Target(String exchange, String key)) {
+                channel.basicPublish(exchange, key, true, properties(delivery.getProperties(), to), delivery.getBody());
+            }
         }
         String place = to.exchange().isEmpty() ? to.key() : to.exchange() + " " + to.key();
         try {

@@ -1,13 +1,16 @@
 package io.aion.broker.rabbit;
 
 import com.rabbitmq.client.Channel;
+import io.aion.broker.topology.HoldPlan;
 import io.aion.broker.topology.ObservedTopology;
 import io.aion.broker.topology.PlanDelays;
 import io.aion.broker.topology.Topology;
 import io.aion.broker.topology.TopologyAction.Plan;
 import io.aion.broker.topology.TopologyPlan;
+import io.aion.fleet.desired.WaitingFile;
 import io.aion.messaging.BrokerAddress;
 import io.aion.services.ServicesFile;
+import io.aion.services.change.MovedEdges;
 import io.aion.time.SteadyClock;
 import io.aion.topology.Names.Instance;
 import java.io.IOException;
@@ -52,6 +55,8 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
     private final TopologyReport report;
     private final OwnerThread thread;
     private final TopologyState state;
+    private final SourceHold hold;
+    private volatile Optional<WaitingFile> waiting = Optional.empty();
     private volatile Instant next = Instant.MAX;
     private volatile Runnable changed = () -> {};
     private volatile Consumer<Duration> looked = took -> {};
@@ -76,6 +81,7 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
         connections.setConnectionTimeout((int) settings.requestTimeout().toMillis());
         this.mover = new KanbanMover(connections, settings.requestTimeout(), settings.resync());
         this.executor = new TopologyExecutor(new RabbitTemplate(connections), api, mover, parts.virtualHost());
+        this.hold = new SourceHold(executor, mover, steady, settings.newQueuePause(), this::mayAct);
         this.thread = new OwnerThread("topology", this::timedLook, this::pause);
     }
 
@@ -95,6 +101,11 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
     public void desire(ServicesFile file) {
         state.desire(file);
         thread.wake();
+    }
+
+    /** Clears the way for each file that waits there. Call it before the first {@link #desire}. */
+    public void serve(WaitingFile file) {
+        waiting = Optional.of(file);
     }
 
     /** Makes what AION needs whatever the file says, and takes nothing away, until there is a file. Returns at once. */
@@ -216,6 +227,8 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
 
     /** Returns whether there is more to do at once: the file has changed meanwhile, or kanban are being moved. */
     private boolean look() throws InterruptedException {
+        // Also while it stands by: asking lets the file follow the service broker that acts.
+        waiting.ifPresent(WaitingFile::awaited);
         Topology wanted = state.desired();
         boolean more = false;
         long current = leading.getAsLong();
@@ -249,6 +262,7 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
     private void standBy() {
         virtualHost.forget();
         observer.forget();
+        hold.forget();
         connections.resetConnection();
         state.forget();
     }
@@ -261,8 +275,12 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
     private boolean reconcile(Topology wanted) throws IOException, InterruptedException {
         for (int round = 0; round < ROUNDS && wanted == state.desired() && mayAct(); round++) {
             ObservedTopology observed = observer.observe();
+            HoldPlan held = new HoldPlan(observed);
             Plan whole = TopologyPlan.plan(
-                    wanted, observed, steady.now(), new PlanDelays(settings.drainQuiet(), settings.newQueuePause()));
+                    wanted,
+                    held.forRoutes(wanted),
+                    steady.now(),
+                    new PlanDelays(settings.drainQuiet(), settings.newQueuePause()));
             Plan plan = state.isCommon(wanted) ? whole.additions() : whole;
             // Known before the first of them is declared, so that no instance is started for it.
             state.newQueues(plan.newQueues());
@@ -275,17 +293,34 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
             if (outcome.done() > 0) {
                 log.info("topology: {} changes: {}", outcome.done(), PlanSummary.of(plan.actions()));
             }
+            boolean releases = moveEdges(held, plan, wanted);
             // What was sent before its hint was bound is found by looking.
-            if (report.seen(plan, outcome, observed, wanted) || outcome.done() > 0) {
+            if (report.seen(plan.withPending(hold.pending()), outcome, observed, wanted) || outcome.done() > 0) {
                 changed.run();
             }
             // RabbitMQ 3.10 never tells the reader of a queue that is made anew in the same moment: that waits a
             // resync.
-            if (outcome.done() == 0 || plan.replacesUnderReader()) {
+            if ((outcome.done() == 0 && !releases) || plan.replacesUnderReader()) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** Returns whether there is more to do at once. */
+    private boolean moveEdges(HoldPlan held, Plan routes, Topology wanted) throws IOException, InterruptedException {
+        Optional<MovedEdges> moved = waiting.flatMap(WaitingFile::awaited);
+        Optional<ServicesFile> file = state.fileOf(wanted);
+        if (file.isEmpty()) {
+            return false;
+        }
+        if (moved.isEmpty() || held.holdsOthers(moved.get().sources())) {
+            return hold.release(held, routes.changesRoutes(), file.get());
+        }
+        if (hold.drain(held, moved.get(), file.get())) {
+            waiting.orElseThrow().proceed(moved.get());
+        }
+        return false;
     }
 
     /** The management interface may be away alone: then kanban flow on. */
@@ -303,6 +338,7 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
             return;
         }
         report.away(e, takesKanban());
+        hold.forget();
         virtualHost.forget();
         observer.forget();
     }

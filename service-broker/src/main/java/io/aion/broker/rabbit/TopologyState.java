@@ -6,6 +6,7 @@ import io.aion.services.ServicesFile;
 import io.aion.topology.Names.Instance;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +75,11 @@ final class TopologyState {
     @Nullable
     Topology desired() {
         return desired;
+    }
+
+    /** The file of this topology; empty if it has none, or another one is wanted by now. */
+    synchronized Optional<ServicesFile> fileOf(Topology topology) {
+        return Optional.ofNullable(file).filter(_ -> topology == desired);
     }
 
     TopologyStatus status() {

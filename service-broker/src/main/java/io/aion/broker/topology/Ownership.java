@@ -80,7 +80,7 @@ public final class Ownership {
 
     /** Whether only AION may make a queue of this name in its own virtual host. */
     public static boolean reserves(String queue) {
-        return List.of(Names.LOG, Names.DEAD, Names.UNROUTED).contains(queue)
+        return List.of(Names.LOG, Names.DEAD, Names.UNROUTED, Names.HELD).contains(queue)
                 || List.of(UNIT_QUEUE, SECOND_QUEUE, DEVICE_QUEUE, NAMED_DEVICE_QUEUE, HINT_QUEUE).stream()
                         .anyMatch(pattern -> pattern.matcher(queue).matches());
     }

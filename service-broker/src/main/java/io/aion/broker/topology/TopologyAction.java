@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** One change of the topology; in a plan, in the order in which they are to be made. */
 public sealed interface TopologyAction {
@@ -89,6 +90,23 @@ public sealed interface TopologyAction {
             return !newQueues.isEmpty()
                     || !pending.isEmpty()
                     || actions.stream().anyMatch(Plan::adds);
+        }
+
+        /** Whether kanban still take other ways than those of the file. */
+        public boolean changesRoutes() {
+            return !newQueues.isEmpty()
+                    || actions.stream().anyMatch(action -> adds(action) || action instanceof Unbind);
+        }
+
+        /** The same plan with more that is under way. */
+        public Plan withPending(List<String> more) {
+            return new Plan(
+                    actions,
+                    draining,
+                    refused,
+                    newQueues,
+                    Stream.concat(pending.stream(), more.stream()).toList(),
+                    next);
         }
 
         /** The same plan without all that would take something away. */

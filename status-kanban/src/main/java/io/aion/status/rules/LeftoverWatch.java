@@ -52,7 +52,7 @@ final class LeftoverWatch {
         done.retainAll(leftovers.removed().keySet());
         if (begun) {
             leftovers.detours().keySet().stream()
-                    .filter(queue -> !detours.containsKey(queue))
+                    .filter(queue -> !detours.containsKey(queue) && !queue.equals(Names.HELD))
                     .forEach(queue -> expected.put(queue, System.nanoTime() + MADE_WITHIN.toNanos()));
         } else if (!leftovers.removed().isEmpty()) {
             queues.get().awaitChannel(CONNECT);
@@ -60,6 +60,12 @@ final class LeftoverWatch {
         }
         detours = leftovers.detours();
         begun = true;
+    }
+
+    /** A newer file waits, so the service broker is about to hold kanban back, or does so. */
+    void expectHold() {
+        leftovers.expectHold();
+        expected.put(Names.HELD, System.nanoTime() + MADE_WITHIN.toNanos());
     }
 
     /** The file in effect, with the renames of earlier ones. */

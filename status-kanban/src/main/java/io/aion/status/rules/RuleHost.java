@@ -6,6 +6,7 @@ import io.aion.cache.Payloads;
 import io.aion.messaging.BrokerAddress;
 import io.aion.rules.Rule;
 import io.aion.rules.RuleState;
+import io.aion.services.ServicesFile;
 import io.aion.spring.AionHome;
 import io.aion.spring.ServicesView;
 import io.aion.spring.erase.Erased;
@@ -22,6 +23,7 @@ import io.aion.status.rules.plan.RuleGroups;
 import io.aion.topology.Names.Instance;
 import io.aion.topology.StuckQueue;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -49,6 +51,9 @@ public final class RuleHost implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RuleHost.class);
 
+    /** The service broker counts on this when it releases the kanban that it has held for a new file. */
+    private static final Duration MAX_FILE_AGE = Duration.ofMillis(1_500);
+
     /**
      * Where rules run.
      *
@@ -73,6 +78,9 @@ public final class RuleHost implements AutoCloseable {
     private @Nullable GroupContext context;
     /** Of the file in effect, also while their groups are being replaced. */
     private volatile List<RuleDefinition> rules = List.of();
+
+    /** No group of an earlier file than this one takes kanban. */
+    private volatile ServicesFile grouped = ServicesFile.empty();
 
     private volatile boolean running;
     private volatile boolean followed;
@@ -185,25 +193,39 @@ public final class RuleHost implements AutoCloseable {
     }
 
     private void follow() {
-        leftovers.follow(file.current());
-        regroup();
+        ServicesFile next = file.current();
+        expectHold();
+        leftovers.follow(next);
+        regroup(next);
         followed = true;
         ageOtherStates(rules.stream().map(RuleDefinition::instance).toList(), 0);
     }
 
     private void lookAtLeftovers() {
+        expectHold();
         if (leftovers.look(instance -> groups.values().stream().anyMatch(group -> group.isIdle(instance)))) {
-            regroup();
+            regroup(grouped);
         }
     }
 
-    private void regroup() {
+    private void expectHold() {
+        if (file.hasWaiting()) {
+            leftovers.expectHold();
+        }
+    }
+
+    private void regroup(ServicesFile followedFile) {
         Set<List<RuleDefinition>> wanted = RuleGroups.of(leftovers.file(), leftovers.leaving(), settings.deviceName());
         rules = wanted.stream()
                 .flatMap(List::stream)
                 .filter(rule -> !rule.isLeaving())
                 .toList();
-        stop(groups.keySet().stream().filter(group -> !wanted.contains(group)).toList());
+        List<List<RuleDefinition>> outdated = groups.keySet().stream()
+                .filter(group -> !wanted.contains(group))
+                .toList();
+        outdated.forEach(group -> Objects.requireNonNull(groups.get(group)).stop());
+        grouped = followedFile;
+        stop(outdated);
         groups.keySet().retainAll(wanted);
         wanted.forEach(group -> groups.computeIfAbsent(group, _ -> new RuleGroup(group, context())));
     }
@@ -217,6 +239,7 @@ public final class RuleHost implements AutoCloseable {
                     settings.home(),
                     folder -> new Payloads(folder, settings.home().root(), cache, settings.cache(), clock),
                     new Upstream(connections.queues(), oldestUnfinished, leftovers::detours),
+                    () -> file.current(MAX_FILE_AGE) == grouped,
                     clock);
         }
         return context;

@@ -1,6 +1,7 @@
 package io.aion.status.rules;
 
 import static io.aion.testing.Patience.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.kanban.Kanban;
@@ -17,9 +18,12 @@ import io.aion.testing.TestRedis;
 import io.aion.topology.Names;
 import io.aion.topology.Names.Instance;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -120,6 +124,42 @@ class RuleChangeTest extends HostedRules {
 
             assertThat(take(wires, rows, 1).getFirst().kanban().metadata()).containsEntry("n", Map.of("sum", 5L));
         }
+    }
+
+    @Test
+    @Tag("more")
+    void aWindowWaitsForSendersThatConnectAgain() throws Exception {
+        try (Wires wires = new Wires("sum");
+                Running host = new Running(wires, TestRedis.get())) {
+            String rows = wires.tap("sum", "default.1");
+            host.follow("  sum: {readyMade: {window: {every: 4s, fields: {n: [sum]}}}}\n");
+            // RabbitMQ's management lists a connection only after some seconds.
+            String connection = await().atMost(SOON)
+                    .until(() -> rulesConnection(wires), Optional::isPresent)
+                    .orElseThrow();
+            put(wires, "sum", 0, Map.of("n", 1));
+
+            wires.host()
+                    .api()
+                    .delete("/connections/"
+                            + URLEncoder.encode(connection, UTF_8).replace("+", "%20"));
+            await().during(Duration.ofSeconds(8))
+                    .atMost(SOON)
+                    .until(() -> wires.host().countMessages(rows) == 0);
+            put(wires, "sum", 1, Map.of("n", 4));
+
+            assertThat(take(wires, rows, 1).getFirst().kanban().metadata()).containsEntry("n", Map.of("sum", 5L));
+        }
+    }
+
+    private static Optional<String> rulesConnection(Wires wires) {
+        return wires.host()
+                .api()
+                .get("/vhosts/" + wires.host().name() + "/connections")
+                .valueStream()
+                .filter(one -> one.toString().contains("rules receive"))
+                .map(one -> one.path("name").asString())
+                .findAny();
     }
 
     private static void remove(Wires wires, Running host) throws IOException {

@@ -19,6 +19,12 @@ public final class EmptyQueues implements ChannelRecovery.User, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(EmptyQueues.class);
 
+    /** In milliseconds. AION's clients pause for up to 5 s before they connect again, and then send what they hold. */
+    private static final long SENDERS_RETURN = 10_000;
+
+    /** In milliseconds. If an answer takes longer, RabbitMQ has kept the senders waiting too. */
+    private static final long STALLED = 1_000;
+
     /** What a queue holds. */
     public enum Probe {
         MISSING,
@@ -33,6 +39,7 @@ public final class EmptyQueues implements ChannelRecovery.User, AutoCloseable {
     private final QueueDepths depths = new QueueDepths();
     private final ChannelRecovery recovery;
     private volatile @Nullable Channel channel;
+    private volatile long sendersBackAt = Long.MIN_VALUE;
 
     EmptyQueues(BrokerConnection connection) {
         Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(1), 2);
@@ -42,6 +49,7 @@ public final class EmptyQueues implements ChannelRecovery.User, AutoCloseable {
     /** False also if RabbitMQ does not say. */
     synchronized boolean isEmpty(String queue) {
         Channel current = channel;
+        long asked = Uptime.millis();
         try {
             return current != null
                     && depths.read(current, queue)
@@ -51,11 +59,26 @@ public final class EmptyQueues implements ChannelRecovery.User, AutoCloseable {
             LOG.debug("the depth of {} is unknown: {}", queue, BrokerConnection.describe(e));
             BrokerConnection.abort(current);
             return false;
+        } finally {
+            answered(asked);
+        }
+    }
+
+    /** Whether RabbitMQ was away or stalled so lately that senders may still hold kanban. An empty queue then says nothing. */
+    boolean hasJustReturned() {
+        return Uptime.millis() < sendersBackAt;
+    }
+
+    private void answered(long asked) {
+        long now = Uptime.millis();
+        if (now - asked > STALLED) {
+            sendersBackAt = Math.max(sendersBackAt, now + Math.min(now - asked, SENDERS_RETURN));
         }
     }
 
     /** Asks for a queue that may not exist. RabbitMQ then closes the channel, so this takes one of its own. */
     public synchronized Probe probe(String queue) {
+        long asked = Uptime.millis();
         Channel own = null;
         try {
             if (!(channel instanceof Channel shared)) {
@@ -74,6 +97,7 @@ public final class EmptyQueues implements ChannelRecovery.User, AutoCloseable {
             if (own != null) {
                 BrokerConnection.abort(own);
             }
+            answered(asked);
         }
     }
 
@@ -90,6 +114,9 @@ public final class EmptyQueues implements ChannelRecovery.User, AutoCloseable {
     public boolean use(Channel fresh, long epoch) throws InterruptedException {
         CountDownLatch lost = new CountDownLatch(1);
         fresh.addShutdownListener(_ -> lost.countDown());
+        if (channel instanceof Channel old && !old.getConnection().isOpen()) {
+            sendersBackAt = Uptime.millis() + SENDERS_RETURN;
+        }
         channel = fresh;
         connected.countDown();
         lost.await();

@@ -7,6 +7,7 @@ import io.aion.messaging.sending.KanbanSender;
 import io.aion.spring.AionHome;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -14,6 +15,7 @@ import java.util.function.Function;
  *
  * @param payloads opens those of an instance, by the name of its folder
  * @param upstream knows what is still on its way to a rule
+ * @param upToDate whether the groups that run are those of the file in effect
  */
 public record GroupContext(
         RuleConnections connections,
@@ -21,6 +23,7 @@ public record GroupContext(
         AionHome home,
         Function<String, Payloads> payloads,
         Upstream upstream,
+        BooleanSupplier upToDate,
         Clock clock) {
 
     /** Without a wait at its close: a group waits for all its senders at once. */

@@ -94,9 +94,13 @@ final class GroupTimers {
     private boolean nothingWaits(GroupMember member, long overdue) {
         RuleDefinition rule = member.definition;
         long due = context.clock().millis() - LinkedRule.SLACK - overdue;
-        boolean free = overdue > (rule.has(Trait.RAISES_ALARMS) ? HOLD_ALARM : HOLD_WINDOW)
-                || hasSettled(rule.instance(), context.upstream().isClear(rule, members.keySet(), due));
-        return free && context.upstream().isEmpty(rule.instance());
+        Upstream upstream = context.upstream();
+        if (overdue > (rule.has(Trait.RAISES_ALARMS) ? HOLD_ALARM : HOLD_WINDOW)) {
+            return upstream.isEmpty(rule.instance());
+        }
+        return hasSettled(rule.instance(), upstream.isClear(rule, members.keySet(), due))
+                && upstream.isEmpty(rule.instance())
+                && !upstream.sendersMayHold();
     }
 
     private boolean hasSettled(Instance rule, boolean clear) {

@@ -42,6 +42,9 @@ public final class RuleGroup implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RuleGroup.class);
 
     private static final Duration RETRY = Duration.ofSeconds(1);
+    /** Between two looks at whether the host has followed a new file. */
+    private static final Duration REGROUP = Duration.ofMillis(10);
+
     /** For a stop, and for a call from another thread. */
     private static final Duration WAIT = Duration.ofSeconds(5);
 
@@ -134,10 +137,15 @@ public final class RuleGroup implements AutoCloseable {
         });
     }
 
-    @Override
-    public void close() {
+    /** It begins no further turn. Returns at once. */
+    public void stop() {
         closed = true;
         wakeUp.release();
+    }
+
+    @Override
+    public void close() {
+        stop();
         try {
             if (!thread.join(WAIT)) {
                 thread.interrupt();
@@ -193,7 +201,9 @@ public final class RuleGroup implements AutoCloseable {
                     // Its commit may have failed.
                     call.get();
                 }
-                if (wakeUp.tryAcquire(fresh.turn(), TimeUnit.MILLISECONDS)) {
+                // A kanban that has come by the new file must not be handed on by the old one.
+                long pause = context.upToDate().getAsBoolean() && !closed ? fresh.turn() : REGROUP.toMillis();
+                if (wakeUp.tryAcquire(pause, TimeUnit.MILLISECONDS)) {
                     wakeUp.drainPermits();
                 }
             }

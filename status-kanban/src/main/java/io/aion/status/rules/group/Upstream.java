@@ -1,5 +1,6 @@
 package io.aion.status.rules.group;
 
+import io.aion.status.rules.plan.Leftovers;
 import io.aion.status.rules.plan.RuleDefinition;
 import io.aion.topology.Names;
 import io.aion.topology.Names.Instance;
@@ -51,6 +52,11 @@ public final class Upstream {
                 && rule.upstream().stream().allMatch(this::isEmpty);
     }
 
+    /** As {@link EmptyQueues#hasJustReturned}. */
+    boolean sendersMayHold() {
+        return queues.hasJustReturned();
+    }
+
     /** Whether an instance has taken all from its queue. */
     boolean isEmpty(Instance instance) {
         GroupMember member = running.get(instance);
@@ -66,7 +72,8 @@ public final class Upstream {
     }
 
     private static boolean leadsTo(String service, RuleDefinition rule) {
-        return service.equals(rule.instance().service())
+        return service.equals(Leftovers.ANY)
+                || service.equals(rule.instance().service())
                 || rule.upstream().stream().anyMatch(one -> one.service().equals(service));
     }
 }

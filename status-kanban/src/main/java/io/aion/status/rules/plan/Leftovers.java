@@ -3,6 +3,7 @@ package io.aion.status.rules.plan;
 import io.aion.catalog.Trait;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
+import io.aion.services.change.MovedEdges;
 import io.aion.topology.Names;
 import io.aion.topology.Names.Instance;
 import java.util.HashMap;
@@ -12,6 +13,9 @@ import java.util.Map;
 /** Where kanban may still wait after changes of the file. The host forgets each place when RabbitMQ no longer has its queue. For one thread. */
 public final class Leftovers {
 
+    /** In the place of a microservice: any of them may get the kanban. */
+    public static final String ANY = "";
+
     private final Map<Instance, ServicesFile> removed = new LinkedHashMap<>();
     private final Map<String, String> detours = new HashMap<>();
     private ServicesFile file = ServicesFile.empty();
@@ -20,6 +24,7 @@ public final class Leftovers {
     public void follow(ServicesFile next) {
         ServicesFile before = file;
         file = next.following(before);
+        MovedEdges.of(before, file).ifPresent(_ -> expectHold());
         Map<String, Microservice> renamed = file.renamed();
         for (Microservice was : before.microservices().values()) {
             boolean otherQueue = file.microservice(was.name())
@@ -44,6 +49,11 @@ public final class Leftovers {
                 detours.remove(Names.beforeQueue(is.name(), number));
             }
         }
+    }
+
+    /** The service broker may hold new kanban back, to move an edge. */
+    public void expectHold() {
+        detours.put(Names.HELD, ANY);
     }
 
     /** The last file, with the renames of all. */

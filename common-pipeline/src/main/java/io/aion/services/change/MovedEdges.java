@@ -1,0 +1,125 @@
+package io.aion.services.change;
+
+import io.aion.catalog.Trait;
+import io.aion.routes.InstanceRoutes;
+import io.aion.services.Fault;
+import io.aion.services.ServicesFile;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * A change after which a microservice gets the same flows from another sender. With {@code a → b}, take a change from {@code b → c} to
+ * {@code a → c}. A kanban that waits before {@code b} would never reach {@code c}, and on the way back it would reach it twice. So
+ * such a file must wait until no kanban is under way. Names are those of the earlier file.
+ *
+ * @param sources where those flows begin. AION holds their new kanban back
+ * @param between the microservices that must finish what they have
+ */
+public record MovedEdges(Set<String> sources, Set<String> between) {
+
+    /** Empty if the new file can take effect at once. */
+    public static Optional<MovedEdges> of(ServicesFile before, ServicesFile after) {
+        Map<String, String> earlierNames = new HashMap<>();
+        after.following(before).renamed().forEach((earlier, service) -> {
+            if (before.microservices().containsKey(earlier)) {
+                earlierNames.putIfAbsent(service.name(), earlier);
+            }
+        });
+        Senders old = Senders.of(before, name -> name);
+        Senders next = Senders.of(after, name -> earlierNames.getOrDefault(name, name));
+        Set<String> staying = new HashSet<>(old.byTarget().keySet());
+        staying.retainAll(next.byTarget().keySet());
+        Predicate<String> isSource = name -> old.direct(name).isEmpty()
+                || before.microservice(name).orElseThrow().has(Trait.SOURCE);
+        Set<String> concerned = new TreeSet<>();
+        for (String target : staying) {
+            Set<String> was = old.nearest(target, staying);
+            Set<String> is = next.nearest(target, staying);
+            Set<String> lost = old.upTo(without(was, is), isSource);
+            Set<String> gained = old.upTo(without(is, was), isSource);
+            if (!Collections.disjoint(lost, gained)) {
+                concerned.addAll(lost);
+                concerned.addAll(gained);
+            }
+        }
+        Set<String> sources = concerned.stream().filter(isSource).collect(Collectors.toCollection(TreeSet::new));
+        // The held kanban of a source that goes would have no route.
+        boolean canHold = !sources.isEmpty()
+                && staying.containsAll(sources)
+                && sources.stream().noneMatch(name -> sendsInMemory(before, name));
+        return canHold ? Optional.of(new MovedEdges(sources, without(concerned, sources))) : Optional.empty();
+    }
+
+    /** For {@code diff} and {@code apply}. */
+    public Fault warning() {
+        return new Fault(
+                Fault.Severity.WARNING,
+                "services.yml",
+                1,
+                1,
+                "this change moves an edge, so it waits for the kanban that are in " + String.join(", ", between),
+                "new kanban of " + String.join(", ", sources) + " wait meanwhile, usually for about 20 s");
+    }
+
+    /** Its user has chosen time over completeness. */
+    private static boolean sendsInMemory(ServicesFile file, String name) {
+        return InstanceRoutes.of(file)
+                .inMemoryKeys(file.microservice(name).orElseThrow())
+                .entries()
+                .containsValue(true);
+    }
+
+    private static Set<String> without(Set<String> all, Set<String> some) {
+        Set<String> rest = new TreeSet<>(all);
+        rest.removeAll(some);
+        return rest;
+    }
+
+    /** Of each microservice, and of each target on another device. */
+    private record Senders(Map<String, Set<String>> byTarget) {
+
+        static Senders of(ServicesFile file, UnaryOperator<String> name) {
+            Map<String, Set<String>> senders = new HashMap<>();
+            file.microservices().keySet().forEach(one -> senders.put(name.apply(one), new HashSet<>()));
+            for (InstanceRoutes.Edge edge : InstanceRoutes.of(file).edges()) {
+                boolean local = edge.device().isEmpty() || edge.device().equals(file.deviceName());
+                String target = local ? name.apply(edge.target()) : edge.target() + " on " + edge.device();
+                senders.computeIfAbsent(target, _ -> new HashSet<>()).add(name.apply(edge.source()));
+            }
+            return new Senders(senders);
+        }
+
+        Set<String> direct(String target) {
+            return byTarget.getOrDefault(target, Set.of());
+        }
+
+        /** A microservice that only one of the files has is part of an edge: one switch leads kanban into it, or past it. */
+        Set<String> nearest(String target, Set<String> staying) {
+            Set<String> found = upTo(direct(target), staying::contains);
+            found.retainAll(staying);
+            return found;
+        }
+
+        /** These, and all before them as far as those that pass the test. */
+        Set<String> upTo(Set<String> start, Predicate<String> isLast) {
+            Set<String> found = new HashSet<>(start);
+            Deque<String> open = new ArrayDeque<>(start);
+            while (open.poll() instanceof String one) {
+                if (!isLast.test(one)) {
+                    direct(one).stream().filter(found::add).forEach(open::add);
+                }
+            }
+            return found;
+        }
+    }
+}

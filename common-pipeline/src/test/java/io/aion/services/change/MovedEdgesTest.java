@@ -1,0 +1,55 @@
+package io.aion.services.change;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.services.ServicesFile;
+import io.aion.services.parser.ServicesParser;
+import org.junit.jupiter.api.Test;
+
+class MovedEdgesTest {
+
+    /** Each word is a microservice: its letter, those of its targets, and after a slash its earlier name. */
+    private static final String CASES = """
+            ab bc c      | abc b c      | [a] [b]
+            abc b c      | ab bc c      | [a] [b]
+            ab bc cd d   | ac cb bd d   | [a] [b, c]
+            abc bd c d   | abc b cd d   | [a] [b, c]
+            sa tb ab bc c | sa tb abc b c | [s, t] [a, b]
+            ab bc c      | axc x/b c    | [a] [b]
+            ab bc c      | abx b xc c   | [a] [b]
+            ab bc c      | ax xc/b c    | at once
+            ab bc c      | ac c         | at once
+            ac c         | ab bc c      | at once
+            ab bc c      | abc bc c     | at once
+            ac b c       | a bc c       | at once
+            """;
+
+    @Test
+    void aFileWaitsIfTheSameFlowsComeFromAnotherSender() {
+        CASES.lines().map(line -> line.split(" *\\| ", -1)).forEach(row -> check(row[0], row[1], row[2]));
+    }
+
+    private static void check(String before, String after, String expected) {
+        assertThat(MovedEdges.of(file(before), file(after))
+                        .map(moved -> moved.sources() + " " + moved.between())
+                        .orElse("at once"))
+                .as("from %s to %s", before, after)
+                .isEqualTo(expected);
+    }
+
+    private static ServicesFile file(String words) {
+        StringBuilder text = new StringBuilder("microservices:\n");
+        for (String word : words.split(" ", -1)) {
+            String[] parts = word.split("/", -1);
+            text.append("  %s: {%snextService: {default: [%s]}}\n"
+                    .formatted(
+                            word.charAt(0),
+                            parts.length > 1 ? "renamedFrom: " + parts[1] + ", " : "",
+                            parts[0].substring(1).replaceAll(".", "{name: $0},")));
+        }
+        return ServicesParser.parse(text.toString().getBytes(UTF_8), "services.yml")
+                .file()
+                .orElseThrow();
+    }
+}

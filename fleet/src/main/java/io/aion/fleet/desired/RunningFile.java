@@ -1,0 +1,54 @@
+package io.aion.fleet.desired;
+
+import io.aion.services.ServicesFile;
+import io.aion.services.change.MovedEdges;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** The file by which this device runs. It is the last valid one, unless that {@linkplain MovedEdges moves an edge} and still waits. */
+final class RunningFile {
+
+    private final List<Consumer<ServicesFile>> listeners = new CopyOnWriteArrayList<>();
+    private volatile Optional<ServicesFile> file = Optional.empty();
+    private volatile Optional<MovedEdges> awaited = Optional.empty();
+
+    Optional<ServicesFile> file() {
+        return file;
+    }
+
+    Optional<MovedEdges> awaited() {
+        return awaited;
+    }
+
+    void onChange(Consumer<ServicesFile> listener) {
+        listeners.add(listener);
+    }
+
+    /**
+     * Takes the last valid file. Returns whether another file runs now.
+     *
+     * @param keep stores the decision, before any listener acts on it
+     */
+    synchronized boolean follow(ServicesFile next, boolean mayWait, Runnable keep) {
+        awaited = file.filter(_ -> mayWait).flatMap(running -> MovedEdges.of(running, next));
+        keep.run();
+        boolean changes = awaited.isEmpty() && !file.equals(Optional.of(next));
+        if (changes) {
+            file = Optional.of(next);
+            listeners.forEach(listener -> listener.accept(next));
+        }
+        notifyAll();
+        return changes;
+    }
+
+    synchronized void await(Duration limit) throws InterruptedException {
+        long end = System.nanoTime() + limit.toNanos();
+        while (awaited.isPresent() && end - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package io.aion.broker.rabbit;
+
+import com.rabbitmq.client.Envelope;
+import io.aion.broker.topology.HoldPlan;
+import io.aion.broker.topology.TopologyAction;
+import io.aion.messaging.message.Target;
+import io.aion.routes.InstanceRoutes;
+import io.aion.services.Microservice;
+import io.aion.services.ServicesFile;
+import io.aion.services.change.MovedEdges;
+import io.aion.time.SteadyClock;
+import io.aion.topology.FinishedKey;
+import io.aion.topology.Names;
+import io.aion.topology.Numbers;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes a file that {@linkplain MovedEdges moves an edge} into effect. It holds new kanban back, waits for those under way, lets the file
+ * proceed, and gives the held kanban to the new routes. For the owner's thread.
+ */
+final class SourceHold {
+
+    private static final Logger log = LoggerFactory.getLogger(SourceHold.class);
+
+    /** RabbitMQ counts each queue every 5 s, and not all at the same moment. */
+    private static final Duration COUNTED = Duration.ofSeconds(10);
+
+    /** The change may be meant to get around a program that is stuck. */
+    private static final Duration FOR_PROGRAMS = Duration.ofMinutes(1);
+
+    /** Rules and routes go on by themselves when their server is back. */
+    private static final Duration FOR_AION = Duration.ofMinutes(3);
+
+    /** Rules hand on to each other by their own copy of the file, which is at most 1.5 s old. */
+    private static final Duration RULES_FOLLOW = Duration.ofSeconds(2);
+
+    private enum Phase {
+        NONE,
+        CLOSING,
+        DRAINING,
+        RELEASING
+    }
+
+    private final TopologyExecutor executor;
+    private final KanbanMover mover;
+    private final SteadyClock clock;
+    private final Duration newQueuePause;
+    private final BooleanSupplier mayAct;
+    private final OnceLogged complaints = new OnceLogged(SourceHold.class, "held kanban");
+    private Phase phase = Phase.NONE;
+    private Instant since = Instant.EPOCH;
+
+    SourceHold(
+            TopologyExecutor executor,
+            KanbanMover mover,
+            SteadyClock clock,
+            Duration newQueuePause,
+            BooleanSupplier mayAct) {
+        this.executor = executor;
+        this.mover = mover;
+        this.clock = clock;
+        this.newQueuePause = newQueuePause;
+        this.mayAct = mayAct;
+    }
+
+    /** Works towards the waiting file. Returns whether it may proceed. */
+    boolean drain(HoldPlan plan, MovedEdges moved, ServicesFile file) throws IOException, InterruptedException {
+        if (!plan.holds(moved.sources())) {
+            execute(plan.hold(moved.sources(), clock.now().minus(newQueuePause)));
+            return hasLasted(Phase.CLOSING, FOR_AION);
+        }
+        if (!hasLasted(Phase.DRAINING, COUNTED)) {
+            return false;
+        }
+        Set<String> busy = plan.busy(moved.between(), file, clock.now().minus(COUNTED));
+        boolean programs =
+                busy.stream().flatMap(name -> file.microservice(name).stream()).anyMatch(one -> !one.isRule());
+        if (!busy.isEmpty() && hasLasted(Phase.DRAINING, programs ? FOR_PROGRAMS : FOR_AION)) {
+            log.warn(
+                    "services.yml waits no longer for {}. Their kanban go on by the new edges, and may skip or repeat a step",
+                    busy);
+            return true;
+        }
+        return busy.isEmpty();
+    }
+
+    /** Ends a hold, if there is one. Returns whether there is more to do at once. */
+    boolean release(HoldPlan plan, boolean routesChange, ServicesFile file) throws IOException, InterruptedException {
+        if (!plan.hasQueue()) {
+            forget();
+            return execute(plan.remove());
+        }
+        if (!hasLasted(Phase.RELEASING, routesChange ? FOR_AION : RULES_FOLLOW)) {
+            return false;
+        }
+        KanbanMover.Moved moved = mover.move(Names.HELD, new ToRoutes(file), false);
+        if (!moved.trouble().isEmpty()) {
+            return moved.count() > 0;
+        }
+        if (plan.open().isEmpty()) {
+            return execute(plan.remove());
+        }
+        boolean opened = execute(plan.open());
+        // New kanban are overtaking those that came in the last moment.
+        mover.move(Names.HELD, new ToRoutes(file), false);
+        return opened;
+    }
+
+    /** What is under way, for people. */
+    List<String> pending() {
+        return phase == Phase.NONE
+                ? List.of()
+                : List.of("an edge is being moved: new kanban wait in " + Names.HELD
+                        + " until those under way have arrived");
+    }
+
+    /** Its waits begin anew. */
+    void forget() {
+        phase = Phase.NONE;
+    }
+
+    private boolean hasLasted(Phase present, Duration length) {
+        if (phase != present) {
+            phase = present;
+            since = clock.now();
+        }
+        return !since.plus(length).isAfter(clock.now());
+    }
+
+    private boolean execute(List<TopologyAction> actions) throws IOException, InterruptedException {
+        TopologyExecutor.Outcome outcome = executor.execute(actions, mayAct);
+        complaints.say(outcome.faults());
+        if (outcome.done() > 0) {
+            log.info("held kanban: {}", PlanSummary.of(actions));
+        }
+        return outcome.done() > 0;
+    }
+
+    /** The routes of each kanban's source, which may have another name or scale by now. Without a source, it is unrouted. */
+    private record ToRoutes(ServicesFile file) implements KanbanMover.Destination {
+
+        @Override
+        public String exchange() {
+            return Names.UNROUTED;
+        }
+
+        @Override
+        public String key() {
+            return "";
+        }
+
+        @Override
+        public Optional<Target> target(Envelope sent) {
+            String name = Names.unescape(
+                    sent.getExchange().substring(sent.getExchange().indexOf('.') + 1));
+            Microservice source = file.microservice(name).orElse(file.renamed().get(name));
+            FinishedKey key = FinishedKey.read(sent.getRoutingKey()).orElse(null);
+            if (source == null || key == null) {
+                return Optional.of(new Target(exchange(), sent.getRoutingKey()));
+            }
+            // The route of a kanban that ends leads to the log, which has it already.
+            return InstanceRoutes.of(file).ends(source.name(), key.connectionKey())
+                    ? Optional.empty()
+                    : Optional.of(new Target(
+                            Names.route(source.name()),
+                            Names.afterKey(key.connectionKey(), Numbers.same(key.number(), source.scale()))));
+        }
+    }
+}

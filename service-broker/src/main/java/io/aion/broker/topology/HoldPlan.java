@@ -1,0 +1,158 @@
+package io.aion.broker.topology;
+
+import io.aion.broker.topology.ObservedTopology.ObservedQueue;
+import io.aion.broker.topology.TopologyAction.Bind;
+import io.aion.broker.topology.TopologyAction.Switch;
+import io.aion.broker.topology.TopologyAction.Unbind;
+import io.aion.services.Microservice;
+import io.aion.services.ServicesFile;
+import io.aion.topology.Names;
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Holds the new kanban of sources back, before they are routed, while an edge is {@linkplain MovedEdges moved}:
+ *
+ * <pre>
+ * after --&gt; hold --&gt; the queue of held kanban
+ *             '--alternate--&gt; route
+ * </pre>
+ *
+ * <p>One binding decides between the two, so no kanban takes both ways. {@link TopologyPlan} leaves these objects alone. Each step is read
+ * off what is there, so a service broker that is killed goes on.
+ */
+public final class HoldPlan {
+
+    /** Receipts, progress and kanban that name a device have more words. */
+    private static final String KANBAN = "*.*";
+
+    private static final String EVERYTHING = "#";
+    private static final Queue QUEUE = new Queue(Names.HELD, QueueKind.SHARED);
+
+    private final ObservedTopology observed;
+
+    /** The sources that have their exchange. */
+    private final Set<String> gated;
+
+    public HoldPlan(ObservedTopology observed) {
+        this.observed = observed;
+        gated = observed.exchanges().keySet().stream()
+                .filter(name -> name.startsWith(Names.HOLD_PREFIX))
+                .map(name -> Names.unescape(name.substring(Names.HOLD_PREFIX.length())))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** What {@link TopologyPlan} must see, so that it leads no kanban past the hold. */
+    public ObservedTopology forRoutes(Topology desired) {
+        if (gated.isEmpty()) {
+            return observed;
+        }
+        Set<Binding> bindings = new LinkedHashSet<>(observed.bindings());
+        gated.stream()
+                .filter(source -> has(entry(source)))
+                .map(HoldPlan::direct)
+                .filter(desired.bindings()::contains)
+                .forEach(bindings::add);
+        return new ObservedTopology(observed.exchanges(), observed.queues(), bindings, observed.policies());
+    }
+
+    /** Whether the queue of held kanban exists. */
+    public boolean hasQueue() {
+        return observed.queues().containsKey(Names.HELD);
+    }
+
+    /** Whether it may hold kanban of other sources than these. */
+    public boolean holdsOthers(Set<String> sources) {
+        return !sources.containsAll(gated);
+    }
+
+    /** Whether it holds all new kanban of these sources. */
+    public boolean holds(Set<String> sources) {
+        return sources.stream().allMatch(source -> has(held(source)));
+    }
+
+    /**
+     * The next steps towards that.
+     *
+     * @param madeBefore a younger queue is {@linkplain NewQueues too new}
+     */
+    public List<TopologyAction> hold(Set<String> sources, Instant madeBefore) {
+        if (!(observed.queues().get(Names.HELD) instanceof ObservedQueue queue)) {
+            return List.of(new TopologyAction.DeclareQueue(QUEUE));
+        }
+        return sources.stream()
+                .filter(_ -> !queue.seenSince().isAfter(madeBefore))
+                .filter(source -> !has(held(source)) && (has(direct(source)) || has(entry(source))))
+                .<TopologyAction>map(source -> new Switch(List.of(
+                        List.of(
+                                new TopologyAction.DeclareExchange(
+                                        new Exchange(gate(source), Exchange.TOPIC, Names.route(source))),
+                                new Bind(entry(source))),
+                        List.of(new Unbind(direct(source))),
+                        List.of(new Bind(held(source))))))
+                .toList();
+    }
+
+    /** Lets new kanban take their routes again. */
+    public List<TopologyAction> open() {
+        return gated.stream()
+                .map(HoldPlan::held)
+                .filter(this::has)
+                .<TopologyAction>map(Unbind::new)
+                .toList();
+    }
+
+    /** The next steps after that. The queue goes only if it is empty. */
+    public List<TopologyAction> remove() {
+        if (hasQueue()) {
+            return List.of(new TopologyAction.DeleteQueue(QUEUE, false));
+        }
+        return gated.stream()
+                .<TopologyAction>map(source -> new Switch(List.of(
+                        has(entry(source)) ? List.of(new Bind(direct(source))) : List.of(),
+                        List.of(new Unbind(entry(source))),
+                        List.of(new TopologyAction.DeleteExchange(gate(source))))))
+                .toList();
+    }
+
+    /** Those of these microservices that have had a kanban since then, and the removed ones that still work. */
+    public Set<String> busy(Set<String> between, ServicesFile file, Instant since) {
+        Set<String> busy = new TreeSet<>();
+        observed.queues()
+                .forEach((name, queue) -> Ownership.unitOf(name)
+                        .filter(_ -> queue.emptySince()
+                                .filter(empty -> !empty.isAfter(since))
+                                .isEmpty())
+                        .map(unit -> file.renamed().get(unit.service()) instanceof Microservice is
+                                ? is.name()
+                                : unit.service())
+                        .filter(service -> between.contains(service)
+                                || (file.microservice(service).isEmpty() && queue.consumers() > 0))
+                        .ifPresent(busy::add));
+        return busy;
+    }
+
+    private boolean has(Binding binding) {
+        return observed.bindings().contains(binding);
+    }
+
+    private static String gate(String source) {
+        return Names.HOLD_PREFIX + Names.escape(source);
+    }
+
+    private static Binding direct(String source) {
+        return Binding.exchange(Names.after(source), EVERYTHING, Names.route(source));
+    }
+
+    private static Binding entry(String source) {
+        return Binding.exchange(Names.after(source), EVERYTHING, gate(source));
+    }
+
+    private static Binding held(String source) {
+        return Binding.queue(gate(source), KANBAN, Names.HELD);
+    }
+}

@@ -1,0 +1,106 @@
+package io.aion.broker.rabbit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.rabbitmq.client.Channel;
+import io.aion.broker.topology.HoldPlan;
+import io.aion.fleet.desired.DesiredFile;
+import io.aion.fleet.desired.DesiredSettings;
+import io.aion.fleet.master.FleetStore;
+import io.aion.spring.ServicesView;
+import io.aion.topology.Names;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A source never pauses while an edge is moved along a chain. */
+@Tag("more")
+class MovedEdgeTest extends OwnedTopology {
+
+    private static final Duration SOON = Duration.ofMinutes(2);
+    private static final String FILE = """
+            microservices:
+              a: {startup: yes, nextService: {default: [%s]}}
+              b: {startup: yes, nextService: {default: [%s]}}
+              c: {startup: yes}
+            """;
+    private static final byte[] CHAIN = bytes(FILE.formatted("{name: b}", "{name: c}"));
+    private static final byte[] DIRECT = bytes(FILE.formatted("{name: b}, {name: c}", ""));
+
+    private final Queue<Integer> arrived = new ConcurrentLinkedQueue<>();
+    private int sent;
+
+    @Test
+    void eachKanbanArrivesOnceDespiteABacklogARestartAndARollback() throws Exception {
+        try (DesiredFile file = follow()) {
+            file.apply(CHAIN);
+            await().atMost(SOON).until(() -> owner.status().inPlace());
+            sendUntil(() -> sent == 50);
+            assertThat(file.apply(DIRECT).faults().toString()).contains("moves an edge");
+            sendUntil(() -> new HoldPlan(observe()).holds(Set.of("a")));
+            owner.close();
+        }
+        owner = Owners.open(host, home);
+        try (DesiredFile file = follow()) {
+            ServicesView others = new ServicesView(home.resolve("services.yml"));
+            assertThat(file.awaited()).isPresent();
+            assertThat(others.current(Duration.ZERO)).isEqualTo(file.current());
+            startReceivers();
+            sendUntil(() -> file.awaited().isEmpty() && owner.status().inPlace());
+            assertThat(others.current(Duration.ZERO)).isEqualTo(file.current());
+
+            file.apply(CHAIN);
+            sendUntil(() -> file.awaited().isEmpty() && owner.status().inPlace());
+        }
+
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(arrived.stream().sorted().toList())
+                        .isEqualTo(IntStream.range(0, sent).boxed().toList()));
+        assertThat(names("queues")).doesNotContain(Names.HELD);
+        assertThat(names("exchanges")).noneMatch(name -> name.startsWith(Names.HOLD_PREFIX));
+    }
+
+    private DesiredFile follow() throws IOException {
+        DesiredSettings settings = new DesiredSettings(home, 10_000, 20, Duration.ofSeconds(1));
+        DesiredFile file = DesiredFile.open(
+                settings.file(), settings, new FleetStore(home), _ -> List.of(), () -> true, Clock.systemUTC());
+        owner.serve(file);
+        file.onChange(owner::desire);
+        owner.desire(file.current());
+        return file;
+    }
+
+    private void startReceivers() throws IOException {
+        Channel own = connection.createChannel();
+        own.basicConsume(
+                Names.beforeQueue("b", 1),
+                true,
+                (_, one) -> own.basicPublish(Names.after("b"), "default.1", null, one.getBody()),
+                _ -> {});
+        own.basicConsume(
+                Names.beforeQueue("c", 1),
+                true,
+                (_, one) -> arrived.add(Integer.valueOf(new String(one.getBody(), UTF_8))),
+                _ -> {});
+    }
+
+    private void sendUntil(Callable<Boolean> done) {
+        await().atMost(SOON)
+                .pollInSameThread()
+                .pollInterval(Duration.ofMillis(10))
+                .until(() -> {
+                    publish(Names.after("a"), "default.1", Integer.toString(sent++));
+                    return done.call();
+                });
+    }
+}
