@@ -35,6 +35,18 @@ SETTINGS: dict[str, list[Any]] = {
     "convert.set": [{"bar": "raw / 10"}, {"bar": "raw * 0.1", "unit": "'bar'"}],
     "orders.keep": [{"order": None}, {"order": None, "recipe": "none"}],
 }
+# Settings that the first version lacks, or has with fewer fields. A second person tries them, and rolls them back.
+EXTRAS: dict[str, dict[str, Any]] = {
+    "short.counter": {"fields": {"n": ["list", "increase"], "state": ["seconds"], "raw": ["max"]}, "counterBits": {"n": 32}},
+    "short.soFar": {"soFar": "1s"},
+    "long.soFar": {"soFar": "3s"},
+    "long.cron": {"every": None, "cron": "* * * * *"},
+    "long.by": {"by": None},
+    "hot.until": {"until": "bar < 80"},
+    "convert.where": {"where": "raw > 0"},
+    "convert.key": {"key": "state"},
+    "convert.keep": {"by": "machine", "keep": {"raw": 0}},
+}
 # Kinds of change, each with its keys and their values.
 CHANGES: dict[str, dict[str, list[Any]]] = {
     "setting": SETTINGS,
@@ -69,6 +81,10 @@ def changed(version: Version, key: str, value: object) -> Version:
 def services_yml(version: Version, ports: Ports, handler: dict[str, Any]) -> str:
     """`handler` has the keys that start tally in this place."""
     services = {role: {"readyMade": ready_made} for role, ready_made in ready_mades(version, ports).items()} | {"tally": dict(handler)}
+    for key, extra in EXTRAS.items():
+        if version.get(key):
+            rule = services[key.split(".")[0]]["readyMade"]
+            rule |= {kind: {setting: value for setting, value in (its | extra).items() if value is not None} for kind, its in rule.items()}
     edges = edges_of(version)
     services |= {role: {"readyMade": {"compute": {"where": "1 = 1"}}} for role in edges if role.startswith("before-")}
     if version.get("spare.removed"):
@@ -77,6 +93,8 @@ def services_yml(version: Version, ports: Ports, handler: dict[str, Any]) -> str
         service |= {key: version[f"{role}.{key}"] for key in ("scale", "fast", "renamedFrom") if f"{role}.{key}" in version}
         if role in edges:
             service["nextService"] = {"default": [{"name": name(version, to)} for to in edges[role] if to in services]}
+        if version.get(f"{role}.soFar"):
+            service["nextService"]["soFar"] = []
     services["inlet"]["nextService"]["default"].append({"name": "copies", "device": "far"})
     services["hot"]["nextService"] |= {key: [{"name": "rows"}] for key in ("seen", "shelved", "unshelved")}
     lines = ["deviceName: near", f"devices: {{far: {{addr: {ports.host}, aionPort: {ports.link}}}}}", "microservices:"]

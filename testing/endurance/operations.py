@@ -1,5 +1,6 @@
 """Carries the steps out. A person tries again while the device does not answer, and so do these."""
 
+import threading
 import time
 from functools import partial
 from pathlib import Path
@@ -14,6 +15,8 @@ class Operations:
     def __init__(self, device: Device, ports: Ports, far_port: int, history: History) -> None:
         self.device, self.ports, self.history = device, ports, history
         self.versions: list[Version] = [{}]
+        self.extras: Version = {}
+        self.editing = threading.Lock()
         self.machines = plant.Machines(ports.inlet, history)
         self.counterparts = {
             "mail": plant.Counterpart(ports.host, ports.mail, partial(plant.mail, history)),
@@ -22,15 +25,22 @@ class Operations:
         }
 
     def file(self) -> str:
-        return services_yml(self.versions[-1], self.ports, self.device.handler)
+        return services_yml(self.versions[-1] | self.extras, self.ports, self.device.handler)
 
     def change(self, key: str, value: object) -> None:
-        self.versions.append(changed(self.versions[-1], key, value))
-        until("the change is applied", lambda: self.device.apply(self.file()))
+        with self.editing:
+            self.versions.append(changed(self.versions[-1], key, value))
+            self._apply(rollback=False)
 
     def rollback(self) -> None:
-        self.versions.pop()
-        until("the rollback is applied", lambda: self.device.apply(self.file(), rollback=True))
+        with self.editing:
+            self.versions.pop()
+            self._apply(rollback=True)
+
+    def extra(self, key: str, wanted: object) -> None:
+        with self.editing:
+            self.extras[key] = wanted
+            self._apply(rollback=not wanted)
 
     def attend(self, action: str, machine: str) -> None:
         def attempt() -> bool:
@@ -80,6 +90,9 @@ class Operations:
 
     def backup(self) -> None:
         until("a backup is written", lambda: self.device.aionctl("backup", self.device.backups, typed="a passphrase for this test\n"))
+
+    def _apply(self, *, rollback: bool) -> None:
+        until("the file is applied", lambda: self.device.apply(self.file(), rollback=rollback))
 
     def _end(self, part: str, signal: str, seconds: int) -> None:
         pids = self._signal(part, signal)

@@ -4,7 +4,7 @@ import random
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
-from application import CHANGES, Version
+from application import CHANGES, EXTRAS, Version
 from model import FLAPPING, QUIET, STEADY
 
 
@@ -25,6 +25,7 @@ def steps_of(seed: int, seconds: int, parts: Sequence[str]) -> list[Step]:
     """`parts` are AION's own processes or pods."""
     dice = random.Random(seed)
     lanes = {"people": changes(dice), "device": failures(dice, parts), "plant": outages(dice), "load": bursts(dice), "care": care(dice)}
+    lanes["extras"] = extras(dice)
     steps = []
     for lane, draws in lanes.items():
         at = dice.randint(1, 20)
@@ -47,6 +48,13 @@ def changes(dice: random.Random) -> Draws:
             version[key] = value
         if dice.random() < 0.3:
             yield 2, "attend", [dice.choice(["seen", "shelve", "unshelve"]), dice.choice([FLAPPING, STEADY, QUIET])]
+
+
+def extras(dice: random.Random) -> Draws:
+    while True:
+        key = dice.choice(list(EXTRAS))
+        yield dice.randint(1, 20), "extra", [key, True]
+        yield dice.randint(1, 20), "extra", [key, False]
 
 
 def failures(dice: random.Random, parts: Sequence[str]) -> Draws:
