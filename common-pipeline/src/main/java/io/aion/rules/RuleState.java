@@ -36,7 +36,10 @@ public final class RuleState {
     /** How many open windows end at each time. */
     private final NavigableMap<Long, Integer> windowEnds = new TreeMap<>();
 
-    private long size;
+    /** How many series with open windows lag behind the caller's clock by each number of seconds, rounded up. */
+private final Map<Long, Integer> lags = new HashMap<>();
+
+private long size;
 
     /** Makes the changes of a step. */
     public void apply(Step step) {
@@ -53,7 +56,8 @@ public final class RuleState {
             timers.add(new Timer(wakeTime(entry), name));
         }
         WindowEntry.forEachEnd(entry.value(), end -> windowEnds.merge(end, 1, Integer::sum));
-        if (entry.evictable()) {
+        WindowEntry.lagSeconds(entry).ifPresent(lag -> lags.merge(lag, 1, Integer::sum));
+if (entry.evictable()) {
             evictable.add(name);
         }
     }
@@ -73,7 +77,17 @@ public final class RuleState {
         return Collections.unmodifiableNavigableSet(windowEnds.navigableKeySet());
     }
 
-    /** All entries by name, as a view. */
+    /**
+ * The same, and the second that each of their series has reached by this time of the caller's clock. After a change of the spans, a
+ * window can end that early.
+ */
+public NavigableSet<Long> possibleWindowEnds(long now) {
+NavigableSet<Long> ends = new TreeSet<>(windowEnds());
+lags.keySet().forEach(lag -> ends.add((Math.floorDiv(now, 1_000) - lag) * 1_000 + 1));
+return ends;
+}
+
+/** All entries by name, as a view. */
     public Map<String, StateEntry> entries() {
         return Collections.unmodifiableMap(entries);
     }
@@ -165,7 +179,8 @@ public final class RuleState {
             timers.remove(new Timer(wakeTime(old), name));
             WindowEntry.forEachEnd(
                     old.value(), end -> windowEnds.computeIfPresent(end, (_, count) -> count == 1 ? null : count - 1));
-            evictable.remove(name);
+            WindowEntry.lagSeconds(old).ifPresent(lag -> lags.computeIfPresent(lag, (_, count) -> count == 1 ? null : count - 1));
+evictable.remove(name);
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
@@ -76,6 +77,13 @@ final class WindowEntry {
     /** Passes on the end of each open window in a stored entry. That of another rule has none. */
     static void forEachEnd(Map<String, @Nullable Object> value, LongConsumer action) {
         Metadata.object(value.get("open")).keySet().forEach(start -> action.accept(end(value, start)));
+    }
+
+    /** By how much the series of a stored entry is behind the caller's clock. Empty without an open window. */
+    static OptionalLong lagSeconds(StateEntry entry) {
+        return entry.value().containsKey("open") && entry.value().get("wakeAt") instanceof Long wakeAt
+                ? OptionalLong.of(Math.ceilDiv(entry.due() - wakeAt, 1_000))
+                : OptionalLong.empty();
     }
 
     private static long end(Map<String, @Nullable Object> value, String start) {

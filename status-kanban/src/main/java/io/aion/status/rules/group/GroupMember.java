@@ -134,9 +134,9 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
                 && outbox.unconfirmed() == 0;
     }
 
-    /** The ends of the windows that it will send. */
+    /** The ends of the windows that it may send. */
     Set<Long> openWindows() {
-        return isDraining() ? Set.of() : journal.read((_, state) -> state.windowEnds());
+        return isDraining() ? Set.of() : journal.read((_, state) -> state.possibleWindowEnds(journal.now()));
     }
 
     /** All its outputs are in the outbox. */

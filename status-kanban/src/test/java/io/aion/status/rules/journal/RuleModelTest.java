@@ -123,11 +123,11 @@ class RuleModelTest {
 
         private List<RuleDefinition> anyFile() {
             boolean direct = random.nextBoolean();
-            // Each long span is a multiple of each short one, as docs/ready-made/window.md asks.
+
             String text = FILE.formatted(
                     direct ? "short" : "between",
                     direct ? "" : "{name: short}",
-                    pick(List.of("2s", "5s", "10s")),
+                    pick(List.of("3s", "5s", "20s")),
                     pick(List.of("1s", "4s")),
                     gapless,
                     pick(List.of("10s", "30s")),

@@ -114,7 +114,12 @@ final class SimulatedGroup implements LinkedRule.Host {
     @Override
     public boolean owe(long from, long until) {
         return beforeWoken.stream()
-                .anyMatch(one -> journal(one).state.windowEnds().ceiling(from) instanceof Long end && end <= until);
+                .anyMatch(one -> journal(one)
+                                        .state
+                                        .possibleWindowEnds(journal(one).now())
+                                        .ceiling(from)
+                                instanceof Long end
+                        && end <= until);
     }
 
     @Override
