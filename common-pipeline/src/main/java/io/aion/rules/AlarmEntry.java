@@ -32,6 +32,9 @@ final class AlarmEntry {
     Map<String, @Nullable Object> clock;
     /** The own time of the last kanban. */
     long latest;
+    /** The microservice that sent it; empty if that is unknown. */
+    String latestSender;
+
     /** The time of the last output that a person caused. No later output is older, or an escalation would take it for late. */
     long acted;
 
@@ -66,6 +69,7 @@ final class AlarmEntry {
         group = Map.copyOf(Metadata.object(value.get("by")));
         clock = Metadata.object(value.get(SourceClock.KEY));
         latest = Metadata.whole(value, "latest", Long.MIN_VALUE);
+        latestSender = text(value, "latestSender");
         acted = Metadata.whole(value, "acted", Long.MIN_VALUE);
         since = Metadata.whole(value, "since", 0);
         deadline = Metadata.whole(value, "deadline", 0);
@@ -88,6 +92,11 @@ final class AlarmEntry {
     /** Whether something happens at its {@link #deadline}. */
     boolean waits() {
         return phase == Phase.PENDING || phase == Phase.SHELVED || clearing != null;
+    }
+
+    /** Whether the last kanban came from another microservice than this one. */
+    boolean isOtherWay(String microservice) {
+        return !latestSender.isEmpty() && !microservice.isEmpty() && !microservice.equals(latestSender);
     }
 
     void begin(long time, long delay) {
@@ -140,6 +149,7 @@ final class AlarmEntry {
         Map<String, @Nullable Object> value = new HashMap<>();
         value.put("phase", phase.word());
         value.put("latest", latest);
+        value.put("latestSender", latestSender.isEmpty() ? null : latestSender);
         value.put(Expiry.KEY, expiry);
         value.put(SourceClock.KEY, clock.isEmpty() ? null : clock);
         value.put("acted", acted > latest ? acted : null);

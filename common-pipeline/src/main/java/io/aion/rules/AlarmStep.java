@@ -55,7 +55,12 @@ final class AlarmStep {
 
     Step read(RuleInput input, Map<String, Object> group, long now) {
         long own = settings.series.ownTime(input, alarm.latest);
-        followClock(own, input);
+        boolean overtaken = followClock(own, input);
+        if (overtaken && (alarm.phase != Phase.NORMAL || settings.isSilence())) {
+            // An old reading may begin an alarm, but must not end what a newer one has begun.
+            return step(state.due(name));
+        }
+        alarm.latestSender = own < alarm.latest ? alarm.latestSender : input.sender();
         long time = Math.max(own, alarm.latest);
         passDeadlines(time, input.time());
         alarm.group = group;
@@ -133,23 +138,26 @@ final class AlarmStep {
                 shelved));
     }
 
-    private void followClock(long own, RuleInput input) {
+    /** Returns whether the kanban has waited on its way while newer ones came by another. */
+    private boolean followClock(long own, RuleInput input) {
         SourceClock clock = new SourceClock(state.value(name));
         boolean ahead = clock.jumpedAhead(own, alarm.latest, input);
         boolean wasSet =
                 alarm.latest != Long.MIN_VALUE && SourceClock.isUnset(alarm.latest) && !SourceClock.isUnset(own);
         boolean behind = own + SourceClock.MAX_OVERTAKEN < alarm.latest;
-        if (behind && !clock.wasSetBack(own, alarm.latest, input)) {
+        boolean overtaken = behind && !clock.wasSetBack(own, alarm.latest, input);
+        if (overtaken && !alarm.isOtherWay(input.sender())) {
             throw new Refusal(
                     "it is late: its time is " + Times.text(own) + ", and the alarm has gone on to "
                             + Times.text(alarm.latest),
                     state.note(name, SourceClock.KEY, clock.value()));
         }
-        if (ahead || wasSet || behind) {
+        if (ahead || wasSet || (behind && !overtaken)) {
             alarm.jumpTo(own);
         }
         alarm.acted = Math.min(alarm.acted, input.arrived());
         alarm.clock = clock.value();
+        return overtaken;
     }
 
     /** @param deviceTime counts for the shelf */

@@ -14,6 +14,16 @@ class AlarmRuleTest {
     private static final String HIGH = "alarm: {when: bar > 180, for: 3s, until: bar < 175, text: Too high}";
 
     @Test
+    void aBacklogOnASecondWayCanRaiseButNotClear() {
+        RuleBench bench = new RuleBench("alarm: {when: bar > 180}").live(60_000, "{bar: 0}");
+
+        bench.send(RuleBench.kanban("{bar: 200}"), "slow", 1_000).send(RuleBench.kanban("{bar: 0}"), "slow", 2_000);
+
+        assertThat(bench.takeKeys()).containsExactly("raised 60000");
+        assertThat(bench.live(61_000, "{bar: 0}").takeKeys()).containsExactly("cleared 61000");
+    }
+
+    @Test
     void aShortPeakIsNoAlarm() {
         RuleBench bench = new RuleBench(HIGH).live(0, "{bar: 200}").live(2_999, "{bar: 180}");
 

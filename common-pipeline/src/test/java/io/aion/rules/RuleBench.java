@@ -94,7 +94,7 @@ final class RuleBench {
         return rule.kept(state);
     }
 
-    private RuleBench send(Kanban kanban, String sender, long time) {
+    RuleBench send(Kanban kanban, String sender, long time) {
         try {
             apply(rule.receive(
                     state,
