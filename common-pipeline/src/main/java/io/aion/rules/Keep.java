@@ -2,6 +2,7 @@ package io.aion.rules;
 
 import io.aion.catalog.NullSetting;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -20,6 +21,11 @@ final class Keep {
 
     private static final String FIELDS = "fields";
     private static final String CHANGED = "changed";
+
+    /** In the name of the entry with the fields that earlier settings kept. It stands where other rules have their {@code time}. */
+    private static final String ASIDE = "\naside\n";
+
+    private static final long ASIDE_FOR = Duration.ofDays(RuleState.KEPT_DAYS).toMillis();
 
     final Series series;
     private final Expiry expiry;
@@ -50,17 +56,42 @@ final class Keep {
         return initial.isEmpty();
     }
 
-    /** Drops what these settings do not keep. */
+    /** Sets aside what these settings do not keep, and takes back what they keep again. */
     Step start(RuleState state, long now) {
-        return state.rewrite((name, entry) -> expiring(
-                retain(entry, (field, _) -> name.startsWith(series.prefix()) && initial.containsKey(field)),
-                expiry.adjusted(entry, now)));
+        Map<String, StateEntry> wanted = new HashMap<>();
+        state.entries().keySet().stream()
+                .map(Keep::inUse)
+                .distinct()
+                .filter(name -> name.startsWith(series.prefix()))
+                .forEach(name -> {
+                    Map<String, @Nullable Object> whole = whole(state, name);
+                    Object expires = expiry.adjusted(whole, now);
+                    Map<String, @Nullable Object> rest = retain(whole, (field, _) -> !initial.containsKey(field));
+                    boolean same = Objects.equals(
+                            rest.get(FIELDS), state.value(aside(name)).get(FIELDS));
+                    wanted.put(
+                            name,
+                            new StateEntry(
+                                    expiring(retain(whole, (field, _) -> initial.containsKey(field)), expires),
+                                    StateEntry.NEVER,
+                                    false));
+                    wanted.put(
+                            aside(name),
+                            new StateEntry(
+                                    expiring(rest, expires), same ? state.due(aside(name)) : now + ASIDE_FOR, true));
+                });
+        wanted.values().removeIf(entry -> entry.value().isEmpty());
+        Set<String> removed = new HashSet<>(state.entries().keySet());
+        removed.removeAll(wanted.keySet());
+        wanted.entrySet().removeAll(state.entries().entrySet());
+        return new Step(List.of(), wanted, removed);
     }
 
     /** The fields of an entry belong together, as a badge and a name do. So they all go. */
     Step erase(RuleState state, Erasure erasure) {
         return state.rewrite((name, entry) -> {
-            Map<String, @Nullable Object> all = new LinkedHashMap<>(Metadata.object(entry.get(FIELDS)));
+            Map<String, @Nullable Object> all = new LinkedHashMap<>(
+                    Metadata.object(whole(state, inUse(name)).get(FIELDS)));
             all.putAll(Series.groupOf(name));
             return erasure.covers(Metadata.nested(all), Metadata.whole(entry, CHANGED)) ? Map.of() : entry;
         });
@@ -72,6 +103,7 @@ final class Keep {
 
     List<KeptFields> list(RuleState state) {
         return state.entries().keySet().stream()
+                .filter(name -> name.equals(inUse(name)))
                 .sorted()
                 .map(name -> new KeptFields(
                         Series.groupOf(name),
@@ -90,6 +122,24 @@ final class Keep {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>(initial);
         fields.putAll(Metadata.object(entry.get(FIELDS)));
         return fields;
+    }
+
+    private static String aside(String name) {
+        return name.replaceFirst("\n\n", ASIDE);
+    }
+
+    private static String inUse(String name) {
+        return name.startsWith(ASIDE, name.indexOf('\n')) ? name.replaceFirst(ASIDE, "\n\n") : name;
+    }
+
+    /** An entry together with its fields that are set aside. */
+    private static Map<String, @Nullable Object> whole(RuleState state, String name) {
+        Map<String, @Nullable Object> entry = new HashMap<>(state.value(aside(name)));
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>(Metadata.object(entry.get(FIELDS)));
+        fields.putAll(Metadata.object(state.value(name).get(FIELDS)));
+        entry.putAll(state.value(name));
+        entry.put(FIELDS, fields);
+        return entry;
     }
 
     /** The entry with only these fields; empty if none is left. */

@@ -22,6 +22,9 @@ public final class RuleState {
     /** The most entries, and so values of {@code by}. They take about 10 MB. */
     public static final int MAX_ENTRIES = 10_000;
 
+    /** For so many days of its running, AION keeps a state that no rule uses. */
+    public static final int KEPT_DAYS = 7;
+
     /** The most characters and values in all entries. An alarm keeps a whole kanban for each value of {@code by}. */
     static final long MAX_SIZE = 16L * 1024 * 1024;
 
@@ -37,9 +40,9 @@ public final class RuleState {
     private final NavigableMap<Long, Integer> windowEnds = new TreeMap<>();
 
     /** How many series with open windows lag behind the caller's clock by each number of seconds, rounded up. */
-private final Map<Long, Integer> lags = new HashMap<>();
+    private final Map<Long, Integer> lags = new HashMap<>();
 
-private long size;
+    private long size;
 
     /** Makes the changes of a step. */
     public void apply(Step step) {
@@ -57,7 +60,7 @@ private long size;
         }
         WindowEntry.forEachEnd(entry.value(), end -> windowEnds.merge(end, 1, Integer::sum));
         WindowEntry.lagSeconds(entry).ifPresent(lag -> lags.merge(lag, 1, Integer::sum));
-if (entry.evictable()) {
+        if (entry.evictable()) {
             evictable.add(name);
         }
     }
@@ -78,16 +81,16 @@ if (entry.evictable()) {
     }
 
     /**
- * The same, and the second that each of their series has reached by this time of the caller's clock. After a change of the spans, a
- * window can end that early.
- */
-public NavigableSet<Long> possibleWindowEnds(long now) {
-NavigableSet<Long> ends = new TreeSet<>(windowEnds());
-lags.keySet().forEach(lag -> ends.add((Math.floorDiv(now, 1_000) - lag) * 1_000 + 1));
-return ends;
-}
+     * The same, and the second that each of their series has reached by this time of the caller's clock. After a change of the spans, a
+     * window can end that early.
+     */
+    public NavigableSet<Long> possibleWindowEnds(long now) {
+        NavigableSet<Long> ends = new TreeSet<>(windowEnds());
+        lags.keySet().forEach(lag -> ends.add((Math.floorDiv(now, 1_000) - lag) * 1_000 + 1));
+        return ends;
+    }
 
-/** All entries by name, as a view. */
+    /** All entries by name, as a view. */
     public Map<String, StateEntry> entries() {
         return Collections.unmodifiableMap(entries);
     }
@@ -179,8 +182,9 @@ return ends;
             timers.remove(new Timer(wakeTime(old), name));
             WindowEntry.forEachEnd(
                     old.value(), end -> windowEnds.computeIfPresent(end, (_, count) -> count == 1 ? null : count - 1));
-            WindowEntry.lagSeconds(old).ifPresent(lag -> lags.computeIfPresent(lag, (_, count) -> count == 1 ? null : count - 1));
-evictable.remove(name);
+            WindowEntry.lagSeconds(old)
+                    .ifPresent(lag -> lags.computeIfPresent(lag, (_, count) -> count == 1 ? null : count - 1));
+            evictable.remove(name);
         }
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aion.kanban.Kanban;
 import io.aion.rules.OperatorAction.Kind;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -13,6 +14,25 @@ class KeepTest {
 
     private static final String JOIN =
             "compute: {by: m, keep: {order: null, most: 7.5, door.open: false}, where: $exists(v)}";
+
+    @Test
+    void aRollbackWithinAWeekBringsFieldsBackUnlessTheyWereErased() {
+        String fewer = "compute: {by: m, keep: {most: 0}}";
+        RuleBench bench = new RuleBench(JOIN).live(0, "{m: a, order: A}").live(0, "{m: b, order: B, most: 4711}");
+
+        bench.change(fewer).erase("4711").live(1, "{m: a, most: 3}");
+        assertThat(bench.take().getFirst().metadata()).doesNotContainKey("order");
+
+        assertThat(bench.change(JOIN).kept())
+                .extracting(
+                        one -> one.fields().get("order") + " " + one.fields().get("most"))
+                .containsExactly("A 3");
+        bench.change(fewer)
+                .until(Duration.ofDays(4).toMillis())
+                .change(fewer)
+                .until(Duration.ofDays(8).toMillis());
+        assertThat(bench.change(JOIN).kept().getFirst().fields()).containsEntry("order", null);
+    }
 
     @Test
     void aReadingGetsWhatCameBeforeForItsMachine() {

@@ -1,6 +1,7 @@
 package io.aion.services.change;
 
 import io.aion.catalog.Trait;
+import io.aion.rules.RuleState;
 import io.aion.services.Fault;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
@@ -14,10 +15,8 @@ import org.jspecify.annotations.Nullable;
 /** What a change takes from the states of rules. It goes by the two files alone, so it does not know whether a state is empty. */
 public final class StateLoss {
 
-    /** For so many days of its running, AION keeps a state that no rule uses. */
-    public static final int KEPT_DAYS = 7;
-
-    private static final String KEPT = "AION keeps them for " + KEPT_DAYS + " days, and a rollback brings them back";
+    private static final String KEPT =
+            "AION keeps them for " + RuleState.KEPT_DAYS + " days, and a rollback brings them back";
     private static final String GONE = "a rollback does not bring them back";
 
     private StateLoss() {}
@@ -54,7 +53,7 @@ public final class StateLoss {
         List<String> dropped =
                 kept(was).stream().filter(field -> !kept(is).contains(field)).toList();
         if (!dropped.isEmpty()) {
-            return warning(is.line(), is, "forgets the kept values of " + String.join(", ", dropped), GONE);
+            return warning(is.line(), is, "forgets the kept values of " + String.join(", ", dropped), KEPT);
         }
         // The windows of a number that goes still close.
         return is.scale() < was.scale() && !is.isWindow()

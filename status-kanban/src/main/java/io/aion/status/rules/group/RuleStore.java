@@ -1,7 +1,7 @@
 package io.aion.status.rules.group;
 
 import io.aion.rules.Erasure;
-import io.aion.services.change.StateLoss;
+import io.aion.rules.RuleState;
 import io.aion.status.rules.journal.Commit;
 import io.aion.status.rules.journal.RuleJournal;
 import io.aion.status.rules.plan.RuleDefinition;
@@ -89,7 +89,7 @@ public final class RuleStore {
               return redis.call('DEL', KEYS[1])
             end
             return 0
-            """.formatted(StateLoss.KEPT_DAYS * 24), Long.class);
+            """.formatted(RuleState.KEPT_DAYS * 24), Long.class);
 
     private final StringRedisTemplate redis;
     private final String prefix;
