@@ -2,6 +2,7 @@ package io.aion.status.rules.group;
 
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.connection.BrokerConnection;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** The connections to RabbitMQ that all rules share. Each rule has its own channels, so a full queue stops only its senders. */
@@ -10,6 +11,7 @@ public final class RuleConnections implements AutoCloseable {
     final BrokerConnection sending;
     final BrokerConnection receiving;
     final EmptyQueues queues;
+    final AtomicLong unconfirmedBytes = new AtomicLong();
     private @Nullable BrokerConnection logging;
 
     /** Returns at once, also while RabbitMQ is unreachable. */

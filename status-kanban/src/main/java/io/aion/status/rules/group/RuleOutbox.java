@@ -17,6 +17,7 @@ import io.aion.status.rules.plan.RuleDefinition;
 import io.aion.topology.Names.Instance;
 import java.time.Clock;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,13 +37,17 @@ final class RuleOutbox implements AutoCloseable {
         instance = definition.instance();
         queue = definition.queue();
         clock = context.clock();
+        AtomicLong unconfirmed = context.connections().unconfirmedBytes;
         boolean strict = definition.strictOrder();
         boolean inMemory = definition.inMemory().entries().containsValue(true) && definition.has(Trait.HANDS_ON_EACH);
-        next = new SendBuffer(() -> inMemory
-                ? OutputSender.inMemory(context.sender(strict), context.batchSender(), definition.inMemory(), instance)
-                : OutputSender.persistent(context.sender(strict)));
-        ownQueue = new SendBuffer(() -> OutputSender.persistent(context.sender(true)));
-        dead = new SendBuffer(() -> OutputSender.persistent(context.sender(false)));
+        next = new SendBuffer(
+                unconfirmed,
+                () -> inMemory
+                        ? OutputSender.inMemory(
+                                context.sender(strict), context.batchSender(), definition.inMemory(), instance)
+                        : OutputSender.persistent(context.sender(strict)));
+        ownQueue = new SendBuffer(unconfirmed, () -> OutputSender.persistent(context.sender(true)));
+        dead = new SendBuffer(unconfirmed, () -> OutputSender.persistent(context.sender(false)));
     }
 
     /** Returns at once, with the confirm. */

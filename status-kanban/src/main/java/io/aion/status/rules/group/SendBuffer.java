@@ -18,6 +18,9 @@ final class SendBuffer implements AutoCloseable {
     /** Two such batches of large kanban. */
     private static final long FULL_BYTES = 512 << 10;
 
+    /** Of all buffers together. Beyond it, each takes more only when it is empty, so a blocked rule stops no other. */
+    private static final long ALL_FULL_BYTES = 4 << 20;
+
     /** In milliseconds. A queue that has room confirms much sooner. */
     private static final long STALLED_AFTER = 2_000;
 
@@ -33,16 +36,21 @@ final class SendBuffer implements AutoCloseable {
     private final Queue<Long> added = new LinkedBlockingQueue<>();
 
     private final AtomicLong bytes = new AtomicLong();
+    private final AtomicLong allBytes;
     private @Nullable OutputSender sender;
 
-    /** @param open called for the first message; most buffers never get one */
-    SendBuffer(Supplier<OutputSender> open) {
+    /**
+     * @param allBytes counts what the buffers of all rules hold
+     * @param open called for the first message; most buffers never get one
+     */
+    SendBuffer(AtomicLong allBytes, Supplier<OutputSender> open) {
+        this.allBytes = allBytes;
         this.open = open;
     }
 
     /** Returns at once, also if it is full. */
     synchronized CompletableFuture<Void> add(int size, Message message) {
-        bytes.addAndGet(size);
+        count(size);
         OutputSender current = sender == null ? open.get() : sender;
         sender = current;
         added.add(Uptime.millis());
@@ -50,7 +58,7 @@ final class SendBuffer implements AutoCloseable {
                 .thenCompose(confirm -> confirm)
                 .whenComplete((_, _) -> {
                     added.remove();
-                    bytes.addAndGet(-size);
+                    count(-size);
                 });
     }
 
@@ -63,7 +71,9 @@ final class SendBuffer implements AutoCloseable {
     }
 
     boolean isFull() {
-        return added.size() >= FULL || bytes.get() >= FULL_BYTES;
+        return added.size() >= FULL
+                || bytes.get() >= FULL_BYTES
+                || (!added.isEmpty() && allBytes.get() >= ALL_FULL_BYTES);
     }
 
     /** For how many milliseconds the oldest message has waited. */
@@ -82,10 +92,17 @@ final class SendBuffer implements AutoCloseable {
     @Override
     public synchronized void close() {
         thread.shutdownNow();
+        count(-bytes.get());
         if (sender != null) {
             sender.close();
             sender.sender().close();
         }
+    }
+
+    /** A message that ends after the close has been subtracted already. */
+    private void count(long change) {
+        long before = bytes.getAndUpdate(held -> Math.max(0, held + change));
+        allBytes.addAndGet(Math.max(-before, change));
     }
 
     private static CompletableFuture<Void> send(Message message, OutputSender sender) {
