@@ -11,6 +11,7 @@ All outputs but those for the PLC become rows of one table.
 """
 
 import json
+import secrets
 from dataclasses import dataclass
 from typing import Any
 
@@ -18,6 +19,9 @@ from model import MAX_AGE
 
 # What differs from the first version, such as {"short.every": "5s"}.
 Version = dict[str, Any]
+
+# An inlet that other machines reach needs one.
+TOKEN = secrets.token_hex(16)
 
 RULES = ("convert", "short", "long", "hot", "orders", "commands")
 # The values of each setting. The first version has the first.
@@ -119,7 +123,7 @@ def ready_mades(version: Version, ports: Ports) -> dict[str, dict[str, Any]]:
 
     mail = {"from": "aion@example.com", "to": ["shift@example.com"], "subject": "{machine} {alarm.state} {alarm.since}", "text": "{alarm.text}"}
     return {
-        "inlet": {"webhook": {"listen": ports.inlet}},
+        "inlet": {"webhook": {"listen": ports.inlet, "token": TOKEN, "address": "127.0.0.1" if ports.host == "127.0.0.1" else "0.0.0.0"}},
         "convert": {"compute": settings("convert")},
         "short": {"window": {"by": "machine", "fields": {"n": ["list"], "state": ["seconds"]}} | settings("short")},
         "long": {"window": {"by": "machine", "fields": {"n": ["list"]}} | settings("long")},

@@ -11,7 +11,10 @@ import threading
 import time
 from collections.abc import Callable
 
+from application import TOKEN
 from model import FLAPPING, QUIET, STEADY, UNATTENDED, History, Reading
+
+HEADERS = {"Content-Type": "application/json", "Authorization": f"Bearer {TOKEN}"}
 
 
 class Machines:
@@ -32,7 +35,7 @@ class Machines:
             body |= {"command": reading.command, "samples": [(n + i) * 7919 % 9973 / 1e4 for i in range(kilobytes * 145)]}
             link = http.client.HTTPConnection("127.0.0.1", self.port, timeout=180)
             with contextlib.closing(link), contextlib.suppress(OSError, http.client.HTTPException):
-                link.request("POST", "/", json.dumps(body | ({"order": order} if order else {})), {"Content-Type": "application/json"})
+                link.request("POST", "/", json.dumps(body | ({"order": order} if order else {})), HEADERS)
                 reading.confirmed = link.getresponse().status == 202
             reading.answered = time.time()
             return reading.confirmed
@@ -96,8 +99,8 @@ def mail(history: History, connection: socket.socket) -> None:
                 message += line
 
 
-def link(port: int, connection: socket.socket) -> None:
-    with socket.create_connection(("127.0.0.1", port)) as far:
+def link(port: int, connection: socket.socket, host: str = "127.0.0.1") -> None:
+    with socket.create_connection((host, port)) as far:
         while True:
             for side in select.select([connection, far], [], [])[0]:
                 if not (data := side.recv(65536)):
