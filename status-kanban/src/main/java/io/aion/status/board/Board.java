@@ -153,6 +153,7 @@ public final class Board {
         }
         boolean first = false;
         for (String parent : record.parents()) {
+            expected.arrives(record.instance(), parent, now);
             if (arrived(record.instance(), line, parent, record.flow(), record.entered())) {
                 first = true;
                 unlogged.handled(record.service(), parent, now);

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>While RabbitMQ does not count, and for the grace afterwards, the number stays as it was. The log, too, has to
  *       catch up first.
  *   <li>A kanban is expected only at an instance that has named a parent before, and if RabbitMQ has counted its queue.
+ *   <li>An instance is not judged while overdue kanban arrive there. In a backlog, the log and the counts are of different moments.
  *   <li>Of more than the limit expected at one instance, the oldest are forgotten. They are the next that its queue
  *       hands out, so that a long queue makes no false loss.
  * </ul>
@@ -35,6 +36,8 @@ final class Expected {
     private final long graceMicros;
     private final Map<Instance, Recent<String, Long>> open = new HashMap<>();
     private final Set<Instance> reports = new HashSet<>();
+    /** When an overdue kanban last arrived. */
+    private final Map<Instance, Long> catchingUp = new HashMap<>();
     /** Handled before the log said that it was expected: copies for queue and log race one another, and a batch comes late. */
     private final Recent<Arrival, Boolean> early = new Recent<>(EARLY);
 
@@ -61,6 +64,15 @@ final class Expected {
         }
         if (early.remove(new Arrival(target, id)) == null) {
             open.computeIfAbsent(target, key -> new Recent<>(limit)).put(id, sent);
+        }
+    }
+
+    /** Call it before {@link #arrived}, with the time at which the log says so. */
+    void arrives(Instance target, String id, long now) {
+        if (open.get(target) instanceof Recent<String, Long> expected
+                && expected.get(id) instanceof Long sent
+                && now - sent > graceMicros) {
+            catchingUp.put(target, now);
         }
     }
 
@@ -114,18 +126,22 @@ final class Expected {
 
     long lost(long now) {
         if (depths != null && settled(now)) {
+            catchingUp.values().removeIf(at -> Math.abs(now - at) > graceMicros);
             long overdue = 0;
             long missing = 0;
             for (Map.Entry<Instance, Recent<String, Long>> entry : open.entrySet()) {
                 long here = overdue(entry.getValue(), now);
                 Depths.Count count = depths.counted().get(entry.getKey());
                 overdue += here;
-                missing += count == null ? 0 : Math.max(0, here - count.waiting());
+                missing += count == null || catchingUp.containsKey(entry.getKey())
+                        ? 0
+                        : Math.max(0, here - count.waiting());
             }
             lost = Math.max(0, missing - dead);
             // What waits hides some at times, so fewer are no news and neither are as many as before. What has arrived
             // after all was not lost, and must not hide the next ones.
-            most = Math.min(most, overdue);
+            most = Math.clamp(overdue - dead, 0, most);
+            grown = most == 0 ? 0 : grown;
             if (lost > most) {
                 most = lost;
                 grown = now;
@@ -134,7 +150,7 @@ final class Expected {
         return lost;
     }
 
-    /** When more were last found lost; 0 where none was. */
+    /** When more were last found lost; 0 where none was, or all have arrived after all. */
     long grown() {
         return grown;
     }

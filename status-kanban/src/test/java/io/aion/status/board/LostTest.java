@@ -271,6 +271,23 @@ class LostTest extends BoardFixture {
     }
 
     @Test
+    void aBacklogThatLeavesItsQueueBeforeTheLogSaysSoIsNotLost() {
+        handle("b", send("a", START), START, START);
+        String first = send("a", START);
+        String second = send("a", START);
+        long later = START + 60 * SECOND;
+
+        board.finished(new Finished("x", first, List.of(first), "b", 1, "", later, later, later), later);
+
+        assertThat(lost(later + SECOND)).isZero();
+        assertThat(lost(later + 16 * SECOND)).isEqualTo(1);
+        handle("b", second, later, later);
+        assertThat(board.state(later + 17 * SECOND).totals().lostAt())
+                .as("it has arrived after all")
+                .isNull();
+    }
+
+    @Test
     void aNewEdgeIsExpectedOnceItIsSurelyBound() {
         handle("b", send("a", START), START, START);
         handle("c", "some", START, START);

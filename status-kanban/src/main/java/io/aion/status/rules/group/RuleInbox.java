@@ -61,7 +61,7 @@ final class RuleInbox implements AutoCloseable {
 
     /** The most kanban that it may have received and not passed on. */
     int unhandled() {
-        return waiting.remainingCapacity() == 0 ? PREFETCH : waiting.size();
+        return waiting.remainingCapacity() == 0 || closed ? PREFETCH : waiting.size();
     }
 
     /** If not, nobody can know that nothing has come. */
