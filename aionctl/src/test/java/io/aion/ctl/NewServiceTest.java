@@ -100,6 +100,9 @@ class NewServiceTest {
         }
         assertThat(services().microservices().keySet())
                 .containsExactly("watch-python", "watch-go", "watch-node", "watch-java");
+        assertThat(services().microservices().values())
+                .map(service -> service.fromFolder())
+                .containsExactly(true, false, false, false);
         assertThat(services().microservices().get("watch-go")).satisfies(service -> {
             assertThat(service.command()).containsExactly("./watch-go/run");
             assertThat(service.always()).isTrue();

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -66,16 +67,21 @@ final class ServicesEntry {
     }
 
     /** The lines of a microservice for no purpose in particular, the first one not indented. */
-    static List<String> lines(String name) {
-        return List.of(
+    static List<String> lines(String name, Language language) {
+        List<String> lines = new ArrayList<>(List.of(
                 Addition.key(name) + ":",
                 "  command: [./" + name + "/run]",
                 STARTUP,
-                "  always: yes",
+                "  always: yes"));
+        if (language == Language.PYTHON) {
+            lines.add("  fromFolder: yes   # on Kubernetes. Remove it to use an image of its own");
+        }
+        lines.addAll(List.of(
                 "  nextService:",
                 "    # Who receives what it finishes: [{name: recorder}]. An empty list ends the flow.",
                 "    default: []",
-                "    alert: []");
+                "    alert: []"));
+        return lines;
     }
 
     /** Writes these lines; answers false where it takes a person to put them in. */
