@@ -15,10 +15,37 @@ kind: ServiceAccount
 metadata:
   labels:
     app.kubernetes.io/component: service
+    app.kubernetes.io/name: aion-sendanything
+    app.kubernetes.io/part-of: aion
+  name: aion-sendanything
+  namespace: prj
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/component: service
     app.kubernetes.io/name: aion-servicebroker
     app.kubernetes.io/part-of: aion
   name: aion-servicebroker
   namespace: prj
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/component: service
+    app.kubernetes.io/name: aion-sendanything
+    app.kubernetes.io/part-of: aion
+  name: aion-sendanything
+  namespace: prj
+rules:
+- apiGroups:
+  - ""
+  resources:
+  - events
+  verbs:
+  - create
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -140,6 +167,24 @@ rules:
   - leases
   verbs:
   - create
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/component: service
+    app.kubernetes.io/name: aion-sendanything
+    app.kubernetes.io/part-of: aion
+  name: aion-sendanything
+  namespace: prj
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: aion-sendanything
+subjects:
+- kind: ServiceAccount
+  name: aion-sendanything
+  namespace: prj
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -1038,7 +1083,7 @@ spec:
         app.kubernetes.io/name: aion-sendanything
         app.kubernetes.io/part-of: aion
     spec:
-      automountServiceAccountToken: false
+      automountServiceAccountToken: true
       containers:
       - env:
         - name: AION_RABBITMQ_URL
@@ -1154,6 +1199,7 @@ spec:
         runAsUser: 10010
         seccompProfile:
           type: RuntimeDefault
+      serviceAccountName: aion-sendanything
       terminationGracePeriodSeconds: 40
       tolerations:
       - effect: NoExecute

@@ -5,6 +5,7 @@ metadata:
 spec:
   template:
     spec:
+      serviceAccountName: aion-sendanything
       containers:
         - name: aion-sendanything
           image: latonaio/aion-sendanything

@@ -7,5 +7,5 @@ patches:
     target: {kind: Deployment|StatefulSet}
   - path: service.yaml
     target: {kind: Deployment, labelSelector: app.kubernetes.io/component=service}
-  - path: broker.yaml
-    target: {kind: Deployment, name: aion-servicebroker}
+  - path: token.yaml
+    target: {kind: Deployment, name: aion-servicebroker|aion-sendanything}

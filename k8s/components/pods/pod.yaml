@@ -4,7 +4,7 @@
   value: false
 - op: add
   path: /spec/template/spec/automountServiceAccountToken
-  # They do not talk to Kubernetes, so that they have no right and no token; the service broker does, see broker.yaml.
+  # Most do not talk to Kubernetes, so they have no right and no token. token.yaml is for the others.
   value: false
 - op: add
   path: /spec/template/spec/securityContext

@@ -75,4 +75,9 @@ public record DeviceTrouble(
     public DeviceTrouble with(Map<String, Double> values) {
         return new DeviceTrouble(code, worker, subject, text, reason, at, since, cure, cause, values);
     }
+
+    /** Whether it says that this service of AION does not answer on this device. A worker's service does not count. */
+    public boolean isSilenceOf(String service) {
+        return kind() == PipelineTrouble.UNKNOWN && worker.isEmpty() && subject.equals(service);
+    }
 }

@@ -12,6 +12,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -29,6 +32,7 @@ public final class ServiceRequest {
     private Duration connectWithin;
     private Duration silence;
     private byte[] body = {};
+    private @Nullable SSLSocketFactory tls;
 
     /**
      * Sends nothing yet.
@@ -67,6 +71,12 @@ public final class ServiceRequest {
     public ServiceRequest json(Object value) {
         return header("Content-Type", "application/json")
                 .body(JsonMapper.shared().writeValueAsBytes(value));
+    }
+
+    /** For a server over HTTPS whose authority the JDK does not know. */
+    public ServiceRequest tls(SSLSocketFactory sockets) {
+        tls = sockets;
+        return this;
     }
 
     /** Another limit for the connection. */
@@ -122,6 +132,9 @@ public final class ServiceRequest {
             connection.setRequestMethod(method);
         } catch (ProtocolException e) {
             throw new IllegalArgumentException("no call of AION has the method " + method, e);
+        }
+        if (tls != null && connection instanceof HttpsURLConnection https) {
+            https.setSSLSocketFactory(tls);
         }
         connection.setInstanceFollowRedirects(false);
         connection.setConnectTimeout(millis(connectWithin));

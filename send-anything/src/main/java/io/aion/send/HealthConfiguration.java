@@ -24,7 +24,7 @@ import org.springframework.context.annotation.PropertySource;
 
 /** The judgement of this device, and the calls for help. */
 @Configuration(proxyBeanMethods = false)
-@Import(HealthController.class)
+@Import({HealthController.class, MissingBrokerReporter.class})
 @PropertySource("classpath:io/aion/send/health.properties")
 class HealthConfiguration {
 

@@ -1,10 +1,12 @@
 package io.aion.broker;
 
+import io.aion.broker.api.FileController;
 import io.aion.broker.leadership.Leadership;
-import io.aion.broker.runtime.pods.EventPlan;
-import io.aion.broker.runtime.pods.EventPlan.DueEvent;
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.Revision;
+import io.aion.fleet.help.EventPlan;
+import io.aion.fleet.help.EventPlan.DueEvent;
+import io.aion.fleet.help.EventWriter;
 import io.aion.fleet.help.HelpCalls;
 import io.aion.fleet.help.RabbitPost;
 import io.aion.messaging.BrokerAddress;
@@ -12,11 +14,13 @@ import io.aion.spring.AionHome;
 import io.aion.spring.AionProperties;
 import io.aion.spring.DeviceTrouble;
 import io.aion.spring.ManagementQueues;
-import io.aion.spring.PipelineTrouble;
+import io.aion.spring.Notices;
 import io.aion.spring.TroubleReader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -29,15 +33,21 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
 
-/** Tells Kubernetes of each trouble and each applied file. It also calls for help if send-anything, which does that otherwise, is gone. */
+/** Tells Kubernetes of each trouble and each applied or refused file. It also calls for help if send-anything, which does that otherwise, is gone. */
 @ConditionalOnExpression("'${aion.service-broker.health-url:}' != ''")
 final class ClusterReporter implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterReporter.class);
     private static final int EVERY_SECONDS = 10;
 
+    /** Well within the hour for which a notice stays, so that none is left twice. */
+    private static final Duration RESTARTS_OF_THE_LAST = Duration.ofMinutes(20);
+
     private final TroubleReader reader;
     private final Consumer<DueEvent> events;
+    private final KubernetesSupport kubernetes;
+    private final Notices notices;
+    private final Clock clock;
     private final HelpCalls calls;
     private final DesiredFile file;
     private final Leadership leadership;
@@ -58,9 +68,12 @@ final class ClusterReporter implements AutoCloseable {
             Clock clock) {
         this.file = file;
         this.leadership = leadership;
+        this.kubernetes = kubernetes;
+        this.clock = clock;
+        notices = new Notices(new AionHome(aion.home()));
         URI health = URI.create(properties.healthUrl());
         reader = new TroubleReader(() -> Optional.of(health));
-        events = kubernetes.events();
+        events = new EventWriter(clock);
         calls = new HelpCalls(
                 new AionHome(aion.home()).devices().resolve("help-of-broker.json"),
                 () -> file.current().deviceName().isEmpty()
@@ -75,6 +88,19 @@ final class ClusterReporter implements AutoCloseable {
         ticks.scheduleWithFixedDelay(this::round, EVERY_SECONDS, EVERY_SECONDS, TimeUnit.SECONDS);
     }
 
+    /** This is no trouble: the sender has the answer, and nothing of the file stays on the device. */
+    @EventListener
+    void refused(FileController.Refused refused) {
+        DueEvent event = new DueEvent(true, "RefusedFile", "A new services.yml was refused. " + refused.firstError());
+        ticks.execute(() -> {
+            try {
+                events.accept(event);
+            } catch (UncheckedIOException e) {
+                LOG.warn("Kubernetes gets no Event about a refused file: {}", e.getMessage());
+            }
+        });
+    }
+
     private void round() {
         if (!leadership.acts()) {
             return;
@@ -87,13 +113,13 @@ final class ClusterReporter implements AutoCloseable {
                 calls.tell(
                         onCall,
                         troubles.stream()
-                                .filter(one -> one.kind() == PipelineTrouble.UNKNOWN
-                                        && one.subject().equals("send-anything"))
+                                .filter(one -> one.isSilenceOf("send-anything"))
                                 .toList(),
                         now);
             }
             tellRevisions();
             plan.troubles(troubles, now, events);
+            noteRestarts();
             failing = false;
         } catch (IOException | RuntimeException e) {
             if (!failing) {
@@ -101,6 +127,15 @@ final class ClusterReporter implements AutoCloseable {
             }
             failing = true;
         }
+    }
+
+    private void noteRestarts() {
+        kubernetes.livenessRestarts(clock.instant().minus(RESTARTS_OF_THE_LAST)).forEach((name, at) -> {
+            String text = name + " failed its liveness probe, so Kubernetes restarted it at " + at + ".";
+            if (notices.all().stream().noneMatch(notice -> notice.text().equals(text))) {
+                notices.leave("restarted." + name, text);
+            }
+        });
     }
 
     /** After a start, only the one in effect. */

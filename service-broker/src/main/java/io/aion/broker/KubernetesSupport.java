@@ -5,15 +5,15 @@ import io.aion.broker.leadership.Leadership;
 import io.aion.broker.runtime.InstanceRuntime;
 import io.aion.broker.runtime.LaunchResolver;
 import io.aion.broker.runtime.LaunchSettings;
-import io.aion.broker.runtime.pods.EventPlan.DueEvent;
 import io.aion.broker.runtime.pods.PodFinder;
 import io.aion.broker.runtime.pods.PublishedPorts;
 import io.aion.fleet.desired.Desired;
 import io.aion.fleet.desired.ServicesSource;
 import java.io.IOException;
 import java.time.Clock;
+import java.time.Instant;
+import java.util.Map;
 import java.util.ServiceLoader;
-import java.util.function.Consumer;
 
 /**
  * What the service broker needs of Kubernetes. The module {@code service-broker-kubernetes} implements it. Only the images contain that
@@ -53,8 +53,8 @@ public interface KubernetesSupport extends AutoCloseable {
     /** Gives the pages of the file their Services, while this service broker is the active one. */
     PublishedPorts publish(Desired file, Leadership leadership);
 
-    /** Creates Events about the Deployment of the service broker. It throws if the cluster does not take one. */
-    Consumer<DueEvent> events();
+    /** When a liveness probe last restarted each instance or pod of AION, if after that time. It throws if the cluster does not answer. */
+    Map<String, Instant> livenessRestarts(Instant after);
 
     /** Elects the active service broker by a Lease. */
     Leadership leadership();

@@ -49,6 +49,7 @@ import io.aion.fleet.programs.Programs;
 import io.aion.messaging.BrokerAddress;
 import io.aion.services.Fault;
 import io.aion.services.ServicesFile;
+import io.aion.services.split.SplitFile;
 import io.aion.spring.AionHome;
 import io.aion.spring.AionProperties;
 import io.aion.spring.AionVersion;
@@ -196,7 +197,7 @@ public class ServiceBrokerConfiguration {
                 configMap.isEmpty() ? settings.file() : kubernetes.getObject().services(configMap),
                 settings,
                 fleet,
-                services -> warnings(services, properties, topology, launches),
+                split -> warnings(split, properties, topology, launches),
                 leadership::acts,
                 clock);
         topology.serve(file);
@@ -309,10 +310,8 @@ public class ServiceBrokerConfiguration {
     }
 
     private static List<Fault> warnings(
-            ServicesFile services,
-            ServiceBrokerProperties properties,
-            TopologyOwner topology,
-            LaunchResolver launches) {
+            SplitFile split, ServiceBrokerProperties properties, TopologyOwner topology, LaunchResolver launches) {
+        ServicesFile services = split.own().orElseThrow();
         Map<String, Long> unread = topology.queues().stream()
                 .filter(queue -> queue.consumers() == 0)
                 .collect(Collectors.toMap(QueueState::name, QueueState::messages));
@@ -320,7 +319,7 @@ public class ServiceBrokerConfiguration {
             return Stream.of(
                             Capacity.warnings(services, properties.limits(), topology.diskFree()),
                             Stranded.warnings(services, unread),
-                            launches.warnings(services))
+                            launches.warnings(split))
                     .flatMap(List::stream)
                     .toList();
         } catch (InterruptedException e) {

@@ -66,7 +66,8 @@ public final class NewService {
         Map<String, String> words =
                 words(name, used, purpose.map(Purpose::preparation).orElse(""));
         Path folder = folder(in, name, Template.files(label, aion.orElse(in), words), used);
-        List<String> entry = purpose.map(known -> known.entry(name)).orElseGet(() -> ServicesEntry.lines(name, language.orElseThrow()));
+        List<String> entry = purpose.map(known -> known.entry(name))
+                .orElseGet(() -> ServicesEntry.lines(name, language.orElseThrow()));
         return new Made(folder, services.file(), services.write(name, entry) ? List.of() : entry, false);
     }
 

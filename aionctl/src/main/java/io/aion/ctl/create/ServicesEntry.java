@@ -68,11 +68,8 @@ final class ServicesEntry {
 
     /** The lines of a microservice for no purpose in particular, the first one not indented. */
     static List<String> lines(String name, Language language) {
-        List<String> lines = new ArrayList<>(List.of(
-                Addition.key(name) + ":",
-                "  command: [./" + name + "/run]",
-                STARTUP,
-                "  always: yes"));
+        List<String> lines = new ArrayList<>(
+                List.of(Addition.key(name) + ":", "  command: [./" + name + "/run]", STARTUP, "  always: yes"));
         if (language == Language.PYTHON) {
             lines.add("  fromFolder: yes   # on Kubernetes. Remove it to use an image of its own");
         }

@@ -35,7 +35,7 @@ public final class DesiredFile implements Desired, WaitingFile, AutoCloseable {
     private final FleetFacts fleet;
     private final Revisions revisions;
     private Consumer<Revision> revisionListener = _ -> {};
-    private final Function<ServicesFile, List<Fault>> warnings;
+    private final Function<SplitFile, List<Fault>> warnings;
     private final BooleanSupplier acts;
     private final SourceReader reader;
     private final RunningFile running = new RunningFile();
@@ -51,7 +51,7 @@ public final class DesiredFile implements Desired, WaitingFile, AutoCloseable {
             ServicesSource source,
             DesiredSettings settings,
             FleetFacts fleet,
-            Function<ServicesFile, List<Fault>> warnings,
+            Function<SplitFile, List<Fault>> warnings,
             BooleanSupplier acts,
             Clock clock) {
         this.source = source;
@@ -74,7 +74,7 @@ public final class DesiredFile implements Desired, WaitingFile, AutoCloseable {
             ServicesSource source,
             DesiredSettings settings,
             FleetFacts fleet,
-            Function<ServicesFile, List<Fault>> warnings,
+            Function<SplitFile, List<Fault>> warnings,
             BooleanSupplier acts,
             Clock clock)
             throws IOException {
@@ -208,7 +208,7 @@ public final class DesiredFile implements Desired, WaitingFile, AutoCloseable {
         }
         boolean changed = !Arrays.equals(content, good);
         List<Fault> all = new ArrayList<>(next.faults());
-        all.addAll(warnings.apply(next.own().get().following(current())));
+        all.addAll(warnings.apply(next.following(current())));
         MovedEdges.of(current(), next.own().get()).ifPresent(moved -> all.add(moved.warning()));
         FileFaults.replacesPart(source.name(), good).filter(_ -> changed).ifPresent(all::addFirst);
         return Applied.between(split, next, changed, all);

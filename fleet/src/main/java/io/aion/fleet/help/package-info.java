@@ -1,4 +1,4 @@
-/** Calls for help: a kanban for each trouble, and a heartbeat while there is none. */
+/** Calls for help: a kanban and an Event of Kubernetes for each trouble, and a heartbeat while there is none. */
 @NullMarked
 package io.aion.fleet.help;
 

@@ -10,7 +10,6 @@ import io.aion.broker.leadership.Leadership;
 import io.aion.broker.runtime.InstanceRuntime;
 import io.aion.broker.runtime.LaunchResolver;
 import io.aion.broker.runtime.LaunchSettings;
-import io.aion.broker.runtime.pods.EventPlan.DueEvent;
 import io.aion.broker.runtime.pods.PodFinder;
 import io.aion.broker.runtime.pods.PublishedPorts;
 import io.aion.fleet.desired.Desired;
@@ -19,7 +18,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.function.Consumer;
+import java.time.Instant;
+import java.util.Map;
 
 /** The entry of this module: builds its runtime and its election on one client of Kubernetes. */
 public final class KubernetesModule implements KubernetesSupport {
@@ -84,8 +84,8 @@ public final class KubernetesModule implements KubernetesSupport {
     }
 
     @Override
-    public Consumer<DueEvent> events() {
-        return new EventWriter(access, clock);
+    public Map<String, Instant> livenessRestarts(Instant after) {
+        return new LivenessRestarts(access).after(after);
     }
 
     @Override

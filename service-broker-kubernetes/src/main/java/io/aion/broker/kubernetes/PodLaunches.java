@@ -14,6 +14,7 @@ import io.aion.services.Microservice;
 import io.aion.services.NamedFiles;
 import io.aion.services.Neighbours;
 import io.aion.services.ServicesFile;
+import io.aion.services.split.SplitFile;
 import io.aion.spring.FirstFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -106,7 +107,8 @@ public final class PodLaunches implements LaunchResolver {
     }
 
     @Override
-    public List<Fault> warnings(ServicesFile file) {
+    public List<Fault> warnings(SplitFile split) {
+        ServicesFile file = split.own().orElseThrow();
         List<Fault> all = new ArrayList<>();
         for (Microservice service : file.microservices().values()) {
             all.addAll(PodWarnings.of(file, service, pods));
@@ -116,7 +118,9 @@ public final class PodLaunches implements LaunchResolver {
                             "goes on with " + pods.home() + "/" + path + ", which no other microservice sees",
                             "to share it, stop AION and move the files of that folder to " + pods.home() + "/config")));
         }
-        return all;
+        split.workers().values().forEach(part -> all.addAll(PodWarnings.ofWorker(part.file(), pods)));
+        // The workers of a group have the same microservices.
+        return all.stream().distinct().toList();
     }
 
     /**

@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -54,14 +55,24 @@ public final class FileController {
     private final PublishedPorts ports;
     private final ApiToken token;
     private final ServicesDir servicesDir;
+    private final ApplicationEventPublisher publisher;
+
+    /** Published when a file with errors was to be applied, but not for a dry run. */
+    public record Refused(String firstError) {}
 
     public FileController(
-            DesiredFile file, FolderApply folder, ApiToken token, ServicesDir servicesDir, PublishedPorts ports) {
+            DesiredFile file,
+            FolderApply folder,
+            ApiToken token,
+            ServicesDir servicesDir,
+            PublishedPorts ports,
+            ApplicationEventPublisher publisher) {
         this.file = file;
         this.folder = folder;
         this.ports = ports;
         this.token = token;
         this.servicesDir = servicesDir;
+        this.publisher = publisher;
     }
 
     /**
@@ -121,10 +132,14 @@ public final class FileController {
                 there ->
                         ifMatch.equals(ANY) || ifMatch.contains('"' + TextVersion.of(ProgramPins.without(there)) + '"'),
                 Author.of(CallerHeaders.user(request), CallerHeaders.client(request)));
+        if (applied.wrong()) {
+            publisher.publishEvent(new Refused(Applied.firstError(applied.faults())));
+            return answer(applied, text);
+        }
         if (applied.changed()) {
             file.awaitEffect(EFFECT_WAIT);
         }
-        return answer(applied.wrong() ? applied : applied.withAddresses(ports.addresses()), text);
+        return answer(applied.withAddresses(ports.addresses()), text);
     }
 
     /** What a file would change. */

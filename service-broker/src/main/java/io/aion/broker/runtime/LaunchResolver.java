@@ -3,6 +3,7 @@ package io.aion.broker.runtime;
 import io.aion.services.Fault;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
+import io.aion.services.split.SplitFile;
 import java.io.IOException;
 import java.util.List;
 
@@ -21,7 +22,7 @@ public interface LaunchResolver {
     Variables variables(ServicesFile file, Microservice service, int number) throws IOException;
 
     /** What a valid file says that does not work in this runtime. */
-    default List<Fault> warnings(ServicesFile file) {
+    default List<Fault> warnings(SplitFile split) {
         return List.of();
     }
 }

@@ -42,6 +42,17 @@ public final class PodWarnings {
         return warnings.found;
     }
 
+    /** Those of a worker's part, if that worker runs pods: it then reaches this master by the name of its Service. */
+    public static List<Fault> ofWorker(ServicesFile part, PodSettings settings) {
+        String master = "aion-sendanything." + settings.namespace();
+        if (part.devices().values().stream().noneMatch(device -> device.addr().startsWith(master))) {
+            return List.of();
+        }
+        return part.microservices().values().stream()
+                .flatMap(service -> of(part, service, settings).stream())
+                .toList();
+    }
+
     /** A warning at the line of a microservice; the text follows its name. */
     public static Fault about(Microservice service, String text, String hint) {
         return new Fault(

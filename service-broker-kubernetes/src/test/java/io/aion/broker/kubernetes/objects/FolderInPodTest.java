@@ -66,6 +66,15 @@ class FolderInPodTest {
     }
 
     @Test
+    void onlyAWorkerInTheClusterIsWarned() {
+        assertThat(warningsOfWorker("aion-sendanything.prj"))
+                .singleElement()
+                .asString()
+                .contains("localhost in 'DB'");
+        assertThat(warningsOfWorker("master.example.com")).isEmpty();
+    }
+
+    @Test
     void onlyANodePortOpensTheNodes() {
         List<UserPage> pages = PageFronts.served(ServicesParser.parse("""
                 microservices: {}
@@ -110,6 +119,15 @@ class FolderInPodTest {
                 .filter(mount -> mount.getMountPath().equals(PodSettings.SERVICES_DIR))
                 .map(mount -> mount.getReadOnly())
                 .findFirst();
+    }
+
+    private static List<Fault> warningsOfWorker(String master) {
+        String part = "{devices: {master: {addr: " + master + "}}, microservices: {camera: {env: {DB: localhost}}}}";
+        return PodWarnings.ofWorker(
+                ServicesParser.parse(part.getBytes(StandardCharsets.UTF_8), "")
+                        .file()
+                        .orElseThrow(),
+                Compiled.SETTINGS);
     }
 
     private static String warnings(String keys) {

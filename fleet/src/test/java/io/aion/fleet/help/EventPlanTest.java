@@ -1,4 +1,4 @@
-package io.aion.broker.runtime.pods;
+package io.aion.fleet.help;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;

@@ -1,4 +1,4 @@
-package io.aion.broker.runtime.pods;
+package io.aion.fleet.help;
 
 import io.aion.spring.DeviceTrouble;
 import io.aion.spring.PipelineTrouble;

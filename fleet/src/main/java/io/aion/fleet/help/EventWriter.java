@@ -1,0 +1,96 @@
+package io.aion.fleet.help;
+
+import io.aion.fleet.help.EventPlan.DueEvent;
+import io.aion.spring.ServiceAnswer;
+import io.aion.spring.ServiceRequest;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManagerFactory;
+
+/**
+ * Creates Events of Kubernetes about the service broker's Deployment, as this pod's service account. It is one POST, so that
+ * send-anything needs no client of Kubernetes.
+ */
+public record EventWriter(Clock clock) implements Consumer<DueEvent> {
+
+    /** The kubelet renews these files, so each call reads them. */
+    public static final String ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount";
+
+    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(10);
+
+    /** @throws UncheckedIOException if Kubernetes does not take the Event within 10 s */
+    @Override
+    public void accept(DueEvent due) {
+        try {
+            String namespace = read("namespace");
+            String url = apiServer() + "/api/v1/namespaces/" + namespace + "/events";
+            try (ServiceAnswer answer = new ServiceRequest("POST", url, ANSWER_WITHIN)
+                    .tls(trustingTheCluster())
+                    .header("Authorization", "Bearer " + read("token"))
+                    .json(event(due, namespace))
+                    .send()) {
+                answer.accepted();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Map<String, Object> event(DueEvent due, String namespace) {
+        String now = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
+        Map<String, String> broker = Map.of(
+                "apiVersion", "apps/v1", "kind", "Deployment", "namespace", namespace, "name", "aion-servicebroker");
+        return Map.ofEntries(
+                Map.entry("metadata", Map.of("generateName", "aion-")),
+                Map.entry("involvedObject", broker),
+                Map.entry("source", Map.of("component", "aion")),
+                Map.entry("type", due.warning() ? "Warning" : "Normal"),
+                Map.entry("reason", due.reason()),
+                Map.entry("message", due.message()),
+                Map.entry("firstTimestamp", now),
+                Map.entry("lastTimestamp", now),
+                Map.entry("count", 1));
+    }
+
+    private static String apiServer() {
+        String host = System.getenv().getOrDefault("KUBERNETES_SERVICE_HOST", "kubernetes.default.svc");
+        String port = System.getenv().getOrDefault("KUBERNETES_SERVICE_PORT", "443");
+        return "https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    }
+
+    private static String read(String name) throws IOException {
+        return Files.readString(Path.of(ACCOUNT, name)).strip();
+    }
+
+    private static SSLSocketFactory trustingTheCluster() throws IOException {
+        Path file = Path.of(ACCOUNT, "ca.crt");
+        try (InputStream pem = Files.newInputStream(file)) {
+            KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
+            authorities.load(null, null);
+            for (Certificate one : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
+                authorities.setCertificateEntry("authority-" + authorities.size(), one);
+            }
+            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(authorities);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            return context.getSocketFactory();
+        } catch (GeneralSecurityException e) {
+            throw new IOException(file + " can't be used: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package io.aion.send;
+
+import io.aion.fleet.health.HealthWatch;
+import io.aion.fleet.help.EventPlan;
+import io.aion.fleet.help.EventWriter;
+import io.aion.spring.DeviceTrouble;
+import io.aion.spring.WorkerHealth;
+import java.time.Clock;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnResource;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.EventListener;
+
+/** In a pod, writes the one Event of Kubernetes that the service broker can't write: that it is gone. */
+@ConditionalOnResource(resources = "file:" + EventWriter.ACCOUNT + "/token")
+final class MissingBrokerReporter implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MissingBrokerReporter.class);
+    private static final int EVERY_SECONDS = 20;
+
+    private final HealthWatch health;
+    private final EventWriter events;
+    private final EventPlan plan = new EventPlan();
+    private final ScheduledExecutorService ticks = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofVirtual().name("missing-broker-reporter").factory());
+
+    MissingBrokerReporter(HealthWatch health, Clock clock) {
+        this.health = health;
+        events = new EventWriter(clock);
+    }
+
+    @EventListener(ApplicationReadyEvent.class)
+    void start() {
+        ticks.scheduleWithFixedDelay(this::round, EVERY_SECONDS, EVERY_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private void round() {
+        try {
+            WorkerHealth current = health.current(false);
+            List<DeviceTrouble> missing = current.troubles().stream()
+                    .filter(one -> one.isSilenceOf("service-broker"))
+                    .toList();
+            plan.troubles(missing, current.uptimeMs(), events);
+        } catch (RuntimeException e) {
+            LOG.warn("Kubernetes gets no Event about the service broker: {}", e.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        ticks.shutdownNow();
+    }
+}

@@ -1,0 +1,52 @@
+package io.aion.broker.kubernetes;
+
+import io.aion.broker.kubernetes.objects.Labels;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the containers that the kubelet has ended because they hung. Only its Events tell that from a crash. */
+record LivenessRestarts(KubernetesAccess access) {
+
+    /** The last restart of each, by the name of its instance or of AION's own pod. */
+    Map<String, Instant> after(Instant earliest) {
+        Map<String, Instant> found = new HashMap<>();
+        for (Event event : killings()) {
+            if (String.valueOf(event.getMessage()).contains("failed liveness probe")
+                    && event.getLastTimestamp() != null) {
+                Instant at = Instant.parse(event.getLastTimestamp());
+                if (at.isAfter(earliest)) {
+                    subject(event.getInvolvedObject().getName()).ifPresent(name -> found.put(name, at));
+                }
+            }
+        }
+        return found;
+    }
+
+    private List<Event> killings() {
+        return access.client()
+                .v1()
+                .events()
+                .inNamespace(access.namespace())
+                .withField("reason", "Killing")
+                .list()
+                .getItems();
+    }
+
+    /** Empty for a pod that is gone, or is not AION's. */
+    private Optional<String> subject(String podName) {
+        Pod pod = access.client()
+                .pods()
+                .inNamespace(access.namespace())
+                .withName(podName)
+                .get();
+        Map<String, String> labels = pod == null ? Map.of() : pod.getMetadata().getLabels();
+        return Labels.AION.equals(labels.get("app.kubernetes.io/part-of"))
+                ? Optional.ofNullable(labels.get("app.kubernetes.io/name"))
+                : Labels.instance(labels).map(Object::toString);
+    }
+}
