@@ -155,10 +155,9 @@ pods_memory() {
   awk -F'|' '
     function trim(s) { gsub(/^ +| +$/, "", s); return s }
     FILENAME ~ /ready$/ { ready[$1] = $2; next }
-    FILENAME ~ /idle$/ { n = trim($2); idle[n] = $3 "|" $4 "|" $5; names[++c] = n; s1 += $3; s2 += $4; s3 += $5; next }
-    { n = trim($2); load[n] = $3 "|" $4 "|" $5; t1 += $3; t2 += $4; t3 += $5 }
+    FILENAME ~ /idle$/ { n = trim($2); idle[n] = $3 "|" $4 "|" $5; names[++c] = n; next }
+    { n = trim($2); load[n] = $3 "|" $4 "|" $5 }
     END {
       for (i = 1; i <= c; i++) printf "| %s | %s |%s|%s|\n", names[i], ready[names[i]], idle[names[i]], load[names[i]]
-      printf "| **sum** | | %d | %d | %d | %d | %d | %d |\n", s1, s2, s3, t1, t2, t3
     }' "$work/ready" "$work/idle" "$work/loaded"
 }

@@ -167,7 +167,7 @@ kanban_that_wait_are_in_a_backup() {
   kanban send 51 5
   no_forwards
   quietly aion backup HOST=master TO="$work/prj.aion"
-  quietly aion status
+  until_true 120 all_services_answer || bad "$(aion status 2>&1)"
   refused aion restore FROM="$work/prj.aion"
   has "$output" "still run in namespace prj: pod/"
   quietly aion delete-master

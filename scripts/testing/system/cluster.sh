@@ -19,17 +19,16 @@ cluster_missing() {
   return 1
 }
 
-cluster_up() {
+cluster_up() { # NODES
   local image
   "$cluster/build" >"$work/up" 2>&1 || fail "The cluster can't be built." "$(tail -n 5 "$work/up")"
-  "$cluster/up" --nodes 2 >"$work/up" 2>&1 || fail "The cluster does not start." "$(tail -n 5 "$work/up")"
+  "$cluster/up" --nodes "$1" >"$work/up" 2>&1 || fail "The cluster does not start." "$(tail -n 5 "$work/up")"
   started=yes
   KUBECONFIG=$(sed -n 's/^export KUBECONFIG=//p' "$work/up")
   # Over websockets some versions lose the output of short commands.
   export KUBECONFIG KUBECTL_REMOTE_COMMAND_WEBSOCKETS=false KUBECTL_PORT_FORWARD_WEBSOCKETS=false
   export AION_GENERATED=$work/generated AION_IMAGES=$project/k8s/generated/images
   mkdir "$work/servers"
-  ! engine_has mariadb:11.8 || servers+=(mariadb:11.8)
   for image in "${servers[@]}"; do docker save "$image" -o "$work/servers/${image//[:\/]/-}.tar"; done
   "$cluster/load" "$work"/servers/*.tar >"$work/up" 2>&1 || fail "Images can't be loaded." "$(tail -n 5 "$work/up")"
 }
@@ -342,17 +341,18 @@ all_services_answer() {
   [[ $said == *"AION in prj"* && $said != *"does not answer"* ]]
 }
 status_fails_with() { ! aion status >"$work/said" 2>&1 && grep -qF "$1" "$work/said"; }
-event_says() { [[ $(k get events --field-selector source=aion) == *"$1"* ]]; }
+event_says() { [[ $(k get events --field-selector source=aion 2>&1) == *"$1"* ]]; }
 
-# Not a test: a table of what each pod takes, as its node's control groups count it, in MiB.
+# memory_of_pods TITLE [WORKER]: not a test, but a table of what each pod takes, as its node's control groups count it, in MiB.
 memory_of_pods() {
   local pod uid group
   echo "| pod, $1 | working set | anonymous | file |"
   echo "|---|---|---|---|"
   while read -r pod uid; do
-    group=/sys/fs/cgroup/memory/kubepods/burstable/pod$uid
-    on master sh -c "cat $group/memory.usage_in_bytes; grep -E '^total_(inactive_file|rss|cache) ' $group/memory.stat" | awk -v pod="$pod" '
+    group="/sys/fs/cgroup/memory/kubepods/*/pod$uid"
+    on "${2:-master}" sh -c "cat $group/memory.usage_in_bytes; grep -E '^total_(inactive_file|rss|cache) ' $group/memory.stat" | awk -v pod="$pod" '
       NR == 1 { used = $1 } $1 == "total_inactive_file" { old = $2 } $1 == "total_rss" { rss = $2 } $1 == "total_cache" { cache = $2 }
       END { printf "| %s | %.0f | %.0f | %.0f |\n", pod, (used - old) / 1048576, rss / 1048576, cache / 1048576 }'
-  done < <(k get pods -o 'jsonpath={range .items[*]}{.metadata.labels.app\.kubernetes\.io/name} {.metadata.uid}{"\n"}{end}')
+  done < <(k -n "${2:-prj}" get pods --field-selector status.phase=Running -o 'jsonpath={range .items[*]}{.metadata.labels.app\.kubernetes\.io/name}{.metadata.labels.aion\.io/service} {.metadata.uid}{"\n"}{end}') |
+    awk '{ print; used += $4; rss += $6; cache += $8 } END { printf "| all | %d | %d | %d |\n", used, rss, cache }'
 }

@@ -18,7 +18,7 @@ Y
 
 aion_starts_on_an_empty_claim() {
   quietly aion delete-master
-  quietly aion build-master HOST=master WITH="ferretdb volume-claim"
+  quietly aion build-master HOST=master WITH="ferretdb backup volume-claim"
   refused aion apply-master
   has "$output" "no volume claim"
   a_claim_on "$work/claim"
@@ -26,7 +26,7 @@ aion_starts_on_an_empty_claim() {
   lacks "$(cat "$work/said")" "would violate"
 }
 
-an_alarm_is_raised_on_the_claim() {
+an_alarm_is_raised_and_a_row_is_stored() {
   quietly ctl apply -f - <<'Y'
 microservices:
   hot: {readyMade: {alarm: {when: n > 0, text: Too hot}}}
@@ -35,28 +35,34 @@ Y
   quietly ctl send hot --metadata '{"n": 1}'
   quietly ctl send rows --metadata '{"n": 0}'
   soon is_raised
-  soon rows_on_claim 1
+  soon rows_are 1
 }
 is_raised() { [[ $(ctl get alarms 2>/dev/null) == *"Too hot"* ]]; }
-count_on_claim() {
+count_of_rows() {
   k exec deployment/rows-001 -- python3 -c 'import sqlite3
 print(*sqlite3.connect("file:/var/lib/aion/config/rows.db?mode=ro", uri=True).execute("select count(*) from seen").fetchone())' 2>/dev/null
 }
-rows_on_claim() { [ "$(count_on_claim)" = "$1" ]; }
+rows_are() { [ "$(count_of_rows)" = "$1" ]; }
+to_rows() {
+  rows_token=$(k exec deployment/aion-avis -c aion-avis -- cat /var/lib/aion/token)
+  forward aion-statuskanban 11081
+}
+# send_row NUMBER [OPTION OF CURL...]: after to_rows.
+send_row() {
+  curl -sS --fail -o /dev/null -H "Authorization: Bearer $rows_token" -H 'Content-Type: application/json' "${@:2}" \
+    -d "{\"metadata\":{\"n\":$1}}" "http://127.0.0.1:$forwarded/api/services/rows/1/kanban"
+}
 nodes_of_pods() { k get pods -o 'jsonpath={range .items[*]}{.spec.nodeName}{"\n"}{end}' | grep . | sort -u; }
 node_is() { [ "$(k get node "$1" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')" = "$2" ]; }
 rows_has_no_node() { [[ $(k get pods -l aion.io/service=rows -o 'jsonpath={..conditions[*].reason}') == *Unschedulable* ]]; }
 
 pods_leave_a_node_only_when_it_is_fenced() {
-  local node before n token began
-  node=$(nodes_of_pods) before=$(count_on_claim) token=$(cat "$work/claim/token")
+  local node before n began
+  node=$(nodes_of_pods) before=$(count_of_rows)
   # So that the confirmed kanban still wait in their queue when the node dies.
   freeze rows
-  forward aion-statuskanban 11081
-  for n in $(seq 20); do
-    curl -sS --fail -o /dev/null -H "Authorization: Bearer $token" -H 'Content-Type: application/json' \
-      -d "{\"metadata\":{\"n\":$n}}" "http://127.0.0.1:$forwarded/api/services/rows/1/kanban"
-  done
+  to_rows
+  for n in $(seq 20); do send_row "$n"; done
   no_forwards
   # Kubernetes can't tell a dead node from one that is cut off, and still writes to a machine.
   quietly "$cluster/node" "$node" kill
@@ -66,7 +72,7 @@ pods_leave_a_node_only_when_it_is_fenced() {
   same "$(nodes_of_pods)" "$node"
   began=$SECONDS
   k taint node "$node" "$out_of_service" >/dev/null
-  soon rows_on_claim $((before + 20))
+  soon rows_are $((before + 20))
   echo "  rows again $((SECONDS - began)) s after $node was fenced"
   soon is_raised
   lacks "$(nodes_of_pods)" "$node"

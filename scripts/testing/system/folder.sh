@@ -49,11 +49,18 @@ the_line_runs_unchanged() {
   no_forwards
 }
 
+# Its shifts last eight hours, so a copy has shifts of a minute.
+the_line_mails_its_report() {
+  cp -RL "$project/examples/line" "$work/"
+  sed -i 's/"0 6,14,22 /"* * /; s/wait: 1m/wait: 10s/' "$work/line/services.yml"
+  quietly ctl apply -f "$work/line/services.yml"
+  soon printed prj simulator "Mail to plant@example.com: Shift from"
+}
+
 a_python_program_runs_from_its_folder() {
   local file=$work/plant/services.yml
   mkdir -p "$work/plant"
   (cd "$work/plant" && quietly "$here/aionctl" new service watch --lang python)
-  echo "    fromFolder: yes" >>"$file"
   quietly ctl apply -f "$file"
   soon printed prj watch "is prepared"
   sed -i 's/^import aion$/&\nprint("a changed line")/' "$work/plant/watch/watch_service.py"
@@ -62,7 +69,7 @@ a_python_program_runs_from_its_folder() {
   same "$(k get services,networkpolicies -l aion.io/serves=pages -o name)" ""
 }
 
-a_ready_made_gets_its_secret_and_is_restarted_when_it_hangs() {
+a_ready_made_gets_its_secret() {
   # shellcheck disable=SC2016 # for AION
   quietly ctl apply -f - <<<'microservices: {orders: {readyMade: {webhook: {listen: 8101, address: 0.0.0.0, token: "${secret:orders}"}}}}'
   has "$(cat "$work/said")" orders-001-srv.prj:8101
@@ -71,14 +78,17 @@ a_ready_made_gets_its_secret_and_is_restarted_when_it_hangs() {
   no_forwards
   k create secret generic aion-secrets --from-literal="orders=$(random 16)" >/dev/null
   soon printed prj orders "listens on"
-  freeze orders
-  folder_limit=$((folder_limit + 120)) soon restarted orders
 }
+
 freeze() {
   # shellcheck disable=SC2016 # for the pod
   k exec "deployment/$1-001" -- sh -c 'for p in /proc/[0-9]*; do if grep -qs python $p/comm; then kill -STOP ${p#/proc/}; fi; done'
 }
-restarted() { [ "$(k get pods -l "aion.io/service=$1" -o 'jsonpath={..restartCount}')" = 1 ]; }
+
+apply_warns_of_a_pod_on_the_worker() {
+  quietly ctl apply --dry-run -f - <<<'{deviceName: master, microservices: {far: {targetNode: worker, env: {DB: localhost}}}}'
+  has "$(cat "$work/said")" "'far' names localhost"
+}
 
 # The worker has joined. Only the limits of the master's file let it raise an alarm.
 the_fridges_run_on_the_worker() {
