@@ -6,7 +6,7 @@ import subprocess
 from pathlib import Path
 from typing import Any
 
-from device import Device, handler, processes, redis_cli, run, send_signal, until
+from device import Device, handler, pid_of, processes, redis_cli, run, send_signal, until
 
 
 class Clone(Device):
@@ -60,7 +60,7 @@ class Clone(Device):
 
     def pids(self, part: str) -> list[int]:
         if part in self.parts:
-            return [int((self.state / f"run/{part}.pid").read_text().split()[0])]
+            return [int(pid_of(self.state, part))]
         return processes(f"AION_HOME={self.home}", f"SERVICE_NAME={part}")
 
     def revive(self, part: str) -> None:

@@ -125,6 +125,11 @@ def processes(*variables: str) -> list[int]:
     return found
 
 
+def pid_of(state: Path, part: str) -> str:
+    """Of a part that AION's scripts have started. rabbitmq.pid names only the shell around the server."""
+    return (state / "run" / ("beam.pid" if part == "rabbitmq" else f"{part}.pid")).read_text().split()[0]
+
+
 def send_signal(pids: list[int], name: str) -> None:
     with contextlib.suppress(NoAnswerError):  # one has ended
         run("kill", "-s", name, *pids)

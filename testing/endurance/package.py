@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from device import PROJECT, Device, NoAnswerError, handler, processes, redis_cli, run, until
+from device import PROJECT, Device, NoAnswerError, handler, pid_of, processes, redis_cli, run, until
 
 INSTALL = ("env", "DEBIAN_FRONTEND=noninteractive", "apt-get", "install", "-y", "--reinstall", "/share/aion.deb")
 
@@ -41,7 +41,7 @@ class Package(Device):
                 if namespace == f"pid:[{its}]" and Path(f"/proc/{pid}").exists()
             }
             if part in self.parts:
-                return [own[(self.home / f"servers/run/{part}.pid").read_text().split()[0]]]
+                return [own[pid_of(self.home / "servers", part)]]
         except (OSError, KeyError) as error:
             raise NoAnswerError(f"{part} does not run") from error
         return [pid for pid in processes(f"SERVICE_NAME={part}") if pid in own.values()]
