@@ -1,6 +1,7 @@
 package io.aion.status.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.aion.kanban.Kanban;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.dao.DataAccessException;
 
 /** Rules on a real RabbitMQ and Redis. All kanban here are a backlog from {@link #THEN}. */
 @OnRabbitMq
@@ -104,6 +106,7 @@ class RuleHostTest extends HostedRules {
                 put(wires, "sum", n, Map.of("n", n));
             }
             host.awaitTrouble("sum NO_STATE");
+            assertThatThrownBy(host.host::hasStoredState).isInstanceOf(DataAccessException.class);
             redis.restart();
             put(wires, "sum", Duration.ofHours(2).toMillis(), Map.of("n", 0));
 

@@ -18,12 +18,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.OptimisticLockingFailureException;
+import org.springframework.data.redis.RedisSystemException;
 import org.springframework.data.redis.connection.DataType;
 import org.springframework.data.redis.core.Cursor;
 import org.springframework.data.redis.core.RedisCallback;
 import org.springframework.data.redis.core.ScanOptions;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.core.script.RedisScript;
+import redis.clients.jedis.exceptions.JedisException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The stored fields of rules: one hash in Redis for each instance. Each method may throw {@link DataAccessException}. */
@@ -187,6 +189,9 @@ public final class RuleStore {
             return keys.stream()
                     .filter(key -> key.startsWith(prefix) && !known.contains(key))
                     .collect(Collectors.toSet());
+        } catch (JedisException e) {
+            // Spring translates the errors of all commands but this one.
+            throw new RedisSystemException("Redis does not list its keys", e);
         }
     }
 
