@@ -14,10 +14,13 @@ public final class Secrets {
     /** What stands for a hidden value. */
     public static final String HIDDEN = "***";
 
-    private static final Pattern KEY =
-            Pattern.compile(".*(PASSWORD|PASSWD|PASSPHRASE|SECRET|TOKEN|CREDENTIAL|API[_-]?KEY|PRIVATE[_-]?KEY).*"
-                    // A filter is no password: LOW_PASS.
-                    + "|.*(?<!LOW|HIGH|BAND|BY|TWO|MULTI)[_.-](PASS|PWD)");
+    /** No pattern, which is slower: the service broker asks for each variable of each instance, every two seconds. */
+    private static final List<String> WORDS =
+            List.of("PASSWORD", "PASSWD", "PASSPHRASE", "SECRET", "TOKEN", "CREDENTIAL");
+
+    private static final Pattern KEY = Pattern.compile("(API|PRIVATE)[_-]?KEY");
+    /** A filter is no password: LOW_PASS. */
+    private static final Pattern SHORT_FORM = Pattern.compile("(?<!LOW|HIGH|BAND|BY|TWO|MULTI)[_.-](PASS|PWD)$");
     /** To the last '@': a password may hold one. */
     private static final Pattern URL_USER = Pattern.compile("://\\S*@");
 
@@ -35,7 +38,11 @@ public final class Secrets {
 
     /** Whether a key alone says that its value is a secret. */
     public static boolean isSecret(String key) {
-        return KEY.matcher(key.toUpperCase(Locale.ROOT)).matches();
+        String upper = key.toUpperCase(Locale.ROOT);
+        return WORDS.stream().anyMatch(upper::contains)
+                || (upper.contains("KEY") && KEY.matcher(upper).find())
+                || ((upper.endsWith("PASS") || upper.endsWith("PWD"))
+                        && SHORT_FORM.matcher(upper).find());
     }
 
     /** Whether a value must not be shown as it is. */

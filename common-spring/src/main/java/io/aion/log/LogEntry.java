@@ -31,13 +31,17 @@ public final class LogEntry {
 
     private final String exchange;
     private final String routingKey;
-    private final byte[] body;
+    /** Of the whole message. */
+    private final byte[] bytes;
+
+    private final int from;
+    private final int to;
     private volatile @Nullable Trail trail;
 
     // What the first follower has parsed, for the others. Weak, because backlogs are limited by the bytes of their
     // bodies.
-    private volatile @Nullable WeakReference<List<Trail>> receipt;
-    private volatile @Nullable WeakReference<List<LogEntry>> batch;
+    private @Nullable WeakReference<List<Trail>> receipt;
+    private @Nullable WeakReference<List<LogEntry>> batch;
 
     public LogEntry(
             long offset, long tag, AMQP.BasicProperties properties, String exchange, String routingKey, byte[] body) {
@@ -46,16 +50,20 @@ public final class LogEntry {
         this.properties = properties;
         this.exchange = exchange;
         this.routingKey = routingKey;
-        this.body = body;
+        bytes = body;
+        from = 0;
+        to = body.length;
     }
 
-    private LogEntry(LogEntry batch, LogBatch.Copy copy) {
+    private LogEntry(LogEntry batch, LogBatch.Located copy) {
         offset = batch.offset;
         tag = batch.tag;
         properties = null;
         exchange = batch.exchange;
         routingKey = copy.routingKey();
-        body = copy.body();
+        bytes = batch.bytes;
+        from = copy.from();
+        to = copy.to();
         trail = copy.trail();
     }
 
@@ -107,9 +115,19 @@ public final class LogEntry {
         return routingKey;
     }
 
-    /** Not a copy. */
+    /** Not a copy, except for a kanban of a batch. */
     public byte[] body() {
-        return body;
+        return properties == null ? Arrays.copyOfRange(bytes, from, to) : bytes;
+    }
+
+    /** Bytes of its body. */
+    public int size() {
+        return to - from;
+    }
+
+    /** As {@link Trail#sent}. The trail of a batch or a receipt costs more, because its {@link #id} comes from all its bytes. */
+    public long sent() {
+        return properties == null ? trail().sent() : TrailHeaders.sent(properties);
     }
 
     /**
@@ -118,7 +136,7 @@ public final class LogEntry {
      * @throws BadKanban if it can't be read
      */
     public KanbanCodec.Decoded content() {
-        return KanbanCodec.decode(contentType(), body, KanbanLimits.GRPC);
+        return KanbanCodec.decode(contentType(), body(), KanbanLimits.GRPC);
     }
 
     /** Null if its sender named none. */
@@ -131,13 +149,24 @@ public final class LogEntry {
      *
      * @throws BadKanban if it is none
      */
-    public List<Trail> receipt() {
+    public synchronized List<Trail> receipt() {
         List<Trail> trails = known(receipt);
         if (trails == null) {
-            trails = List.copyOf(Receipt.read(properties(), body));
+            trails = List.copyOf(Receipt.read(properties(), body()));
             receipt = new WeakReference<>(trails);
         }
         return trails;
+    }
+
+    /** The trails of the kanban in a batch or a receipt. For any other message, or one that can't be read, its own. */
+    public List<Trail> trails() {
+        try {
+            return Names.isReceipt(routingKey)
+                    ? receipt()
+                    : unpacked().stream().map(LogEntry::trail).toList();
+        } catch (BadKanban e) {
+            return List.of(trail());
+        }
     }
 
     private static <T> @Nullable T known(@Nullable WeakReference<T> parsed) {
@@ -154,18 +183,18 @@ public final class LogEntry {
         if (id != null && !id.isEmpty()) {
             return id;
         }
-        return KanbanId.derived(Names.LOG + "@" + offset, exchange, Arrays.hashCode(body), 0);
+        return KanbanId.derived(Names.LOG + "@" + offset, exchange, Arrays.hashCode(body()), 0);
     }
 
     /** The kanban of a batch, in order. Any other message stays as it is, and so does a batch that can't be read. */
-    List<LogEntry> unpacked() {
-        if (!Names.isBatch(routingKey)) {
+    public synchronized List<LogEntry> unpacked() {
+        if (properties == null || !Names.isBatch(routingKey)) {
             return List.of(this);
         }
         try {
             List<LogEntry> kanban = known(batch);
             if (kanban == null) {
-                kanban = LogBatch.read(properties(), body).stream()
+                kanban = LogBatch.locate(properties(), bytes).stream()
                         .map(copy -> new LogEntry(this, copy))
                         .toList();
                 batch = new WeakReference<>(kanban);

@@ -8,7 +8,8 @@ package io.aion.log;
  */
 public record Position(long offset, String id) {
 
+    /** Of a batch, the position names the last kanban. */
     public static Position of(LogEntry entry) {
-        return new Position(entry.offset(), entry.id());
+        return new Position(entry.offset(), entry.unpacked().getLast().id());
     }
 }

@@ -20,14 +20,10 @@ sealed interface Resume {
     /** Another stream under the same name: it has to be read from its beginning. */
     record MadeAnew() implements Resume {}
 
-    /** @param first a message of the stream; of a batch, the stored position names the last kanban */
     static Resume judge(Position stored, LogEntry first) {
         if (first.offset() > stored.offset()) {
             return new Trimmed(first.offset() - stored.offset() - 1);
         }
-        return first.offset() == stored.offset()
-                        && first.unpacked().getLast().id().equals(stored.id())
-                ? new GoesOn()
-                : new MadeAnew();
+        return Position.of(first).equals(stored) ? new GoesOn() : new MadeAnew();
     }
 }

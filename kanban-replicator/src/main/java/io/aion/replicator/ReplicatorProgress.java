@@ -28,9 +28,12 @@ public final class ReplicatorProgress {
         AionMeter.BEHIND.gauge(registry, () -> behindSeconds.getAsDouble());
     }
 
-    void batch(int size, int unreadable) {
+    void batch(int size) {
         batches.record(size);
-        bad.increment(unreadable);
+    }
+
+    void unreadable() {
+        bad.increment();
     }
 
     void flushed(Written kanban) {

@@ -5,11 +5,15 @@ import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.Trail;
 import io.aion.log.LogEntry;
+import io.aion.messaging.message.LogBatch;
+import io.aion.messaging.message.Receipt;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.replicator.store.KanbanDocument;
+import io.aion.topology.Names;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.bson.Document;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +51,27 @@ public final class Entries {
 
     public static LogEntry entry(AMQP.BasicProperties properties, byte[] body) {
         return new LogEntry(7, 1, properties, "after.camera%2Efront", "found.3", body);
+    }
+
+    /** The kanban {@code k<from>} to {@code k<to - 1>}, a millisecond apart. Each 37th has a broken body. */
+    public static LogEntry batch(String service, int from, int to) {
+        byte[] body = LogBatch.write(IntStream.range(from, to)
+                .mapToObj(i -> new LogBatch.Copy(
+                        "default.1",
+                        trail("k" + i, "k" + i, service, i * 1_000L),
+                        i % 37 == 36 ? new byte[] {'{'} : KanbanCodec.toJson(Kanban.of(Map.of("value", i % 3)))))
+                .toList());
+        var properties = TrailHeaders.write(service, 1, START + to * 1_000L, LogBatch.CONTENT_TYPE);
+        return new LogEntry(0, 0, properties, Names.after(service), Names.batchKey(1), body);
+    }
+
+    /** Says that those of such a batch were handled. */
+    public static LogEntry receipt(String service, int from, int to) {
+        byte[] body = Receipt.write(IntStream.range(from, to)
+                .mapToObj(i -> trail("r" + i, "k" + i, service, i * 1_000L + 500, "k" + i))
+                .toList());
+        var properties = TrailHeaders.write(service, 2, START + to * 1_000L, Receipt.CONTENT_TYPE);
+        return new LogEntry(0, 0, properties, Names.after(service), Names.receiptKey(2), body);
     }
 
     public static Document document(Trail trail, Map<String, ? extends @Nullable Object> metadata) {

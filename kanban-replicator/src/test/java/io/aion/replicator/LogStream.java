@@ -6,6 +6,7 @@ import com.rabbitmq.client.Connection;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.Trail;
+import io.aion.log.LogEntry;
 import io.aion.messaging.message.Micros;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.testing.TestVirtualHost;
@@ -67,6 +68,11 @@ public final class LogStream implements AutoCloseable {
 
     public void publish(AMQP.BasicProperties properties, byte[] body) throws IOException {
         channel.basicPublish(EXCHANGE, "default.1", properties, body);
+    }
+
+    public void publish(LogEntry message) throws IOException {
+        channel.basicPublish(message.exchange(), message.routingKey(), message.properties(), message.body());
+        confirm();
     }
 
     public void confirm() throws IOException {

@@ -96,6 +96,25 @@ class ReplicatorTest {
     }
 
     @Test
+    void theBatchesOfAShortCycleAreStoredUnopenedAlsoOverARestart() throws Exception {
+        stream.make(Map.of());
+        for (int from = 0; from < 200; from += 100) {
+            stream.publish(Entries.batch("sensor", from, from + 100));
+            try (Running running = start()) {
+                await().atMost(LIMIT).until(() -> running.progress().read() >= 100);
+                running.replicator().close();
+
+                assertThat(running.progress().written()).isEqualTo(100);
+                assertThat(running.progress().repeated()).isZero();
+                assertThat(running.progress().bad())
+                        .as("broken bodies that it has decoded")
+                        .isZero();
+                assertAll(running, from + 100);
+            }
+        }
+    }
+
+    @Test
     void aCrashBetweenTheBatchAndItsPositionChangesNothing() throws Exception {
         stream.make(Map.of());
         stream.publish(0, 100);

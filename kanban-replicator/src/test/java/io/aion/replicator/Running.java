@@ -8,6 +8,7 @@ import io.aion.topology.Names;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Set;
 
 /** A replicator that runs, with its store and figures. */
 record Running(Replicator replicator, KanbanStore store, ReplicatorProgress progress) implements AutoCloseable {
@@ -35,6 +36,7 @@ record Running(Replicator replicator, KanbanStore store, ReplicatorProgress prog
                 new LogReader(new BrokerAddress(broker), "replicator test", settings),
                 store,
                 progress,
+                () -> Set.of(Names.after("sensor")),
                 batch -> {},
                 Clock.systemUTC());
         replicator.start();

@@ -42,6 +42,9 @@ public final class LogBatch {
     @SuppressWarnings("ArrayRecordComponent") // not copied and not compared
     public record Copy(String routingKey, Trail trail, byte[] body) {}
 
+    /** One kanban of a batch, with the first byte of its body and the one after the last. */
+    public record Located(String routingKey, Trail trail, int from, int to) {}
+
     /** The body of a batch. */
     public static byte[] write(List<Copy> copies) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(copies.size() * 600);
@@ -79,32 +82,39 @@ public final class LogBatch {
      * @throws BadKanban if it is no batch
      */
     public static List<Copy> read(AMQP.BasicProperties properties, byte[] body) {
+        return locate(properties, body).stream()
+                .map(one -> new Copy(one.routingKey(), one.trail(), Arrays.copyOfRange(body, one.from(), one.to())))
+                .toList();
+    }
+
+    /** As {@link #read}, but the bodies stay in the batch. */
+    public static List<Located> locate(AMQP.BasicProperties properties, byte[] body) {
         Map<String, Object> headers = properties.getHeaders() == null ? Map.of() : properties.getHeaders();
         String service = properties.getAppId() == null ? "" : properties.getAppId();
         int number = (int) TrailHeaders.number(headers.get(TrailHeaders.NUMBER));
         // The trails in a row, for one parser: making one costs as much as reading a trail.
         ByteArrayOutputStream trails = new ByteArrayOutputStream(body.length / 3);
-        List<byte[]> bodies = new ArrayList<>();
+        List<int[]> bodies = new ArrayList<>();
         int start = 0;
         do {
             expect(bodies.size() < MOST);
             int middle = lineEnd(body, start);
             int end = lineEnd(body, middle + 1);
             trails.write(body, start, middle + 1 - start);
-            bodies.add(Arrays.copyOfRange(body, middle + 1, end));
+            bodies.add(new int[] {middle + 1, end});
             start = end + 1;
         } while (start < body.length);
-        List<Copy> copies = new ArrayList<>(bodies.size());
+        List<Located> kanban = new ArrayList<>(bodies.size());
         try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), trails.toByteArray())) {
-            for (byte[] kanban : bodies) {
+            for (int[] bounds : bodies) {
                 TrailLine line = TrailLine.read(in);
-                copies.add(new Copy(line.key, line.trail(service, number), kanban));
+                kanban.add(new Located(line.key, line.trail(service, number), bounds[0], bounds[1]));
             }
             expect(in.nextToken() == null);
         } catch (JacksonException e) {
             throw new BadKanban("the batch is not valid JSON: " + JsonErrors.describe(e));
         }
-        return copies;
+        return kanban;
     }
 
     /** The first line of a kanban. A member of the wrong type counts as absent. */

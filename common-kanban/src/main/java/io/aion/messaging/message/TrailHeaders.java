@@ -158,6 +158,13 @@ public final class TrailHeaders {
         return id.isEmpty() ? null : id;
     }
 
+    /** When a message was sent, in microseconds since the epoch; 0 if it does not say. */
+    public static long sent(AMQP.BasicProperties properties) {
+        return properties.getHeaders() == null
+                ? 0
+                : number(properties.getHeaders().get(SENT));
+    }
+
     /** The value of {@link #UNKNOWN}; empty if it is missing or not bytes. */
     public static byte[] unknown(AMQP.BasicProperties properties) {
         Map<String, Object> headers = properties.getHeaders();

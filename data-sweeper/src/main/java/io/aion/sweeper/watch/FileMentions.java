@@ -13,6 +13,13 @@ import java.util.Map;
  * towards "may". For one thread, and for one batch of entries.
  */
 final class FileMentions {
+    /** A rare letter of each name, and what could hide a name: an escape, or UTF-16. */
+    private static final boolean[] SIGNS = new boolean[256];
+
+    static {
+        "LPy\\\0".chars().forEach(sign -> SIGNS[sign] = true);
+    }
+
     private final Pointers pointers;
     private final Map<String, Boolean> dataPaths = new HashMap<>();
 
@@ -20,32 +27,39 @@ final class FileMentions {
         this.pointers = pointers;
     }
 
-    /** False only if {@link Pointers#of} finds nothing in this kanban. */
+    /** False only if {@link Pointers#of} finds nothing in this kanban, or in any of this batch. */
     boolean mayPointAtFiles(byte[] json) {
-        for (int i = 0; i < json.length; i++) {
-            byte next = json[i];
-            // UTF-16 or an escaped letter could hide a name.
-            if (next == '"' ? mayPointAtFiles(json, i + 1) : next == 0 || (next == '\\' && has(json, i + 1, "u00"))) {
+        for (int i = nextSign(json, 0); i < json.length; i = nextSign(json, i + 1)) {
+            boolean may = switch (json[i]) {
+                case 'L' -> has(json, i - "\"file".length(), "\"fileList") && !has(json, i, "List\":[]");
+                case 'P' -> has(json, i - "\"data".length(), "\"dataPath") && dataPathMayPoint(json, i);
+                case 'y' -> has(json, i - "\"aion-pa".length(), "\"aion-payloads");
+                case '\\' -> has(json, i + 1, "u00");
+                default -> true;
+            };
+            if (may) {
                 return true;
             }
         }
         return false;
     }
 
-    private boolean mayPointAtFiles(byte[] json, int name) {
-        if (has(json, name, "fileList")) {
-            return !has(json, name, "fileList\":[]");
+    private static int nextSign(byte[] json, int from) {
+        int i = from;
+        while (i < json.length && !SIGNS[json[i] & 0xFF]) {
+            i++;
         }
-        if (!has(json, name, "dataPath")) {
-            return has(json, name, "aion-payloads");
-        }
-        String opening = "dataPath\":\"";
-        int start = name + opening.length();
+        return i;
+    }
+
+    private boolean dataPathMayPoint(byte[] json, int sign) {
+        String opening = "Path\":\"";
+        int start = sign + opening.length();
         int end = start;
         while (end < json.length && json[end] != '"' && json[end] != '\\') {
             end++;
         }
-        return !has(json, name, opening)
+        return !has(json, sign, opening)
                 || !has(json, end, "\"")
                 || dataPaths.computeIfAbsent(new String(json, start, end - start, UTF_8), this::pointsAtFiles);
     }
@@ -56,7 +70,7 @@ final class FileMentions {
 
     private static boolean has(byte[] json, int at, String ascii) {
         for (int i = 0; i < ascii.length(); i++) {
-            if (at + i >= json.length || json[at + i] != ascii.charAt(i)) {
+            if (at < 0 || at + i >= json.length || json[at + i] != ascii.charAt(i)) {
                 return false;
             }
         }

@@ -120,28 +120,24 @@ final class KanbanLogWatch implements LogHandler, AutoCloseable {
     }
 
     @Override
+    public boolean takesBatchesWhole() {
+        return true;
+    }
+
+    @Override
     public void handle(List<LogEntry> entries) {
         quiet = Math.max(0, quiet - 1);
         lastAt = KanbanKnowledge.now();
         long sent = 0;
         boolean current = current();
         FileMentions mentions = new FileMentions(data.pointers());
-        for (LogEntry entry : entries) {
-            sent = Math.max(sent, entry.trail().sent());
-            boolean mayPoint = KanbanCodec.JSON.equals(entry.contentType())
-                    ? mentions.mayPointAtFiles(entry.body())
-                    : !Names.isReceipt(entry.routingKey());
-            if (current && !mayPoint && !known.hasWaitingFiles()) {
-                continue;
-            }
-            LogNews news = LogNews.read(entry);
-            Set<Integer> into = known.entry(news, !current);
-            if (!into.isEmpty() && mayPoint) {
-                // Looks at the disk, and so keeps nobody waiting.
-                Map<String, Long> files = LogNews.kanban(entry)
-                        .map(kanban -> data.dated(kanban, news.instance()))
-                        .orElse(Map.of());
-                known.waits(entry.id(), files, into);
+        for (LogEntry message : entries) {
+            sent = Math.max(sent, message.sent());
+            boolean mayPoint = mayPoint(message, mentions);
+            if (!current || mayPoint || known.hasWaitingFiles()) {
+                for (LogEntry entry : message.unpacked()) {
+                    note(entry, mayPoint && mayPoint(entry, mentions), current);
+                }
             }
         }
         known.readUntil(Position.of(entries.getLast()));
@@ -149,6 +145,24 @@ final class KanbanLogWatch implements LogHandler, AutoCloseable {
             currentAt = KanbanKnowledge.now();
         } else if (entries.getLast().offset() >= end.offset()) {
             currentAt = Math.max(currentAt, end.at());
+        }
+    }
+
+    private static boolean mayPoint(LogEntry entry, FileMentions mentions) {
+        return KanbanCodec.JSON.equals(entry.contentType()) || Names.isBatch(entry.routingKey())
+                ? mentions.mayPointAtFiles(entry.body())
+                : !Names.isReceipt(entry.routingKey());
+    }
+
+    private void note(LogEntry entry, boolean mayPoint, boolean current) {
+        LogNews news = LogNews.read(entry);
+        Set<Integer> into = known.entry(news, !current);
+        if (!into.isEmpty() && mayPoint) {
+            // Looks at the disk, and so keeps nobody waiting.
+            Map<String, Long> files = LogNews.kanban(entry)
+                    .map(kanban -> data.dated(kanban, news.instance()))
+                    .orElse(Map.of());
+            known.waits(entry.id(), files, into);
         }
     }
 

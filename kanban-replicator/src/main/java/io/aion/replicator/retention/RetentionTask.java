@@ -136,7 +136,7 @@ public final class RetentionTask implements AutoCloseable {
         long gone = 0;
         for (int piece = 0; piece < MOST_PIECES && gone < most && closed.getCount() > 0; piece++) {
             int wanted = (int) Math.min(PIECE, most - gone);
-            long now = store.removeOldest(selection, wanted);
+            long now = store.removeOldest(selection, wanted, (int) Math.min(Integer.MAX_VALUE, most - gone));
             gone += now;
             if (now < wanted) {
                 break;

@@ -129,8 +129,7 @@ record Bucket(
     /** The header of these sorted kanban, which have so many bytes when they are compressed. */
     static Bucket of(String id, List<RawKanban> content, int compressedBytes) {
         int[] sorted = hashes(content.stream().map(RawKanban::id).toList());
-        ByteBuffer hashes = ByteBuffer.allocate(sorted.length * Integer.BYTES);
-        hashes.asIntBuffer().put(sorted);
+
         List<String> services =
                 content.stream().map(RawKanban::service).distinct().toList();
         List<Object> flows = content.stream()
@@ -141,20 +140,41 @@ record Bucket(
                 .flatMap(kanban -> kanban.links().stream())
                 .distinct()
                 .toList();
+        return of(id, content.getFirst().at(), sorted, services, flows, links, compressedBytes);
+    }
+
+    /** The header of a new bucket with these batches, whose kanban have these sorted hashes. */
+    static Bucket of(List<WholeBatch> batches, int[] sorted) {
+        return of(
+                newId(batches.stream().mapToLong(WholeBatch::latest).max().orElseThrow()),
+                batches.stream().mapToLong(WholeBatch::from).min().orElseThrow(),
+                sorted,
+                batches.stream().map(WholeBatch::service).distinct().toList(),
+                batches.stream()
+                        .flatMap(batch -> batch.flows().stream())
+                        .distinct()
+                        .toList(),
+                List.of(),
+                batches.stream().mapToInt(WholeBatch::compressedSize).sum());
+    }
+
+    private static Bucket of(
+            String id,
+            long from,
+            int[] sorted,
+            List<String> services,
+            List<Object> flows,
+            List<String> links,
+            int compressedBytes) {
+        ByteBuffer hashes = ByteBuffer.allocate(sorted.length * Integer.BYTES);
+        hashes.asIntBuffer().put(sorted);
         long listed = Stream.of(services, flows, links)
                 .flatMap(List::stream)
                 .mapToLong(element -> ELEMENT_BYTES + element.toString().length())
                 .sum();
         long bytes = listed + HEADER_BYTES + hashes.capacity() + compressedBytes;
         return new Bucket(
-                id,
-                content.getFirst().at(),
-                content.size(),
-                bytes,
-                hashes.array(),
-                services,
-                flows,
-                links.isEmpty() ? null : links);
+                id, from, sorted.length, bytes, hashes.array(), services, flows, links.isEmpty() ? null : links);
     }
 
     /** The time in its id. No kanban of this bucket, or of one with a lower id, is newer. */

@@ -1,5 +1,7 @@
 package io.aion.replicator.store;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -9,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +59,30 @@ final class BucketWriter {
             }
         }
         return fresh.size();
+    }
+
+    /**
+     * Makes one bucket of these batches, and returns the number of their kanban. Returns 0 if they must be opened instead: they are few or
+     * far apart, or a kanban may have come twice.
+     */
+    int addWhole(List<WholeBatch> batches) {
+        int[] hashes = batches.stream()
+                .flatMapToInt(batch -> IntStream.of(batch.hashes()))
+                .sorted()
+                .toArray();
+        if (hashes.length < FEW_KANBAN || IntStream.range(1, hashes.length).anyMatch(i -> hashes[i] == hashes[i - 1])) {
+            return 0;
+        }
+        Bucket header = Bucket.of(batches, hashes);
+        if (header.latest() - header.from() > Bucket.SPAN
+                || headers.someOfFlowKeys(requireNonNull(header.flows())).stream()
+                        .anyMatch(other -> other.mayHaveAny(hashes))) {
+            return 0;
+        }
+        headers.put(header);
+        count(header, 1);
+        contents.putWhole(header.id(), batches);
+        return header.count();
     }
 
     private void grow(List<RawKanban> more) {
@@ -121,14 +148,20 @@ final class BucketWriter {
         return removed[0];
     }
 
-    /** Removes up to so many of the oldest matches, and returns how many. */
-    int removeOldest(Selection selection, Set<String> except, int most) {
+    /** As {@link KanbanStore#removeOldest(Selection, int, int)}. A bucket that goes whole is not read. */
+    int removeOldest(Selection selection, Set<String> except, int enough, int most) {
+        int[] spared = Bucket.hashes(except);
         int[] removed = {0};
         if (most > 0) {
             headers.oldestFirst(selection, bucket -> {
-                removed[0] +=
-                        remove(bucket, one -> selection.matches(one) && !except.contains(one.id()), most - removed[0]);
-                return removed[0] < most;
+                int left = most - removed[0];
+                if (bucket.count() <= left && selection.covers(bucket) && !bucket.mayHaveAny(spared)) {
+                    drop(bucket);
+                    removed[0] += bucket.count();
+                } else {
+                    removed[0] += remove(bucket, one -> selection.matches(one) && !except.contains(one.id()), left);
+                }
+                return removed[0] < enough;
             });
         }
         return removed[0];
@@ -166,12 +199,10 @@ final class BucketWriter {
         if (kept.size() == content.size() && kept.size() == bucket.count()) {
             return;
         }
-        growing = null;
         if (kept.isEmpty()) {
-            contents.remove(bucket.id());
-            headers.remove(bucket.id());
-            count(bucket, -1);
+            drop(bucket);
         } else {
+            growing = null;
             byte[] compressed = BucketContents.compress(kept);
             contents.put(bucket.id(), kept, compressed);
             Bucket header = Bucket.of(bucket.id(), kept, compressed.length);
@@ -179,6 +210,13 @@ final class BucketWriter {
             count(bucket, -1);
             count(header, 1);
         }
+    }
+
+    private void drop(Bucket bucket) {
+        growing = null;
+        contents.remove(bucket.id());
+        headers.remove(bucket.id());
+        count(bucket, -1);
     }
 
     private void count(Bucket bucket, int sign) {

@@ -74,6 +74,11 @@ public final class KanbanDocument {
         return raw.document();
     }
 
+    /** The {@link Fields#AT} of a kanban that is read now. */
+    static long timeOf(Trail trail, long now) {
+        return trail.sent() >= EARLIEST && trail.sent() <= now + AHEAD ? trail.sent() : now;
+    }
+
     RawKanban raw() {
         return raw;
     }
@@ -96,11 +101,7 @@ public final class KanbanDocument {
         try {
             KanbanCodec.Decoded decoded = entry.content();
             Builder document = new Builder(
-                    entry.trail(),
-                    entry,
-                    decoded.kanban().routingConnectionKey(),
-                    now,
-                    TRAIL_BYTES + entry.body().length);
+                    entry.trail(), entry, decoded.kanban().routingConnectionKey(), now, TRAIL_BYTES + entry.size());
             document.addMessage(entry);
             document.addBody(decoded.kanban());
             if (decoded.foreign()) {
@@ -127,7 +128,7 @@ public final class KanbanDocument {
             // The way of a traced kanban was the queue that its microservice named, whatever it says itself.
             Traced traced = Traced.read(entry.exchange(), entry.routingKey()).orElse(null);
             service = traced == null ? serviceOf(trail, entry.exchange()) : traced.service();
-            at = trail.sent() >= EARLIEST && trail.sent() <= now + AHEAD ? trail.sent() : now;
+            at = timeOf(trail, now);
             out = new BsonBuffer(expectedBytes);
             out.add(Fields.ID, trail.id());
             out.add(Fields.FLOW, trail.flow());
@@ -154,7 +155,7 @@ public final class KanbanDocument {
                             .map(FinishedKey::device)
                             .orElse(""));
             out.addIfSet(Fields.TO_SERVICE, DirectCopy.receiver(entry));
-            out.add(Fields.SIZE, entry.body().length);
+            out.add(Fields.SIZE, entry.size());
         }
 
         void addBody(Kanban kanban) {

@@ -97,6 +97,20 @@ public final class KanbanStore implements AutoCloseable {
         });
     }
 
+    /** The same for a batch that is not decoded. Only if it {@link #takesWholeBatches}. */
+    public boolean write(WholeBatch batch) {
+        return locked(() -> {
+            pending.add(batch);
+            received += batch.count();
+            return pending.isFull();
+        });
+    }
+
+    /** False on MongoDB, where users' own queries must find each kanban. Known after {@link #prepare}. */
+    public boolean takesWholeBatches() {
+        return !contents.isReadable();
+    }
+
     /**
      * Moves the kanban from memory into buckets, and then stores the position durably. After an exception they are still in memory.
      *
@@ -113,6 +127,11 @@ public final class KanbanStore implements AutoCloseable {
     }
 
     private void storePending() {
+        int whole = writer.addWhole(pending.batches());
+        if (whole > 0) {
+            added += whole;
+            pending.dropBatches();
+        }
         int fresh = writer.add(pending.all());
         if (pendingPosition != null) {
             database.durable().save(pendingPosition);
@@ -236,12 +255,17 @@ public final class KanbanStore implements AutoCloseable {
      * @return how many were removed: fewer than wanted if there are no more
      */
     public long removeOldest(Selection selection, int most) {
+        return removeOldest(selection, most, most);
+    }
+
+    /** The same, but it stops at the end of a bucket once it has removed enough, because splitting one costs much more. */
+    public long removeOldest(Selection selection, int enough, int most) {
         return onWholeLog(() -> {
             Set<String> waiting = erased.waiting();
-            int removed = writer.removeOldest(selection, waiting, most);
-            if (removed < most && pending.all().stream().anyMatch(selection::matches)) {
+            int removed = writer.removeOldest(selection, waiting, enough, most);
+            if (removed < enough && pending.all().stream().anyMatch(selection::matches)) {
                 storePending();
-                removed += writer.removeOldest(selection, waiting, most - removed);
+                removed += writer.removeOldest(selection, waiting, enough - removed, most - removed);
             }
             return removed;
         });

@@ -56,6 +56,11 @@ public record Selection(
                 Stream.concat(metadata.stream(), Stream.of(condition)).toList());
     }
 
+    /** Whether the header alone shows that all its kanban match. */
+    boolean covers(Bucket bucket) {
+        return equals(ALL.since(from).before(to)) && bucket.from() >= from && bucket.latest() < to;
+    }
+
     boolean matches(RawKanban kanban) {
         return kanban.at() >= from
                 && kanban.at() < to

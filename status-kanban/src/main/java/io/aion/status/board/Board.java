@@ -54,6 +54,7 @@ public final class Board {
     private final Map<Instance, QueueHealth> queues = new HashMap<>();
     private final SentKanban sent;
     private final Recent<Edge, Long> lastOnEdge = new Recent<>(EDGES);
+    private final Recent<Edge, List<Destination>> targetsOfEdge = new Recent<>(EDGES);
     private final Hops hops = new Hops(HOPS);
     private final Expected expected;
     private final Unlogged unlogged;
@@ -95,6 +96,7 @@ public final class Board {
         // The board learns of a file after the service broker, and held kanban take the new edges.
         Set<InstanceRoutes.Edge> edges = Set.copyOf(routes.edges());
         before.edges().stream().filter(edge -> !edges.contains(edge)).forEach(edge -> expected.forget(edge.target()));
+        targetsOfEdge.clear();
         changed = now;
         countedAt = countedAt == 0 ? now : countedAt;
         Set<Instance> all = new HashSet<>();
@@ -321,7 +323,9 @@ public final class Board {
         if (record.key().isEmpty() || record.traced() || !record.device().isEmpty()) {
             return; // nobody of this device is its next service
         }
-        List<Destination> targets = routes.targets(record.service(), record.key(), record.number());
+        List<Destination> targets = targetsOfEdge.computeIfAbsent(
+                new Edge(record.instance(), record.key()),
+                _ -> routes.targets(record.service(), record.key(), record.number()));
         for (Destination target : targets) {
             unlogged.logged(target.service(), record.id());
         }

@@ -88,12 +88,13 @@ public final class LiveBoard {
 
     /** Adds the next entries of the log. */
     synchronized void read(List<LogEntry> entries) {
+        long now = now();
         for (LogEntry entry : entries) {
             if (Names.isProgress(entry.routingKey())) {
                 LogRecord.progress(entry, clock).ifPresent(board::underway);
                 EmptiedNotice.read(entry).ifPresent(board::emptied);
             }
-            if (LogRecord.sentAgain(entry).orElse(null) instanceof SentAgain again) {
+            if (entry.named() && LogRecord.sentAgain(entry).orElse(null) instanceof SentAgain again) {
                 board.sentAgain(again);
             }
             LogRecord.byHand(entry, ByHand.DROPPED)
@@ -104,7 +105,7 @@ public final class LiveBoard {
                 board.sentDirectly(receiver, entry.id());
             }
             for (Finished kanban : LogRecord.read(entry)) {
-                finished(kanban);
+                board.finished(kanban, now);
             }
         }
     }

@@ -60,7 +60,7 @@ public record LoggedKanban(
     }
 
     public int bytes() {
-        return entry == null ? 0 : entry.body().length;
+        return entry == null ? 0 : entry.size();
     }
 
     /** Empty without an output, and for a body that can't be read. */
