@@ -1,6 +1,7 @@
 package io.aion.status.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
@@ -13,6 +14,9 @@ import io.aion.testing.TestBroker;
 import io.aion.testing.TestRedis;
 import io.aion.topology.Names;
 import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -58,6 +62,25 @@ class RuleGroupTest extends HostedRules {
             assertThat(take(wires, rows, 2))
                     .extracting(row -> row.kanban().metadata().get("n"))
                     .containsExactly(Map.of("sum", 1L), Map.of("sum", 320L));
+        }
+    }
+
+    /** A camera waits for that. With the usual pause between commits, these frames would take minutes. */
+    @Test
+    void aFrameIsFreedWithoutWaitingForMoreKanban() throws Exception {
+        try (Wires wires = new Wires("first", "sum");
+                Running host = new Running(wires, TestRedis.get())) {
+            host.follow(SUM);
+            Path frames = Files.createDirectories(home.resolve("Data/camera_1/payload"));
+            Instant end = Instant.now().plus(SOON);
+            for (int i = 0; i < 20; i++) {
+                String key = KanbanId.first(at(i));
+                Path frame = Files.writeString(frames.resolve(key), "x");
+                Map<String, ?> reference = Map.of("in", "file", "of", "camera_1", "key", key, "bytes", 1, "readers", 1);
+                put(wires, "sum", i, Map.of("n", 1, "aion-payloads", Map.of("frame", reference)));
+                await().atMost(SOON).until(() -> Files.notExists(frame));
+            }
+            assertThat(Instant.now()).isBefore(end);
         }
     }
 

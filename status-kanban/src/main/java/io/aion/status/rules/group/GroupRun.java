@@ -51,6 +51,8 @@ final class GroupRun implements AutoCloseable {
     private final GroupTimers timers;
     private final HeldKanban held = new HeldKanban();
     private final RedisSync sync = new RedisSync();
+    /** A camera sends its next frame only when an earlier one is freed, so that does not wait for Redis's disk. */
+    private final List<Runnable> freeAtCommit = new ArrayList<>();
     /** Without a state, a kanban that comes again gives the same outputs. So its queue keeps it until these are confirmed. */
     private final boolean stores;
 
@@ -140,6 +142,8 @@ final class GroupRun implements AutoCloseable {
         }
         commitAt = Long.MAX_VALUE;
         held.committed(Uptime.millis());
+        freeAtCommit.forEach(Runnable::run);
+        freeAtCommit.clear();
         for (GroupMember member : members.values()) {
             for (UnsentOutput output : member.journal.takeOutputs()) {
                 long sequence = output.sequence();
@@ -219,7 +223,14 @@ final class GroupRun implements AutoCloseable {
         }
         List<Runnable> freeing = new ArrayList<>(0);
         members.values().forEach(one -> one.collectFreeing(freeing));
-        delivery.whenAcknowledged(() -> freeing.forEach(Runnable::run));
+        if (!freeing.isEmpty()) {
+            commitWithin(COMMIT_SOON);
+        }
+        if (stores) {
+            freeAtCommit.addAll(freeing);
+        } else {
+            delivery.whenAcknowledged(() -> freeing.forEach(Runnable::run));
+        }
         if (stores && !delivery.named()) {
             // Without an id, it would count twice if it came again.
             commit();
