@@ -3,8 +3,10 @@
 import asyncio
 import queue
 import threading
+import time
 from collections.abc import Callable, Iterator, Mapping
 from concurrent.futures import Future
+from contextlib import suppress
 from typing import TypeVar
 
 import aion
@@ -58,9 +60,13 @@ class Batch:
 
 
 class Batches:
-    """Delivers one batch at a time, on a thread of its own. The kanban that come meanwhile are the next batch."""
+    """Delivers one batch at a time, on a thread of its own. The kanban that come meanwhile are the next batch.
 
-    def __init__(self, deliver: Callable[[Batch], None], size: int, stopping: threading.Event) -> None:
+    If several have come together, their batch waits for more: until it is full, or for `linger` seconds.
+    """
+
+    def __init__(self, deliver: Callable[[Batch], None], size: int, stopping: threading.Event, linger: float = 0) -> None:
+        self._linger = linger
         self._deliver = deliver
         self._size = size
         self._stopping = stopping
@@ -79,6 +85,11 @@ class Batches:
         while True:
             taken = [self._waiting.get()]
             taken += [self._waiting.get() for _ in range(min(self._waiting.qsize(), self._size - 1))]
+            until = time.monotonic() + self._linger
+            # A single one does not wait: after a crash, RabbitMQ hands out one at a time.
+            with suppress(queue.Empty):
+                while 1 < len(taken) < self._size:
+                    taken.append(self._waiting.get(timeout=max(0, until - time.monotonic())))
             self._settle(Batch(dict(taken)))
 
     def _settle(self, batch: Batch) -> None:

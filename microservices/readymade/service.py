@@ -52,10 +52,10 @@ class Service:
 
         asyncio.run(self._run(handle, source, 1, heart))
 
-    def run_batches(self, deliver: Callable[[Batch], None], source: Callable[[], None] | None = None, size: int = 64) -> None:
-        """Like `run`, but `deliver` gets all kanban that wait, up to `size`. See `Batch` for what becomes of each."""
+    def run_batches(self, deliver: Callable[[Batch], None], source: Callable[[], None] | None = None, size: int = 64, linger: float = 0) -> None:
+        """Like `run`, but `deliver` gets all kanban that wait, up to `size`. See `Batch` for what becomes of each, and `Batches` for `linger`."""
         heart = Heartbeat()
-        batches = Batches(heart.watched(deliver), size, self.stopping)
+        batches = Batches(heart.watched(deliver), size, self.stopping, linger)
         # RabbitMQ hands over the next batch while one is under way.
         asyncio.run(self._run(batches.handle, source, 2 * size, heart))
 

@@ -40,6 +40,30 @@ def test_a_bad_kanban_is_given_up_alone_and_the_others_keep_their_order():
     assert max(map(len, committed)) == 8
 
 
+def test_a_burst_waits_for_its_rest_and_a_single_kanban_for_nothing():
+    sizes, entered, go_on = [], threading.Event(), threading.Event()
+
+    def transaction(batch):
+        sizes.append(len(batch))
+        entered.set()
+        go_on.wait()
+
+    async def run():
+        batches = Batches(transaction, 4, threading.Event(), linger=600)
+        single = asyncio.create_task(hand_over(batches.handle))
+        assert await asyncio.to_thread(entered.wait, 60)
+        burst = [asyncio.create_task(hand_over(batches.handle)) for _ in range(2)]
+        await asyncio.sleep(0)
+        go_on.set()
+        await single
+        done, _ = await asyncio.wait(burst, timeout=0.1)
+        assert not done
+        await asyncio.gather(*burst, hand_over(batches.handle), hand_over(batches.handle))
+
+    asyncio.run(run())
+    assert sizes == [1, 4]
+
+
 def test_pauses_do_not_grow_while_kanban_get_through():
     def one_for_each_connection(batch):
         batch.delivered(next(iter(batch)))
