@@ -21,10 +21,12 @@ class KanbanWatchTest extends WatchScene {
         await().atMost(SOON)
                 .until(() ->
                         watch.unknown(CLOCK.millis()).isEmpty() && !watch.note().contains("can't see"));
+        logInBatch("slow", "Data/camera_1/batched");
         send("slow", "Data/camera_1/slow");
         send("detector", "Data/camera_1/detector");
         send("silent", "Data/camera_1/silent");
         send("busy", "Data/camera_1/busy");
+        awaitWhy("Data/camera_1/batched", "a kanban for slow-001 needs it");
         awaitWhy("Data/camera_1/slow", "a kanban for slow-001 needs it");
         awaitWhy("Data/camera_1/busy", "a kanban for busy-001 needs it");
         awaitWhy("Data/camera_1/silent", "a kanban for silent-001 needs it");

@@ -9,6 +9,7 @@ import io.aion.cache.Cache;
 import io.aion.cache.CacheSettings;
 import io.aion.cache.Payloads;
 import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
 import io.aion.log.LogReaderFactory;
@@ -18,6 +19,7 @@ import io.aion.messaging.ReceiverSettings;
 import io.aion.messaging.SenderSettings;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.handling.KanbanReceiver;
+import io.aion.messaging.message.LogBatch;
 import io.aion.messaging.message.Target;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.sweeper.waiting.Delays;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -126,6 +129,20 @@ abstract class WatchScene {
                         List.of(home.resolve(file).toString()));
         String id = KanbanId.first(CLOCK);
         sender.send(Target.after("camera", service, 1), kanban, Trail.first(id, "camera", 1, 0))
+                .get(60, TimeUnit.SECONDS);
+    }
+
+    /** Logs a batch of readings, in the middle of which one kanban names this file. */
+    void logInBatch(String service, String file) throws Exception {
+        byte[] body = LogBatch.write(Stream.of(
+                        Kanban.empty(),
+                        Kanban.empty().withFiles("", List.of(home.resolve(file).toString())),
+                        Kanban.empty())
+                .map(kanban -> new LogBatch.Copy(
+                        service + ".1", Trail.first(KanbanId.first(CLOCK), "camera", 1, 0), KanbanCodec.toJson(kanban)))
+                .toList());
+        sender.sendNotice(
+                        new Target(Names.after("camera"), Names.batchKey(1)), "camera", 1, LogBatch.CONTENT_TYPE, body)
                 .get(60, TimeUnit.SECONDS);
     }
 
