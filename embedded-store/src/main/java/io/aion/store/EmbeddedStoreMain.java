@@ -37,6 +37,7 @@ public final class EmbeddedStoreMain {
             System.exit(1);
             return;
         }
+        HeapTrimmer.start();
         keepOpen(store, options);
     }
 
