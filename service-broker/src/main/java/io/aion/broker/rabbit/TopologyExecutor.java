@@ -4,6 +4,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
 import io.aion.broker.topology.Binding;
 import io.aion.broker.topology.Exchange;
+import io.aion.broker.topology.ObservedTopology;
 import io.aion.broker.topology.Policy;
 import io.aion.broker.topology.Queue;
 import io.aion.broker.topology.QueueKind;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -37,6 +39,7 @@ final class TopologyExecutor {
     private final ManagementApi api;
     private final KanbanMover mover;
     private final String host;
+    private final HalfMadeQueues halfMade = new HalfMadeQueues();
 
     TopologyExecutor(RabbitTemplate rabbit, ManagementApi api, KanbanMover mover, String virtualHost) {
         this.rabbit = rabbit;
@@ -75,6 +78,9 @@ final class TopologyExecutor {
                     done++;
                 }
             } catch (AmqpException e) {
+                if (action instanceof TopologyAction.DeclareQueue(Queue queue)) {
+                    halfMade.notDeclared(queue.name(), e);
+                }
                 if (!rabbit.getConnectionFactory().createConnection().isOpen()) {
                     throw e;
                 }
@@ -82,6 +88,15 @@ final class TopologyExecutor {
             }
         }
         return new Outcome(done, faults, waiting);
+    }
+
+    /** Deletes what failed declarations have left, and returns whether there was any. */
+    boolean deleteHalfMade(ObservedTopology observed) throws IOException, InterruptedException {
+        Set<String> queues = halfMade.in(observed);
+        for (String queue : queues) {
+            api.delete("/queues/" + host + "/" + ManagementApi.segment(queue));
+        }
+        return !queues.isEmpty();
     }
 
     /** The changes are made in the moment in which nothing is left to be moved, but for a few that just came. */

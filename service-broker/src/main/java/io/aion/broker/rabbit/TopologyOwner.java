@@ -275,6 +275,9 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
     private boolean reconcile(Topology wanted) throws IOException, InterruptedException {
         for (int round = 0; round < ROUNDS && wanted == state.desired() && mayAct(); round++) {
             ObservedTopology observed = observer.observe();
+            if (executor.deleteHalfMade(observed)) {
+                continue;
+            }
             HoldPlan held = new HoldPlan(observed);
             Plan whole = TopologyPlan.plan(
                     wanted,
