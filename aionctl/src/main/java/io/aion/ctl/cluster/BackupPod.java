@@ -122,9 +122,13 @@ public record BackupPod(Kubectl kubectl) {
                         JsonWriter.line(container.at("image")),
                         JsonWriter.line(container.at("securityContext"))))
                 .fields());
+        // The affinity asks for a pod with this label. While AION is stopped, only a pod that has it itself gets a
+        // node.
+        Json claim = home.fields().get("persistentVolumeClaim");
+        Json labels = new Json.Obj(claim == null ? Map.of() : Map.of("aion.io/claim", claim.at("claimName")));
         return """
-                {"apiVersion": "v1", "kind": "Pod", "metadata": {"generateName": "aionctl-"}, "spec": %s}
-                """.formatted(JsonWriter.line(new Json.Obj(spec)));
+                {"apiVersion": "v1", "kind": "Pod", "metadata": {"generateName": "aionctl-", "labels": %s}, "spec": %s}
+                """.formatted(JsonWriter.line(labels), JsonWriter.line(new Json.Obj(spec)));
     }
 
     private static MessageDigest sha256() {
