@@ -95,6 +95,18 @@ public final class KanbanMover {
      * @throws IOException where RabbitMQ is away
      */
     public Moved move(String from, Destination to, boolean leaveToReader) throws IOException, InterruptedException {
+        return move(from, to, leaveToReader, () -> false);
+    }
+
+    /** Leads new kanban past the queue that is being moved. */
+    interface Bypass {
+        /** Returns whether it has changed anything. */
+        boolean open() throws IOException, InterruptedException;
+    }
+
+    /** The same with a bypass, which it opens when it has caught up. It stays subscribed, so new kanban overtake as little as can be. */
+    Moved move(String from, Destination to, boolean leaveToReader, Bypass bypass)
+            throws IOException, InterruptedException {
         Channel channel = channel();
         try {
             Optional<Depth> depth = QueueDepths.ask(channel, from);
@@ -106,7 +118,7 @@ public final class KanbanMover {
                         0, leaveToReader ? "" : from + " still has a consumer; AION moves its kanban when that ends");
             }
             // Also if it seems to be empty: only a consumer gets a reliable answer.
-            return move(channel, from, to, depth.get().ready());
+            return move(channel, from, to, depth.get().ready(), bypass);
         } catch (IOException e) {
             if (BrokerConnection.isNotFound(e)) {
                 return new Moved(0, from + " no longer exists");
@@ -120,7 +132,7 @@ public final class KanbanMover {
         }
     }
 
-    private Moved move(Channel channel, String from, Destination to, int waiting)
+    private Moved move(Channel channel, String from, Destination to, int waiting, Bypass bypass)
             throws IOException, InterruptedException {
         TakenMessages taken = new TakenMessages();
         AtomicReference<@Nullable Return> returned = new AtomicReference<>();
@@ -131,14 +143,18 @@ public final class KanbanMover {
         long end = System.nanoTime() + turn.toNanos();
         int count = 0;
         int looks = 0;
-        while (System.nanoTime() < end) {
+        boolean bypassed = false;
+        while (System.nanoTime() < end + (bypassed ? turn.toNanos() : 0)) {
             List<Delivery> batch = taken.next(LOOK);
             if (batch.isEmpty()) {
                 OptionalInt left = QueueDepths.left(channel, from);
                 boolean empty = left.isPresent() && left.getAsInt() == 0 && taken.isEmpty();
                 // RabbitMQ no longer counts a kanban that is on its way to this consumer.
                 if (empty && (count >= waiting || looks == LOOKS)) {
-                    return ended(channel, consumer, count);
+                    if (bypassed || !bypass.open()) {
+                        return ended(channel, consumer, count);
+                    }
+                    bypassed = true;
                 }
                 if (++looks > LOOKS) {
                     return new Moved(
@@ -158,10 +174,14 @@ public final class KanbanMover {
             channel.basicAck(batch.getLast().getEnvelope().getDeliveryTag(), true);
             count += batch.size();
             // Under a sender that never pauses no look finds the queue empty: to have caught up with it is enough.
-            if (count >= waiting
+            if (!bypassed
+                    && count >= waiting
                     && taken.isEmpty()
                     && QueueDepths.left(channel, from).orElse(BATCH) < BATCH) {
-                return ended(channel, consumer, count);
+                if (!bypass.open()) {
+                    return ended(channel, consumer, count);
+                }
+                bypassed = true;
             }
         }
         return new Moved(count, from + " is being moved, " + count + " so far");

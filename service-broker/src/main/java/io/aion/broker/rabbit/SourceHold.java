@@ -101,17 +101,11 @@ final class SourceHold {
         if (!hasLasted(Phase.RELEASING, routesChange ? FOR_AION : RULES_FOLLOW)) {
             return false;
         }
-        KanbanMover.Moved moved = mover.move(Names.HELD, new ToRoutes(file), false);
+        KanbanMover.Moved moved = mover.move(Names.HELD, new ToRoutes(file), false, () -> execute(plan.open()));
         if (!moved.trouble().isEmpty()) {
             return moved.count() > 0;
         }
-        if (plan.open().isEmpty()) {
-            return execute(plan.remove());
-        }
-        boolean opened = execute(plan.open());
-        // New kanban are overtaking those that came in the last moment.
-        mover.move(Names.HELD, new ToRoutes(file), false);
-        return opened;
+        return !plan.open().isEmpty() || execute(plan.remove());
     }
 
     /** What is under way, for people. */
