@@ -69,16 +69,15 @@ broker('what waits while the connection is lost and made again is handled, in or
   const came: string[] = [];
   scene.receiving(async (work) => {
     came.push(work.id);
-    // Once the output of k1 is refused, no further kanban begins. So k2 and k3 must be here before it goes.
-    if (work.id === 'k1') await eventually('all are handed out', async () => (await scene.count('before.watch.001')) === 0);
-    if (work.id === 'k3') await ends;
+    // The output of k1 is refused. k2 is the last that is sure to begin: its own output may have to wait for that one.
+    if (work.id === 'k2') await ends;
     work.finish();
   });
   const all = numbers(20);
   all.forEach((id) => scene.put({}, { messageId: id }));
   const said = (text: RegExp) => eventually(String(text), () => scene.lines.some(({ message }) => text.test(message)));
   await said(/a queue behind .* is full/);
-  await eventually('one is in the handler, and the others wait here', async () => came.includes('k3') && (await scene.count('before.watch.001')) === 0);
+  await eventually('one is in the handler, and the others wait here', async () => came.includes('k2') && (await scene.count('before.watch.001')) === 0);
   await scene.cut(/receive$/);
   await said(/receive: all is well again/);
   await scene.full('seen', false);
