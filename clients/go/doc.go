@@ -15,7 +15,7 @@
 //		}
 //	}
 //
-// Nothing is lost and nothing is silent: a kanban is acknowledged when all that was finished for it is confirmed by
+// A kanban is acknowledged when all that was finished for it is confirmed by
 // RabbitMQ. A handler that returns an error, or panics, is called again in place; after five attempts the kanban is
 // given up into the queue "dead" with the reason. Delivery is at least once, and a handler that runs twice makes the
 // same ids. The protocol is written down in docs/clients/amqp.md of AION.
