@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.data.annotation.Id;
@@ -28,6 +29,9 @@ import org.springframework.data.mongodb.core.query.Query;
  * more. Kept until their erasure is over.
  */
 public final class ErasedKanban {
+
+    /** One call has one time limit, which a busy store misses for several hundred, also at each further try. */
+    private static final int NOTES_AT_ONCE = 100;
 
     private static final String ERASURE = "erasure";
     private static final String KANBAN = "kanban";
@@ -62,6 +66,10 @@ public final class ErasedKanban {
         IndexOperations indexes = mongo.indexOps(Note.class);
         indexes.createIndex(new Index(ERASURE, Direction.ASC).on(KANBAN, Direction.ASC));
         indexes.createIndex(new Index(WAITS, Direction.ASC).sparse());
+        refs.stream().gather(Gatherers.windowFixed(NOTES_AT_ONCE)).forEach(some -> write(erasure, some, waiting));
+    }
+
+    private void write(String erasure, List<Ref> refs, Set<String> waiting) {
         BulkOperations writes = mongo.bulkOps(BulkMode.ORDERED, Note.class);
         for (Ref ref : refs) {
             Note note = new Note(
