@@ -13,6 +13,12 @@ spec:
           requiredDuringSchedulingIgnoredDuringExecution:
             - topologyKey: kubernetes.io/hostname
               labelSelector: {matchLabels: {aion.io/claim: aion}}
+        # No node has this key, so the rule forbids nothing. But it makes the scheduler try again when the last pod of a fenced node
+        # is deleted. For an affinity alone, Kubernetes 1.33 does that only after five minutes.
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: aion.io/no-node-has-this
+              labelSelector: {matchLabels: {aion.io/claim: aion}}
       # Only once, because Erlang refuses a cookie that the group can read.
       securityContext: {fsGroup: 10010, fsGroupChangePolicy: OnRootMismatch}
       initContainers:
