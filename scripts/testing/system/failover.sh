@@ -68,6 +68,8 @@ pods_leave_a_node_only_when_it_is_fenced() {
   quietly "$cluster/node" "$node" kill
   soon node_is "$node" Unknown
   k delete pod -l aion.io/service=rows --wait=false >/dev/null
+  # So that each new pod is refused before the last old one goes. The scheduler must then try again by itself.
+  quietly k delete pod -l app.kubernetes.io/component=server --force --wait=false
   soon rows_has_no_node
   same "$(nodes_of_pods)" "$node"
   began=$SECONDS
