@@ -7,14 +7,15 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Asks the service broker which microservices run, and which have ended with an error. */
 public final class ExitWatch {
@@ -25,17 +26,12 @@ public final class ExitWatch {
 
     private final BrokerLocation broker;
     private final Picker picker;
+    private final JsonMapper json;
 
-    private record Service(String name, List<Instance> instances) {}
-
-    private record Instance(
-            int number, int copy, String state, @Nullable Exit lastExit) {}
-
-    private record Exit(@Nullable Integer code, Instant at, boolean failed) {}
-
-    public ExitWatch(BrokerLocation broker, Picker picker) {
+    public ExitWatch(BrokerLocation broker, Picker picker, JsonMapper json) {
         this.broker = broker;
         this.picker = picker;
+        this.json = json;
     }
 
     /** Asks once. Without an answer nothing changes. */
@@ -46,21 +42,35 @@ public final class ExitWatch {
         }
         try (ServiceAnswer answer = new ServiceRequest("GET", address.get() + "/api/services", ANSWER_WITHIN).send()) {
             Set<String> running = new HashSet<>();
-            for (Service service : answer.accepted().json(Service[].class)) {
-                for (Instance one : service.instances()) {
-                    if (one.state().equals("running")) {
-                        running.add(service.name());
+            for (JsonNode service : json.readTree(answer.accepted().body())) {
+                for (JsonNode instance : service.path("instances")) {
+                    String name = service.path("name").asString("");
+                    if (instance.path("state").asString("").equals("running")) {
+                        running.add(name);
                     }
-                    if (one.lastExit() instanceof Exit exit && exit.failed()) {
-                        int code = Objects.requireNonNullElse(exit.code(), 0);
-                        long at = exit.at().toEpochMilli();
-                        picker.ended(service.name(), one.number(), one.copy(), code, at);
-                    }
+                    ended(name, instance);
                 }
             }
             picker.running(running);
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             LOG.debug("the service broker does not say what runs", e);
+        }
+    }
+
+    private void ended(String service, JsonNode instance) throws InterruptedException {
+        JsonNode exit = instance.path("lastExit");
+        if (exit.path("failed").asBoolean(false)) {
+            try {
+                long date = Instant.parse(exit.path("at").asString("")).toEpochMilli();
+                picker.ended(
+                        service,
+                        instance.path("number").asInt(1),
+                        instance.path("copy").asInt(1),
+                        exit.path("code").asInt(0),
+                        date);
+            } catch (DateTimeParseException e) {
+                LOG.debug("{} ended at no date", service, e);
+            }
         }
     }
 }

@@ -51,9 +51,10 @@ public class PicksConfiguration {
             BrokerLocation broker,
             TroubleReader troubles,
             PickNotifier handOn,
+            JsonMapper json,
             Clock clock) {
         return new Rounds(
-                picker, rules, new ExitWatch(broker, picker), new TroublePicks(troubles, picker, clock), handOn);
+                picker, rules, new ExitWatch(broker, picker, json), new TroublePicks(troubles, picker, clock), handOn);
     }
 
     @Bean

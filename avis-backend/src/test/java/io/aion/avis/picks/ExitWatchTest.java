@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Before a server that speaks as the service broker does. */
 @Timeout(60)
@@ -42,7 +43,7 @@ class ExitWatchTest {
         store = EmbeddedStore.open(StoreOptions.inMemory());
         scene = new Scene(store, "endings").started();
         URI address = URI.create("http://127.0.0.1:" + broker.getAddress().getPort());
-        endings = new ExitWatch(() -> Optional.of(address), scene.picker);
+        endings = new ExitWatch(() -> Optional.of(address), scene.picker, JsonMapper.shared());
     }
 
     @AfterEach
@@ -92,7 +93,7 @@ class ExitWatchTest {
     @Test
     void onlyWhatRunsIsExpectedToSaySomething() throws Exception {
         answer = "[{\"name\":\"reader\",\"instances\":[" + ended(1, Instant.now())
-                + "]},{\"name\":\"camera\",\"instances\":[{\"number\":1,\"copy\":1,\"state\":\"running\"}]}]";
+                + "]},{\"name\":\"camera\",\"instances\":[{\"number\":1,\"state\":\"running\"}]}]";
         endings.look();
         assertThat(scene.picker.rests("camera")).isFalse();
         assertThat(scene.picker.rests("reader")).isTrue();
