@@ -283,7 +283,7 @@ public final class KanbanReader implements AutoCloseable {
         public boolean use(Channel channel, long epoch) throws IOException, InterruptedException {
             QueueSubscription subscription = new QueueSubscription(channel, epoch, queue, settings, new Receiving());
             if (!window.opened(subscription)) {
-                subscription.close();
+                subscription.abandon();
                 return false;
             }
             channel.addShutdownListener(cause -> {
@@ -341,8 +341,7 @@ public final class KanbanReader implements AutoCloseable {
         @Override
         public void cancelled(QueueSubscription which) {
             LOG.warn("queue {} is gone; waiting until it is there again", queue);
-            // Closing waits for RabbitMQ's answer, and the calling thread may be the one that reads it.
-            Thread.ofVirtual().name("cancelled").start(which::close);
+            which.abandon();
         }
     }
 }

@@ -183,7 +183,10 @@ final class QueueSubscription {
         BrokerConnection.end(channel);
     }
 
-    /** Closes the channel in the background. */
+    /**
+     * Closes the channel in the background, so the thread that reads RabbitMQ's answers may call it. Unlike {@link #close}, it leaves
+     * the connection to its other readers when RabbitMQ is slow.
+     */
     void abandon() {
         Thread.ofVirtual().name("close-channel").start(() -> BrokerConnection.abort(channel));
     }

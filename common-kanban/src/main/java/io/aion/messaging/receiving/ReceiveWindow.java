@@ -193,8 +193,7 @@ final class ReceiveWindow {
     synchronized void giveBack(WindowSlot slot) {
         slot.body.abandon();
         if (remove(slot) && !closing && subscription != null) {
-            // Closing waits for RabbitMQ's answer, and the calling thread may be the one that reads it.
-            Thread.ofVirtual().name("give-back").start(subscription::close);
+            subscription.abandon();
         }
         notifyAll();
     }
