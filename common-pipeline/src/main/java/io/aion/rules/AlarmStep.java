@@ -146,7 +146,7 @@ final class AlarmStep {
                 alarm.latest != Long.MIN_VALUE && SourceClock.isUnset(alarm.latest) && !SourceClock.isUnset(own);
         boolean behind = own + SourceClock.MAX_OVERTAKEN < alarm.latest;
         boolean overtaken = behind && !clock.wasSetBack(own, alarm.latest, input);
-        if (overtaken && !alarm.isOtherWay(input.sender())) {
+        if (overtaken && !input.rerouted() && !alarm.isOtherWay(input.sender())) {
             throw new Refusal(
                     "it is late: its time is " + Times.text(own) + ", and the alarm has gone on to "
                             + Times.text(alarm.latest),

@@ -11,8 +11,14 @@ import org.jspecify.annotations.Nullable;
  * @param time when its flow began
  * @param arrived the device's wall clock as the rule gets it, or in a trial the time at which it was sent. It may go back: a
  *     rule uses it only to tell a clock that was set back from a late kanban
+ * @param rerouted whether AION was changing its way, so that newer kanban of the same sender may have overtaken it
  */
-public record RuleInput(Kanban kanban, String sender, long time, long arrived) {
+public record RuleInput(Kanban kanban, String sender, long time, long arrived, boolean rerouted) {
+
+    /** A kanban that comes in its sender's order. */
+    public RuleInput(Kanban kanban, String sender, long time, long arrived) {
+        this(kanban, sender, time, arrived, false);
+    }
 
     /** A name in brackets, as the log's "(by hand)" or a test's "(given)", is no microservice. */
     public RuleInput {

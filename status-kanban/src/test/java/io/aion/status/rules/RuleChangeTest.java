@@ -127,6 +127,30 @@ class RuleChangeTest extends HostedRules {
     }
 
     @Test
+    void aKanbanThatIsOvertakenDuringARenameIsNotLate() throws Exception {
+        String rules = WARM + "  sum: {readyMade: {window: {every: 100ms, wait: 100ms, fields: {temp: [sum]}}}}\n";
+        try (Wires wires = new Wires("sum", "total", "warm", "hot");
+                Running host = new Running(wires, TestRedis.get())) {
+            String rows = wires.tap("total", "default.1");
+            put(wires, "sum", 1, Map.of());
+            for (String rule : List.of("total", "hot")) {
+                put(wires, rule, 0, Map.of("badge", "B", "temp", 1));
+                put(wires, rule, 3_000, Map.of("badge", "B", "temp", 2));
+                put(wires, rule, 1, Map.of("badge", "B", "temp", 12));
+            }
+
+            keepRevision(rules);
+            host.follow(rules.replace("sum: {", "total: {renamedFrom: sum, ")
+                    .replace("warm: {", "hot: {renamedFrom: warm, "));
+
+            host.awaitAlarms("hot", "Warm 2025-03-02T08:00:03.000Z");
+            wires.delete(Names.beforeQueue("sum", 1));
+            assertThat(take(wires, rows, 1).getFirst().kanban().metadata()).containsEntry("temp", Map.of("sum", 13L));
+            assertThat(wires.take(Names.DEAD)).isEmpty();
+        }
+    }
+
+    @Test
     @Tag("more")
     void aWindowWaitsForSendersThatConnectAgain() throws Exception {
         try (Wires wires = new Wires("sum");

@@ -69,6 +69,8 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
 
     private volatile long lastBusy = Uptime.millis();
     private long behindSince = Uptime.millis();
+    /** By the wall clock, because the kanban of that time may still wait in its queue long after. */
+    private long lastDetour = Long.MIN_VALUE;
 
     /** @param group finds the members that follow it, which exist already */
     GroupMember(
@@ -97,6 +99,9 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
 
     /** Finds out whether it may work now. Call it for the members that follow it first. */
     void assess(long now) {
+        if (context.upstream().hasDetour(definition)) {
+            lastDetour = context.clock().millis();
+        }
         boolean alone = next.isEmpty() && senders.isEmpty();
         stalled = (!alone && health.rests(now)) || outbox.next.isBlocked() || outbox.dead.isBlocked();
         ready = !stalled && !outbox.next.isFull() && !outbox.dead.isFull();
@@ -185,6 +190,11 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
     @Override
     public long micros() {
         return Micros.now(context.clock());
+    }
+
+    @Override
+    public boolean wasRerouted(long time) {
+        return time <= lastDetour + LinkedRule.SLACK;
     }
 
     @Override

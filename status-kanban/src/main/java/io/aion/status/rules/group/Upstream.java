@@ -52,6 +52,11 @@ public final class Upstream {
                 && rule.upstream().stream().allMatch(this::isEmpty);
     }
 
+    /** Whether the service broker is moving kanban on a way to the rule. */
+    boolean hasDetour(RuleDefinition rule) {
+        return detours.get().values().stream().anyMatch(service -> leadsTo(service, rule));
+    }
+
     /** As {@link EmptyQueues#hasJustReturned}. */
     boolean sendersMayHold() {
         return queues.hasJustReturned();

@@ -51,6 +51,11 @@ public final class LinkedRule {
         /** Whether it takes a kanban from the rule before it now. If not, the kanban goes into its queue. */
         boolean takesDirectly();
 
+        /** Whether a flow of this time was under way while AION moved kanban between queues. New ones can overtake the last moved ones. */
+        default boolean wasRerouted(long time) {
+            return false;
+        }
+
         /** The rule begins to work on a kanban. */
         void entered(Trail trail);
 
@@ -82,8 +87,8 @@ public final class LinkedRule {
     /** The rule while the host knows that no kanban waits. */
     private final Rule byClock;
 
-    /** The rule while it gets a kanban. If an older one may follow, it leaves the closing of windows to the clock. */
-    private final Rule byKanban;
+    /** The rule while it gets a kanban that an older one may follow. It leaves the closing of windows to the clock. */
+    private final Rule outOfOrder;
 
     private final FlowIds flows;
     private final boolean handsOnEach;
@@ -97,10 +102,10 @@ public final class LinkedRule {
         this.host = host;
         instance = definition.instance();
         byClock = journal.rule.after(host);
-        byKanban = journal.rule.after((_, _) -> definition.closesByClock());
+        outOfOrder = journal.rule.after((_, _) -> true);
         flows = new FlowIds(journal.seed);
         handsOnEach = definition.has(Trait.HANDS_ON_EACH);
-        wakesByKanban = !definition.has(Trait.SOURCE) && !definition.closesByClock();
+        wakesByKanban = !definition.has(Trait.SOURCE);
     }
 
     /** Lets the rule look at its state, which may be of other settings. Start the rules that follow it first. */
@@ -148,7 +153,9 @@ public final class LinkedRule {
     }
 
     private Optional<String> handle(Kanban kanban, Trail trail, long time) {
-        while (wakesByKanban && journal.nextTime() <= time - SLACK) {
+        boolean rerouted = host.wasRerouted(time);
+        boolean inOrder = !rerouted && !definition.closesByClock();
+        while (wakesByKanban && inOrder && journal.nextTime() <= time - SLACK) {
             wake(time - SLACK);
         }
         host.entered(trail);
@@ -159,7 +166,8 @@ public final class LinkedRule {
         try {
             // Payloads are freed when the kanban is acknowledged, long before an alarm may pass it on.
             Kanban given = handsOnEach ? kanban : Payloads.without(kanban);
-            step = byKanban.receive(journal.state, new RuleInput(given, trail.service(), time, entered / 1_000), now);
+            RuleInput input = new RuleInput(given, trail.service(), time, entered / 1_000, rerouted);
+            step = (inOrder ? journal.rule : outOfOrder).receive(journal.state, input, now);
             // A receipt has the ordinal 0.
             int ordinal = handsOnEach ? 0 : 1;
             for (Output output : step.outputs()) {
