@@ -29,6 +29,7 @@ async function beEmpty(page: Page) {
   const now = new Date().toISOString();
   const answers: Record<string, unknown> = {
     services: [],
+    health: { troubles: [] },
     board: { at: now, services: [], totals: { kanban: 0, lost: 0, waiting: 0, dead: 0, unrouted: 0 } },
     kanban: { kanban: [], next: null, reached: null },
     dead: [],
