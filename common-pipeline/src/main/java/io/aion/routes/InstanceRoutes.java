@@ -67,6 +67,9 @@ public final class InstanceRoutes {
     /** The entry that a kanban of this key takes; empty where neither it nor {@code default} has one. */
     private static Optional<List<Next>> taken(Microservice source, String key) {
         List<Next> own = source.nextService().get(key.isEmpty() ? Kanban.DEFAULT_KEY : key);
+        if (own == null && source.keysOnRequest().contains(key)) {
+            return Optional.of(List.of());
+        }
         return Optional.ofNullable(own == null ? source.nextService().get(Kanban.DEFAULT_KEY) : own);
     }
 

@@ -2,6 +2,7 @@ package io.aion.rules;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * A ready-made microservice that only computes. No method changes the rule or the state: the caller applies the {@link Step}.
@@ -98,5 +99,14 @@ public interface Rule {
     /** The alarms of this state that are raised, shelved, or have cleared unseen; oldest first. */
     default List<ListedAlarm> alarms(RuleState state) {
         return List.of();
+    }
+
+    /** The keys that this kind of ready-made sends only where {@code nextService} names them. */
+    static Set<String> keysOnRequest(String kind) {
+        return switch (kind) {
+            case "alarm" -> AlarmStep.ON_REQUEST;
+            case "window" -> Set.of(WindowSettings.SO_FAR);
+            default -> Set.of();
+        };
     }
 }

@@ -1,10 +1,12 @@
 package io.aion.services;
 
 import io.aion.catalog.Trait;
+import io.aion.rules.Rule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -102,6 +104,11 @@ public record Microservice(
     /** Whether it is the rule {@code window}. */
     public boolean isWindow() {
         return readyMade.filter(chosen -> chosen.name().equals("window")).isPresent();
+    }
+
+    /** The keys that never take the entry {@code default}. A rule may still send one after a change has removed its own entry. */
+    public Set<String> keysOnRequest() {
+        return readyMade.map(chosen -> Rule.keysOnRequest(chosen.name())).orElse(Set.of());
     }
 
     /** Whether it is a ready-made with this trait, or a copy of one. */

@@ -107,6 +107,7 @@ public final class TopologyCompiler {
             exchange(Names.route(service.name()), Exchange.TOPIC, Names.routeDefault(service.name()));
             exchange(Names.routeDefault(service.name()), Exchange.TOPIC, Names.UNROUTED);
             service.nextService().keySet().forEach(key -> edges(service, key));
+            service.keysOnRequest().stream().sorted().forEach(key -> edges(service, key));
             routes.devices().forEach(device -> named(service, device));
             if (!service.nextService().containsKey(Kanban.DEFAULT_KEY)) {
                 // Without a default entry a kanban of the key default is done, not lost: it ends in the log, where it

@@ -12,10 +12,12 @@ import io.aion.broker.dead.Drain;
 import io.aion.broker.topology.Binding;
 import io.aion.broker.topology.Files;
 import io.aion.services.ServicesFile;
+import io.aion.services.parser.ServicesParser;
 import io.aion.testing.TestVirtualHost;
 import io.aion.topology.Names;
 import io.aion.topology.Names.Instance;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -92,6 +94,25 @@ class KanbanWaysTest extends OwnedTopology {
         assertThat(take("before.loop.001")).isEqualTo("d");
         await().until(() -> logged() == 4);
         assertThat(host.countMessages("before.loop.001")).isZero();
+        assertThat(host.countMessages("unrouted")).isZero();
+    }
+
+    /** Rules and routes don't take a change at the same moment. */
+    @Test
+    void whatARuleSendsOnlyOnRequestNeverTakesTheDefault() throws Exception {
+        String file = """
+                microservices:
+                  sum: {readyMade: {window: {every: 1m, fields: {n: [sum]}}}, nextService: {default: [{name: rows}]}}
+                  hot: {readyMade: {alarm: {when: n > 1}}, nextService: {default: [{name: rows}]}}
+                  rows: {always: yes, startup: yes}
+                """;
+        apply(ServicesParser.parse(file.getBytes(StandardCharsets.UTF_8), "services.yml")
+                .file()
+                .orElseThrow());
+        publish("after.sum", "soFar.1", "a");
+        publish("after.hot", "seen.1", "b");
+        publish("after.hot", "raised.1", "c");
+        assertThat(take("before.rows.001")).isEqualTo("c");
         assertThat(host.countMessages("unrouted")).isZero();
     }
 
