@@ -132,7 +132,6 @@ class RuleChangeTest extends HostedRules {
         try (Wires wires = new Wires("sum", "total", "warm", "hot");
                 Running host = new Running(wires, TestRedis.get())) {
             String rows = wires.tap("total", "default.1");
-            put(wires, "sum", 1, Map.of());
             for (String rule : List.of("total", "hot")) {
                 put(wires, rule, 0, Map.of("badge", "B", "temp", 1));
                 put(wires, rule, 3_000, Map.of("badge", "B", "temp", 2));
@@ -144,7 +143,6 @@ class RuleChangeTest extends HostedRules {
                     .replace("warm: {", "hot: {renamedFrom: warm, "));
 
             host.awaitAlarms("hot", "Warm 2025-03-02T08:00:03.000Z");
-            wires.delete(Names.beforeQueue("sum", 1));
             assertThat(take(wires, rows, 1).getFirst().kanban().metadata()).containsEntry("temp", Map.of("sum", 13L));
             assertThat(wires.take(Names.DEAD)).isEmpty();
         }
