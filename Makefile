@@ -42,7 +42,7 @@ test-clients: ## the clients' own tests in Python, Go and Node; LANGUAGES="pytho
 system-test: ## the packages, the images, and AION on a cluster of two nodes, where one can be had
 	@scripts/system-test
 
-endurance: ## random changes and failures, with every reading counted; SEED=7, FOR=10m, ON=clone|package, STEPS=file of a failed run
+endurance: ## random changes and failures, with every reading counted; SEED=7, FOR=10m, ON=clone|package|cluster, STEPS=file of a failed run
 	@testing/endurance/run "$(or $(ON),clone)" $(if $(SEED),--seed "$(SEED)") $(if $(FOR),--for "$(FOR)") $(if $(STEPS),--steps "$(STEPS)")
 
 bench: ## the figures of README; WHAT=name for one of them, WHAT=figures for docs/reference/figures.md

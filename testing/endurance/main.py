@@ -14,6 +14,7 @@ from pathlib import Path
 
 from application import FAR, Ports
 from clone import Clone
+from cluster import Cluster
 from device import PROJECT, Device, NoAnswerError, until
 from model import FLAPPING, QUIET, STEADY, UNATTENDED, History, standing_alarms, violations
 from operations import Operations
@@ -111,10 +112,16 @@ def seconds(text: str) -> int:
     return int(match[1]) * {"s": 1, "m": 60, "h": 3600}[match[2]]
 
 
+def device_under_test(options: argparse.Namespace) -> Device:
+    if options.on == "cluster":
+        return Cluster(options.folder, options.ports)
+    return Package(options.folder) if options.on == "package" else Clone(options.clone, options.folder / "near", options.ports)
+
+
 def main() -> int:
     parser = argparse.ArgumentParser("testing/endurance/run", description=__doc__)
     parser.add_argument("folder", type=Path, help=argparse.SUPPRESS)
-    parser.add_argument("on", choices=["clone", "package"])
+    parser.add_argument("on", choices=["clone", "package", "cluster"])
     parser.add_argument("--seed", type=int, default=int(time.time()) % 100_000)
     parser.add_argument("--for", dest="seconds", type=seconds, default="10m")
     parser.add_argument("--steps", type=Path, help="instead of a seed: the steps.jsonl of a run, or some of its lines")
@@ -122,7 +129,7 @@ def main() -> int:
     parser.add_argument("--ports", type=int, default=13000, help="the first of 200 free ports")
     options = parser.parse_args()
     folder = options.folder
-    device = Package(folder) if options.on == "package" else Clone(options.clone, folder / "near", options.ports)
+    device = device_under_test(options)
     far = Clone(options.clone, folder / "far", options.ports + 100)
     if options.steps:
         title, steps = str(options.steps), [Step(*json.loads(line)) for line in options.steps.read_text().splitlines()]
