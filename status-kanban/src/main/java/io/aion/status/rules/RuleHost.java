@@ -12,6 +12,7 @@ import io.aion.spring.ServicesView;
 import io.aion.spring.erase.Erased;
 import io.aion.spring.erase.Wanted;
 import io.aion.status.rules.group.GroupContext;
+import io.aion.status.rules.group.RepeatedOutputs;
 import io.aion.status.rules.group.RuleConnections;
 import io.aion.status.rules.group.RuleGroup;
 import io.aion.status.rules.group.RuleSnapshot;
@@ -239,6 +240,7 @@ public final class RuleHost implements AutoCloseable {
                     settings.home(),
                     folder -> new Payloads(folder, settings.home().root(), cache, settings.cache(), clock),
                     new Upstream(connections.queues(), oldestUnfinished, leftovers::detours),
+                    new RepeatedOutputs(),
                     () -> file.current(MAX_FILE_AGE) == grouped,
                     clock);
         }

@@ -4,6 +4,8 @@ import static io.aion.testing.Patience.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
@@ -172,6 +174,66 @@ class RuleChangeTest extends HostedRules {
 
             assertThat(take(wires, rows, 1).getFirst().kanban().metadata()).containsEntry("n", Map.of("sum", 5L));
         }
+    }
+
+    @Test
+    @Tag("more")
+    void aRepeatedOutputCountsOnceAfterARuleWasPutIn() throws Exception {
+        repeatAfterChange("count", List.of("between"), "B");
+    }
+
+    @Test
+    @Tag("more")
+    void aRepeatedOutputCountsOnceAfterARuleWasTakenOut() throws Exception {
+        repeatAfterChange("between", List.of("count"), "B");
+    }
+
+    @Test
+    @Tag("more")
+    void aRepeatedOutputStillTakesASecondRoute() throws Exception {
+        repeatAfterChange("count", List.of("count", "between"), "A", "B", "B");
+    }
+
+    /** The alarm of A is counted, but a full queue leaves it unconfirmed. Then its next services change, and B follows. */
+    private void repeatAfterChange(String before, List<String> after, String... counted) throws Exception {
+        try (Wires wires = new Wires("warm", "between", "count", "full");
+                Connection connection = wires.host().connect()) {
+            String rows = wires.tap("count", "default.1");
+            Channel channel = connection.createChannel();
+            channel.queueDeclare("full", true, false, false, Map.of("x-max-length", 0, "x-overflow", "reject-publish"));
+            channel.queueBind("full", Names.after("warm"), "raised.1");
+            channel.queueBind(Names.beforeQueue(before, 1), Names.after("warm"), "raised.1");
+            try (Running host = new Running(wires, TestRedis.get())) {
+                host.follow(alarmThatIsCounted(List.of(before)));
+                put(wires, "warm", 0, Map.of("badge", "A", "temp", 12));
+                take(wires, rows, 1);
+            }
+            wires.delete("full");
+            channel.queueUnbind(Names.beforeQueue(before, 1), Names.after("warm"), "raised.1");
+            for (String next : after) {
+                channel.queueBind(Names.beforeQueue(next, 1), Names.after("warm"), "raised.1");
+            }
+
+            try (Running host = new Running(wires, TestRedis.get())) {
+                host.follow(alarmThatIsCounted(after));
+                put(wires, "warm", 1, Map.of("badge", "B", "temp", 12));
+
+                assertThat(take(wires, rows, counted.length))
+                        .extracting(
+                                row -> String.valueOf(row.kanban().metadata().get("badge")))
+                        .containsExactlyInAnyOrder(counted);
+            }
+        }
+    }
+
+    private static String alarmThatIsCounted(List<String> next) {
+        String between =
+                "  between: {readyMade: {compute: {set: {x: temp}}}, nextService: {default: [{name: count}]}}\n";
+        return """
+                  warm: {readyMade: {alarm: {by: badge, when: temp > 7}}, nextService: {default: [{name: full}, {name: %s}]}}
+                  count: {readyMade: {compute: {keep: {n: 0}, set: {n: n + 1}}}, nextService: {default: [{name: full}]}}
+                  full: {}
+                """.formatted(String.join("}, {name: ", next)) + (next.contains("between") ? between : "");
     }
 
     private static Optional<String> rulesConnection(Wires wires) {

@@ -23,6 +23,7 @@ public record GroupContext(
         AionHome home,
         Function<String, Payloads> payloads,
         Upstream upstream,
+        RepeatedOutputs repeated,
         BooleanSupplier upToDate,
         Clock clock) {
 

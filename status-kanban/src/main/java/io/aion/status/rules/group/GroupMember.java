@@ -85,6 +85,7 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
         this.inbox = inbox;
         this.log = log;
         this.context = context;
+        context.repeated().add(definition.instance(), journal.outputIds());
         outbox = new RuleOutbox(definition, context);
         health = new RuleHealth(definition);
         payloads = context.payloads().apply(definition.folder());
@@ -195,6 +196,22 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
     @Override
     public boolean wasRerouted(long time) {
         return time <= lastDetour + LinkedRule.SLACK;
+    }
+
+    @Override
+    public boolean cameByFormerRoute(Trail trail) {
+        for (String parent : trail.parents()) {
+            if (journal.knows(parent) && context.repeated().senderOf(parent).orElse(null) instanceof Instance sender) {
+                // If the file has both routes, it is meant to come twice.
+                return !definition.sendingRules().contains(sender);
+            }
+        }
+        for (GroupMember sender : senders) {
+            if (sender.isDraining() && sender.journal.knows(trail.id())) {
+                return context.repeated().senderOf(trail.id()).isPresent();
+            }
+        }
+        return false;
     }
 
     @Override

@@ -56,6 +56,11 @@ public final class LinkedRule {
             return false;
         }
 
+        /** Whether it has had this kanban under another id: its sender repeats it after a rule was put between them, or taken out. */
+        default boolean cameByFormerRoute(Trail trail) {
+            return false;
+        }
+
         /** The rule begins to work on a kanban. */
         void entered(Trail trail);
 
@@ -153,6 +158,10 @@ public final class LinkedRule {
     }
 
     private Optional<String> handle(Kanban kanban, Trail trail, long time) {
+        if (host.cameByFormerRoute(trail)) {
+            host.receipt(continued(trail, 0, host.micros()));
+            return Optional.empty();
+        }
         boolean rerouted = host.wasRerouted(time);
         boolean inOrder = !rerouted && !definition.closesByClock();
         while (wakesByKanban && inOrder && journal.nextTime() <= time - SLACK) {

@@ -176,7 +176,8 @@ public final class RuleJournal {
         });
     }
 
-    boolean knows(String id) {
+    /** Whether this is one of the last kanban from its queue. */
+    public boolean knows(String id) {
         return handled.contains(id);
     }
 
@@ -204,6 +205,14 @@ public final class RuleJournal {
     /** How many outputs wait for {@link #takeOutputs}. */
     public int newOutputs() {
         return outputs.size();
+    }
+
+    /** The ids of those that go to its next services. */
+    public List<String> outputIds() {
+        return outputs.stream()
+                .filter(output -> output.way() == UnsentOutput.Way.NEXT)
+                .map(output -> output.trail().id())
+                .toList();
     }
 
     /** Whether those should be taken before the rule makes more. */

@@ -26,6 +26,7 @@ import java.util.Set;
  * @param upstream the instances before which kanban wait that may still reach it
  * @param awaited those of them for which it also waits while they have received a kanban and not finished it
  * @param rulesBefore those of them that are rules, and in no loop with it
+ * @param sendingRules the rules that have an edge to it
  * @param closesByClock whether it is a window whose kanban come by several ways, or from other windows. A kanban then does not show that all earlier ones have come
  */
 public record RuleDefinition(
@@ -43,6 +44,7 @@ public record RuleDefinition(
         Set<Instance> upstream,
         Set<Instance> awaited,
         Set<Instance> rulesBefore,
+        Set<Instance> sendingRules,
         boolean closesByClock) {
 
     /** Why an instance runs. */

@@ -125,6 +125,9 @@ public final class RuleGroups {
                 upstream,
                 awaited,
                 rulesBefore,
+                senders.getOrDefault(rule, Set.of()).stream()
+                        .filter(this::isRule)
+                        .collect(Collectors.toSet()),
                 service.isWindow()
                         && (merges
                                 || rulesBefore.stream()
