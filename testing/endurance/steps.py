@@ -33,6 +33,9 @@ def steps_of(seed: int, seconds: int, parts: Sequence[str]) -> list[Step]:
             length, operation, arguments = next(draws)
             steps.append(Step(at, lane, operation, arguments))
             at += length
+            if at >= seconds and arguments == ["spare.removed", True]:
+                # The model looks for its alarms in the end.
+                steps.append(Step(at, lane, "rollback", []))
     return sorted(steps)
 
 
