@@ -6,6 +6,7 @@ import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
 import io.aion.messaging.message.LogBatch;
 import io.aion.messaging.message.Micros;
+import io.aion.messaging.receiving.QueueDelivery;
 import io.aion.rules.Output;
 import io.aion.rules.StateEntry;
 import io.aion.status.rules.journal.LinkedRule;
@@ -60,6 +61,9 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
     private final List<PayloadReference> unused = new ArrayList<>();
     private final Map<Instance, Long> taken = new HashMap<>();
 
+    /** Kanban of the rules before it that went to its queue, and have not come back. On a busy device, each step of that way takes seconds. */
+    private int diverted;
+
     private boolean stalled;
     private boolean ready;
     private volatile boolean behind;
@@ -113,6 +117,27 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
         if (stalled) {
             behindSince = now;
         }
+        if (hasDivertedFirst()) {
+            behind = true;
+            behindSince = now;
+        }
+    }
+
+    /** The first kanban of its inbox. */
+    QueueDelivery take() {
+        if (diverted > 0 && hasDivertedFirst()) {
+            diverted--;
+        }
+        return inbox.take();
+    }
+
+    private boolean hasDivertedFirst() {
+        for (GroupMember sender : senders) {
+            if (inbox.isFirstFrom(sender.definition.instance())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     boolean isReady() {
@@ -160,12 +185,16 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
             return;
         }
         // After a start, a sender's stored outputs may be meant for this queue.
-        if (!outbox.ownQueue.isEmpty()
+        if (diverted > 0
+                || !outbox.ownQueue.isEmpty()
                 || senders.stream().anyMatch(one -> !one.outbox.next.isEmpty() && !one.outbox.next.isStalled())) {
             inbox.expectMore();
         }
         behind = now - behindSince < MAX_BEHIND
                 && !(inbox.isDrained() && context.connections().queues.isEmpty(definition.queue()));
+        if (!behind) {
+            diverted = 0;
+        }
     }
 
     /** Adds a step that frees the payloads which it has received since the last call, and not passed on. */
@@ -220,7 +249,7 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
         if (behind || stalled || health.rests(now) || journal.newOutputs() >= MAX_NEW_OUTPUTS) {
             behind = true;
             behindSince = now;
-            inbox.expectMore();
+            diverted++;
         }
         return !behind;
     }

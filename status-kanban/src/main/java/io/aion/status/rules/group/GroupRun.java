@@ -108,7 +108,7 @@ final class GroupRun implements AutoCloseable {
                 && newOutputs() < RuleInbox.PREFETCH
                 && members.values().stream().noneMatch(member -> member.journal.hasLargeOutputs())
                 && Uptime.millis() - begun < TURN) {
-            handle(next, next.inbox.take());
+            handle(next, next.take());
             next = nextToWork();
         }
         long now = Uptime.millis();

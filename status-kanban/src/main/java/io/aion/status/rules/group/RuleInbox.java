@@ -7,6 +7,7 @@ import io.aion.messaging.message.TrailHeaders;
 import io.aion.messaging.receiving.KanbanReader;
 import io.aion.messaging.receiving.QueueDelivery;
 import io.aion.status.rules.plan.RuleDefinition;
+import io.aion.topology.Names.Instance;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -53,6 +54,12 @@ final class RuleInbox implements AutoCloseable {
         return waiting.peek() instanceof QueueDelivery first
                 ? Math.min(first.trail().sent(), Long.MAX_VALUE - 1)
                 : Long.MAX_VALUE;
+    }
+
+    boolean isFirstFrom(Instance sender) {
+        return waiting.peek() instanceof QueueDelivery first
+                && first.trail().number() == sender.number()
+                && first.trail().service().equals(sender.service());
     }
 
     QueueDelivery take() {
