@@ -29,6 +29,8 @@ import java.util.TreeMap;
 public final class PodCompiler {
 
     private static final String READY_MADE_RUN = "/aion/microservices/run";
+    /** Without a request, a pod gets almost no processor time while AION's pods work off a backlog or make a backup. */
+    private static final String READY_MADE_CPU = "20m";
 
     private final PodSettings settings;
     private final byte[] key;
@@ -160,6 +162,10 @@ public final class PodCompiler {
     private static Map<String, Quantity> requests(Microservice service) {
         Map<String, Quantity> requests = quantities(service.resources().requests());
         requests.keySet().removeIf(PodCompiler::isDevice);
+        if (service.readyMadeProgram().isPresent()
+                && !service.resources().limits().containsKey("cpu")) {
+            requests.putIfAbsent("cpu", new Quantity(READY_MADE_CPU));
+        }
         return requests;
     }
 

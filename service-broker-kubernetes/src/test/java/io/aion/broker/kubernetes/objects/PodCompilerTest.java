@@ -39,6 +39,20 @@ class PodCompilerTest {
     }
 
     @Test
+    void aReadyMadeRequestsSomeCpuUnlessTheFileNamesAny() {
+        String keys = "readyMade: {folder: {path: inbox}}";
+        assertThat(container(keys).getResources().getRequests()).containsEntry("cpu", new Quantity("20m"));
+        assertThat(container(keys + ", resources: {requests: {cpu: 0}}")
+                        .getResources()
+                        .getRequests())
+                .containsEntry("cpu", new Quantity("0"));
+        assertThat(container(keys + ", resources: {limits: {cpu: 10m}}")
+                        .getResources()
+                        .getRequests())
+                .isEmpty();
+    }
+
+    @Test
     void startupRunsOnce() {
         assertThat(launch("startup: yes").kept()).isFalse();
         assertThat(launch("startup: yes, always: yes").kept()).isTrue();
