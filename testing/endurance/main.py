@@ -22,6 +22,9 @@ from steps import Step, steps_of
 
 from package import Package
 
+# Seconds after the last reading, in which the pipeline may still add to the backlog of the log.
+CATCH_UP = 600
+
 
 class Run:
     def __init__(self, device: Device, far: Device, base: int) -> None:
@@ -93,6 +96,14 @@ class Run:
                 self.device.call("DELETE", f"/dead/{one['id']}")
         return True
 
+    def log_progress(self) -> str:
+        """Changes while the log works off the backlog of the run."""
+        with contextlib.suppress(NoAnswerError):
+            lag = self.device.call("GET", "/kanban/lag", seconds=10)
+            if lag["behind"] and time.time() - lag["seconds"] < self.history.readings[-1].sent + CATCH_UP:
+                return str(lag["storedUntil"])
+        return ""
+
     def verdict(self) -> list[str]:
         """Waits until all is well, or the findings have not changed for longer than a window and a retry take."""
         until("the inlet takes a last reading", self.operations.machines.send)
@@ -101,7 +112,7 @@ class Run:
             until("the device answers", self.collect)
             wrong = violations(self.history)
             found = wrong + [f"trouble in the end: {trouble}" for trouble in self.troubles()]
-            if not found or time.monotonic() - since.setdefault(str(wrong), time.monotonic()) > 150:
+            if not found or time.monotonic() - since.setdefault(f"{wrong} {self.log_progress()}", time.monotonic()) > 150:
                 return found
             time.sleep(5)
 
