@@ -21,6 +21,7 @@ ask() {
 says_it_acts() { [[ $(ask "$1" /api/leadership) == *'"acts":true'* ]]; }
 says_it_does_not() { [[ $(ask "$1" /api/leadership) == *'"acts":false'* ]]; }
 acts_and_is_in_place() { [[ $(ask "$1" /api/topology) == *'"inPlace":true'* ]]; }
+holder_acts() { acts_and_is_in_place "$(holder)" 2>/dev/null; }
 another_acts() { local one; one=$(holder) && [ -n "$one" ] && [ "$one" != "$1" ] && says_it_acts "$one"; }
 # java_of POD: its process on the node.
 java_of() {
@@ -82,7 +83,8 @@ a_container_that_starts_again_acts_again() {
   since=$(now)
   on master kill -9 "$(java_of "$leader")"
   until_true 60 has_restarted "$leader" || bad "$(k get pods -l "$brokers")"
-  until_true 90 acts_and_is_in_place "$(holder)" || bad "$(k get pods -l "$brokers")"
+  # If its start outlasts the lease, the holder changes meanwhile.
+  until_true 90 holder_acts || bad "$(k get pods -l "$brokers")"
   told "from the kill of its process until the lease's holder, $([ "$(holder)" = "$leader" ] && echo 'the same pod' || echo 'the other one'), acts" "$since"
   until_true 120 two_are_ready || bad "$(k get pods -l "$brokers" --show-labels)"
   same "$(instances)" "$before"
@@ -155,7 +157,7 @@ without_its_lease_nobody_acts_and_nothing_ends() {
   same "$(instances)" "$before"
   same "$(starts_of_brokers)" "$starts"
 }
-two_are_ready_and_one_acts() { two_are_ready && acts_and_is_in_place "$(holder)"; }
+two_are_ready_and_one_acts() { two_are_ready && holder_acts; }
 starts_of_brokers() { k get pods -l "$brokers" -o 'jsonpath={range .items[*]}{.metadata.name} {.status.containerStatuses[0].restartCount}{"\n"}{end}' | sort; }
 # lease_may_be_used NAME: the one Lease that the brokers may read and change.
 lease_may_be_used() {
