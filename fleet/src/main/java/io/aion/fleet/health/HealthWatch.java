@@ -141,6 +141,11 @@ public final class HealthWatch {
     }
 
     private Map<String, HealthFacts.Parked> parked(HealthFacts.Board board, boolean readDead) {
+        if (board.uncountedMs() == null && board.parked() == 0) {
+            // A list would be newer than this count. What it shows may be dropped before the count ever changes.
+            parkedWhenRead = 0;
+            return Map.of();
+        }
         if (board.uncountedMs() != null || board.parked() == parkedWhenRead || (!readDead && parkedWhenRead == 0)) {
             return facts.parked();
         }

@@ -1,6 +1,7 @@
 package io.aion.fleet.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.aion.spring.DeviceTrouble;
 import io.aion.spring.HealthFacts;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -109,6 +111,33 @@ class HealthTallyTest {
 
         assertThat(health.trouble()).isEqualTo("unknown");
         assertThat(health.reason()).contains("errorLines");
+    }
+
+    @Test
+    void aDeadKanbanThatCameAndWentBetweenTwoCountsLeavesNoTrouble() {
+        Map<String, Object> answers = new ConcurrentHashMap<>();
+        HealthWatch watch = new HealthWatch(
+                (path, _) -> JsonMapper.shared().writeValueAsBytes(answers.getOrDefault(path, Map.of())),
+                _ -> List.of(),
+                Clock.systemUTC());
+        answers.put("/api/facts/service-broker", HealthFacts.NONE.broker());
+        answers.put("/api/facts/avis-backend", HealthFacts.NONE.avis());
+        answers.put("/api/facts/status-kanban", boardWithParked(1));
+        answers.put("/api/dead/by/service", Map.of("press", new HealthFacts.Parked(1, "too small")));
+        WorkerHealth first = watch.current(true);
+        assertThat(first.troubles()).extracting(DeviceTrouble::code).contains("dead");
+
+        answers.put("/api/facts/status-kanban", boardWithParked(0));
+        await().until(() -> watch.current(true).uptimeMs() > first.uptimeMs());
+        answers.remove("/api/dead/by/service");
+
+        await().untilAsserted(() -> assertThat(watch.current(true).troubles())
+                .extracting(DeviceTrouble::code)
+                .doesNotContain("dead"));
+    }
+
+    private static HealthFacts.Board boardWithParked(int count) {
+        return new HealthFacts.Board(List.of(), List.of(), 0, count, 0, null, null, true);
     }
 
     private static Instance press(Condition condition, long seconds, int failures) {
