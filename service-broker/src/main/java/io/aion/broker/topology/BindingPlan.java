@@ -114,8 +114,11 @@ final class BindingPlan {
         Predicate<RouteSwitch> first = one -> !isDefault(one.source().name()) && !one.closes();
         Predicate<RouteSwitch> last = one -> !isDefault(one.source().name()) && one.closes();
         switches.stream().filter(first).forEach(one -> actions.add(one.action()));
-        adds.stream().filter(one -> !switched.contains(one)).forEach(one -> actions.add(new TopologyAction.Bind(one)));
+        adds.stream()
+                .filter(one -> !switched.contains(one) && !isFromSender(one))
+                .forEach(one -> actions.add(new TopologyAction.Bind(one)));
         switches.stream().filter(first.or(last).negate()).forEach(one -> actions.add(one.action()));
+        adds.stream().filter(BindingPlan::isFromSender).forEach(one -> actions.add(new TopologyAction.Bind(one)));
         removes.stream()
                 .filter(one -> !switched.contains(one))
                 .forEach(one -> actions.add(new TopologyAction.Unbind(one)));
@@ -133,10 +136,14 @@ final class BindingPlan {
      * to the log last of all, because a kanban that reached the log alone would count as passed on.
      */
     private static int outwards(Binding binding) {
-        if (binding.source().startsWith(Names.AFTER_PREFIX)) {
+        if (isFromSender(binding)) {
             return binding.toQueue() ? 3 : 2;
         }
         return isDefault(binding.source()) ? 1 : 0;
+    }
+
+    private static boolean isFromSender(Binding binding) {
+        return binding.source().startsWith(Names.AFTER_PREFIX);
     }
 
     private static boolean isDefault(String exchange) {

@@ -72,6 +72,35 @@ class NewQueuesTest {
         assertThat(world.reach("before.c", "1")).containsExactly("before.c.001");
     }
 
+    /** Pods and rules send before their routes are made. What reaches no queue is sent again. */
+    @Test
+    void aNewSenderReachesAllItsTargetsOrNoneWhereverARoundWasCutOff() {
+        Topology forked = TopologyCompiler.compile(
+                Files.file(
+                        Files.startup("fork", 1, Map.of("default", List.of(Files.to("b"), Files.to("other")))),
+                        Files.startup("b", 1, Map.of()),
+                        Files.startup("other", 1, Map.of())),
+                Files.LIMITS);
+        List<TopologyAction> first =
+                TopologyPlan.plan(forked, world.observe(), world.now, WITHOUT).actions();
+        for (int done = 0; done < first.size(); done++) {
+            World cut = World.of(TopologyCompiler.compile(OLD, Files.LIMITS));
+            cut.carryOut(first.subList(0, done), forked, _ -> {});
+
+            cut.carryOut(
+                    TopologyPlan.plan(forked, cut.observe(), cut.now, WITHOUT).actions(),
+                    forked,
+                    action -> assertThat(cut.reach("after.fork", "default.1"))
+                            .as("after %s", action)
+                            .satisfiesAnyOf(
+                                    queues -> assertThat(queues).isEmpty(),
+                                    queues -> assertThat(List.<String>copyOf(queues))
+                                            .contains("before.b.001", "before.other.001")));
+
+            assertThat(cut.reach("after.fork", "default.1")).isNotEmpty();
+        }
+    }
+
     @Test
     void whatIsKilledInThePauseBeginsItAnew() {
         round(WITH);
