@@ -34,6 +34,7 @@ type Client struct {
 	sender   *sender
 	outputs  *outputSender
 	payloads *payloads
+	ballast  []byte
 
 	mu       sync.Mutex
 	receiver *receiver
@@ -83,8 +84,17 @@ func Open(env Environment, settings Settings) (*Client, error) {
 	s := newSender(env, log, "send")
 	return &Client{
 		env: env, settings: settings, log: log, sender: s, outputs: newOutputSender(env, s, log, settings),
-		payloads: newPayloads(env, log, settings.Now), ended: make(chan struct{}),
+		payloads: newPayloads(env, log, settings.Now), ended: make(chan struct{}), ballast: ballast(env),
 	}, nil
+}
+
+// ballast lets 16 MiB more garbage gather in a short cycle. Go would collect a small heap several times a second, each time on all
+// cores. A higher GOGC would multiply a large heap too.
+func ballast(env Environment) []byte {
+	if !env.hasShortCycle() {
+		return nil
+	}
+	return make([]byte, 16<<20)
 }
 
 // Environment is what AION told this instance.

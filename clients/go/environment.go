@@ -194,3 +194,5 @@ func missing(name, meaning string) error {
 	return fmt.Errorf("the environment variable %s is not set: AION sets it for the microservices it starts; "+
 		"to run one by hand set it to %s", name, meaning)
 }
+
+func (e Environment) hasShortCycle() bool { return e.Cycle > 0 && e.Cycle <= shortCycle }

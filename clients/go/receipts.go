@@ -44,7 +44,7 @@ func newReceipts(receiver *receiver) *receipts {
 	r := &receipts{receiver: receiver, count: env.prefetch() / 4, enough: make(chan struct{}, 1)}
 	if env.InMemory != "" {
 		r.limit = inMemoryGather
-	} else if env.Cycle > 0 && env.Cycle <= shortCycle {
+	} else if env.hasShortCycle() {
 		r.limit = gatherLimit
 	}
 	return r
