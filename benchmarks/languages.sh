@@ -20,7 +20,7 @@ prepare_go() {
   why="there is no go"
   command -v go >/dev/null && (cd "$project/clients/go" && GOTOOLCHAIN=local go build -o "$tools/go/" ./benchmark/...)
 }
-run_go() { "$tools/go/$1" "${@:2}"; }
+run_go() { ${within[@]+"${within[@]}"} "$tools/go/$1" "${@:2}"; }
 
 prepare_node() {
   why="there is no node and npm"

@@ -73,7 +73,7 @@ class BoardConfiguration {
                 board,
                 log::reading,
                 new InstanceProcesses(home.root()),
-                new CyclePrecedence(properties.storePidFile()),
+                new CyclePrecedence(properties.storePidFile(), properties.rabbitmqPidFile()),
                 clock);
         file.onChange(watch::file);
         return watch;

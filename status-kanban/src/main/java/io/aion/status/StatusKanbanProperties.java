@@ -12,6 +12,8 @@ import org.springframework.util.unit.DataSize;
  *     change
  * @param storePidFile file with the process id and start time of the built-in store, which steps back for short cycles. The scripts
  *     that start the store set it
+ * @param rabbitmqPidFile file with the process id and start time of RabbitMQ's script, so that RabbitMQ can follow the priority of a
+ *     short cycle. The scripts that start RabbitMQ set it
  * @param grpc the gRPC server
  * @param gateway when a kanban that gRPC handed out counts as handled, and how long an answer may take
  * @param staticKanban limits of static kanban
@@ -21,6 +23,7 @@ import org.springframework.util.unit.DataSize;
 public record StatusKanbanProperties(
         @DefaultValue("1s") Duration fileEvery,
         @DefaultValue("") String storePidFile,
+        @DefaultValue("") String rabbitmqPidFile,
         @DefaultValue Grpc grpc,
         @DefaultValue Gateway gateway,
         @DefaultValue StaticKanban staticKanban,

@@ -18,6 +18,7 @@ final class ProcFolder {
 
     private static final int SYSTEM_TIME = 12;
     private static final int START_TIME = 19;
+    private static final int PRIORITY = 37;
     private static final long MICROS_PER_TICK = 10_000;
 
     /** @param micros processor time since its start */
@@ -42,6 +43,18 @@ final class ProcFolder {
         String[] noted = text(file).strip().split(" ", -1);
         String stat = noted.length == 2 ? text(PROC.resolve(noted[0], "stat")) : "";
         return stat.isEmpty() || !fields(stat)[START_TIME].equals(noted[1]) ? Optional.empty() : Optional.of(noted[0]);
+    }
+
+    /** The processes that its first thread has started. */
+    static List<String> children(String pid) {
+        String children = text(PROC.resolve(pid, "task", pid, "children")).strip();
+        return children.isEmpty() ? List.of() : List.of(children.split(" ", -1));
+    }
+
+    /** Its real-time priority; 0 for an ordinary process. */
+    static int priority(String pid) {
+        String stat = text(PROC.resolve(pid, "stat"));
+        return stat.isEmpty() ? 0 : Integer.parseInt(fields(stat)[PRIORITY]);
     }
 
     /** The variables that it was started with. */

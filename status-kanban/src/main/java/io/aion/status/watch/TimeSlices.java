@@ -11,7 +11,7 @@ import java.lang.invoke.MethodHandle;
 import java.util.Map;
 
 /**
- * The time slices of threads (sched_setattr(2)). From Linux 6.12 on, a thread that wakes up may take the core from one with a longer
+ * The time slices and priorities of threads (sched_setattr(2)). From Linux 6.12 on, a thread that wakes up may take the core from one with a longer
  * slice. A slice needs no privilege, and does not change a thread's share of the processors. Older kernels ignore it.
  */
 final class TimeSlices {
@@ -28,9 +28,11 @@ final class TimeSlices {
     private static final int POLICY = 4;
     private static final int FLAGS = 8;
     private static final int NICE = 16;
+    private static final int PRIORITY = 20;
     private static final int RUNTIME = 24;
 
     private static final int SCHED_OTHER = 0;
+    private static final int SCHED_RR = 2;
     private static final long RESET_ON_FORK = 0x01;
     private static final long KEEP_POLICY = 0x08;
 
@@ -67,6 +69,23 @@ final class TimeSlices {
                 attributes.set(JAVA_LONG, RUNTIME, nanos);
                 // With KEEP_POLICY, Linux ignores RESET_ON_FORK.
                 attributes.set(JAVA_LONG, FLAGS, inherited ? KEEP_POLICY : RESET_ON_FORK);
+                call(SET_ATTRIBUTES, thread, attributes, 0);
+            }
+        }
+    }
+
+    /**
+     * Does nothing if the thread has ended, or Linux does not allow it.
+     *
+     * @param priority of {@code SCHED_RR}, from 1; 0 makes it an ordinary thread
+     */
+    static void setPriority(String thread, int priority) {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment attributes = read(arena, thread);
+            if (attributes.get(JAVA_INT, 0) > 0) {
+                attributes.set(JAVA_INT, POLICY, priority == 0 ? SCHED_OTHER : SCHED_RR);
+                attributes.set(JAVA_INT, PRIORITY, priority);
+                attributes.set(JAVA_LONG, RUNTIME, 0);
                 call(SET_ATTRIBUTES, thread, attributes, 0);
             }
         }

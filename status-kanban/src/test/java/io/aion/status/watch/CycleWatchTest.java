@@ -37,7 +37,7 @@ class CycleWatchTest {
         LiveBoard board = new LiveBoard(Board.Limits.DEFAULT, clock);
         board.routes(file("microservices: {a: {cycle: 1ms}}"));
         try (CycleWatch watch =
-                new CycleWatch(board, () -> true, new InstanceProcesses(home), new CyclePrecedence(""), clock)) {
+                new CycleWatch(board, () -> true, new InstanceProcesses(home), new CyclePrecedence("", ""), clock)) {
             watch.tick();
             assertThat(board.cycles().getFirst().clockJumpedAt()).isNull();
             hours.set(1);
@@ -72,18 +72,16 @@ class CycleWatchTest {
         List<Process> all = List.of(start(home, "short"), start(home, "long"), start(home, "store"));
         List<String> pids =
                 all.stream().map(process -> Long.toString(process.pid())).toList();
-        Path pidFile = home.resolve("store.pid");
-        Files.writeString(
-                pidFile,
-                pids.get(2) + " "
-                        + Files.readString(Path.of("/proc", pids.get(2), "stat"))
-                                .split(" ", -1)[21] + "\n");
         Clock clock = Clock.systemUTC();
         LiveBoard board = new LiveBoard(Board.Limits.DEFAULT, clock);
         ServicesFile file = file("microservices: {short: {cycle: 10ms}, long: {cycle: 11ms}}");
         board.routes(file);
         try (CycleWatch watch = new CycleWatch(
-                board, () -> true, new InstanceProcesses(home), new CyclePrecedence(pidFile.toString()), clock)) {
+                board,
+                () -> true,
+                new InstanceProcesses(home),
+                new CyclePrecedence(pidFile(home, pids.get(2)), ""),
+                clock)) {
             watch.file(file);
             await().atMost(Duration.ofSeconds(60))
                     .untilAsserted(() -> assertThat(pids)
@@ -102,6 +100,48 @@ class CycleWatchTest {
         } finally {
             all.forEach(Process::destroyForcibly);
         }
+    }
+
+    @Test
+    void rabbitmqHasAPriorityWhileAShortCycleHasOne(@TempDir Path home) throws Exception {
+        Process service = start(home, "short");
+        Process script = new ProcessBuilder("sh", "-c", "sleep 120 & echo $!; wait").start();
+        String rabbitmq = script.inputReader().readLine();
+        List<String> inCycle = List.of(Long.toString(service.pid()));
+        CyclePrecedence precedence = new CyclePrecedence("", pidFile(home, Long.toString(script.pid())));
+        try {
+            precedence.give(inCycle);
+            assertThat(ProcFolder.priority(rabbitmq)).isZero();
+
+            assumeTrue(chrt(10, inCycle.getFirst()), "a real-time priority needs root");
+            precedence.give(inCycle);
+            assertThat(ProcFolder.priority(rabbitmq)).isOne();
+
+            precedence.end();
+            assertThat(ProcFolder.priority(rabbitmq)).isZero();
+
+            assertThat(chrt(5, rabbitmq)).isTrue();
+            precedence.give(inCycle);
+            precedence.end();
+            assertThat(ProcFolder.priority(rabbitmq)).as("the user's own").isEqualTo(5);
+        } finally {
+            precedence.end();
+            service.destroyForcibly();
+            script.children().forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+
+    private static boolean chrt(int priority, String pid) throws IOException, InterruptedException {
+        return new ProcessBuilder("chrt", "--rr", "--pid", Integer.toString(priority), pid)
+                        .start()
+                        .waitFor()
+                == 0;
+    }
+
+    private static String pidFile(Path home, String pid) throws IOException {
+        String started = Files.readString(Path.of("/proc", pid, "stat")).split(" ", -1)[21];
+        return Files.writeString(home.resolve("server.pid"), pid + " " + started + "\n")
+                .toString();
     }
 
     private static ServicesFile file(String text) {
