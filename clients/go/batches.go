@@ -1,11 +1,10 @@
 package kanban
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
+	"strconv"
 	"sync"
 	"time"
 
@@ -134,7 +133,7 @@ func (b *logBatches) send(copies []logCopy) {
 	if len(copies) == 0 {
 		return
 	}
-	body := batchBody(copies)
+	message := summarised(b.env.publishing(batchType, batchBody(copies), b.now()), copies[0].key, batchRows(copies))
 	answered := func(err error) {
 		if err != nil {
 			b.log.Warn(fmt.Sprintf("the log may lack %d kanban that were sent: %v", len(copies), err))
@@ -148,7 +147,7 @@ func (b *logBatches) send(copies []logCopy) {
 	}
 	err := b.sender.send(context.Background(), &outstanding{
 		exchange: b.env.Exchange, key: batchKey(b.env.Number), done: answered,
-		message: func() amqp.Publishing { return b.env.publishing(batchType, body, b.now()) },
+		message: func() amqp.Publishing { return message },
 	})
 	if err != nil {
 		answered(err)
@@ -157,27 +156,39 @@ func (b *logBatches) send(copies []logCopy) {
 
 // batchBody has two lines for each kanban: its routing key and trail, and its body.
 func batchBody(copies []logCopy) []byte {
-	var body bytes.Buffer
-	lines := json.NewEncoder(&body)
-	for _, one := range copies {
-		headers := one.message.Headers
-		_ = lines.Encode(struct { // texts and numbers only: it can't fail
-			Key         string `json:"key"`
-			ID          string `json:"id"`
-			Flow        string `json:"flow"`
-			Sent        any    `json:"sent"`
-			Parent      any    `json:"parent,omitempty"`
-			Entered     any    `json:"entered,omitempty"`
-			Left        any    `json:"left,omitempty"`
-			Traceparent any    `json:"traceparent,omitempty"`
-		}{
-			one.key, one.message.MessageId, one.message.CorrelationId, headers["aion-sent"],
-			headers["aion-parent"], headers["aion-entered"], headers["aion-left"], headers["traceparent"],
-		})
-		body.Write(one.message.Body)
-		body.WriteByte('\n')
+	const usualTrail = 256
+	size := 0
+	for i := range copies {
+		size += usualTrail + len(copies[i].message.Body)
 	}
-	return body.Bytes()
+	body := make([]byte, 0, size)
+	for i := range copies {
+		body = appendTrail(body, copies[i].key, &copies[i].message)
+		body = append(append(body, copies[i].message.Body...), '\n')
+	}
+	return body
+}
+
+// appendTrail avoids encoding/json, because a batch is written between two cycles.
+func appendTrail(to []byte, key string, message *amqp.Publishing) []byte {
+	to = appendText(append(to, `{"key":`...), key)
+	to = appendText(append(to, `,"id":`...), message.MessageId)
+	to = appendText(append(to, `,"flow":`...), message.CorrelationId)
+	for _, member := range [...]struct{ header, opening string }{
+		{"aion-sent", `,"sent":`},
+		{"aion-parent", `,"parent":`},
+		{"aion-entered", `,"entered":`},
+		{"aion-left", `,"left":`},
+		{"traceparent", `,"traceparent":`},
+	} {
+		switch value := message.Headers[member.header].(type) {
+		case int64:
+			to = strconv.AppendInt(append(to, member.opening...), value, 10)
+		case string:
+			to = appendText(append(to, member.opening...), value)
+		}
+	}
+	return append(to, "}\n"...)
 }
 
 // close sends the rest, and waits so long at most for its confirm. Nothing is added any more.

@@ -6,6 +6,7 @@ import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.KanbanLimits;
 import io.aion.kanban.Trail;
+import io.aion.messaging.message.BatchSummary;
 import io.aion.messaging.message.LogBatch;
 import io.aion.messaging.message.Receipt;
 import io.aion.messaging.message.TrailHeaders;
@@ -15,6 +16,7 @@ import java.time.Clock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,8 @@ public final class LogEntry {
 
     private final String exchange;
     private final String routingKey;
+    private final @Nullable BatchSummary summary;
+
     /** Of the whole message. */
     private final byte[] bytes;
 
@@ -50,6 +54,9 @@ public final class LogEntry {
         this.properties = properties;
         this.exchange = exchange;
         this.routingKey = routingKey;
+        summary = Names.isBatch(routingKey) || Names.isReceipt(routingKey)
+                ? BatchSummary.read(properties).orElse(null)
+                : null;
         bytes = body;
         from = 0;
         to = body.length;
@@ -61,6 +68,7 @@ public final class LogEntry {
         properties = null;
         exchange = batch.exchange;
         routingKey = copy.routingKey();
+        summary = null;
         bytes = batch.bytes;
         from = copy.from();
         to = copy.to();
@@ -113,6 +121,11 @@ public final class LogEntry {
     /** With which key: {@code <connectionKey>.<number>}. */
     public String routingKey() {
         return routingKey;
+    }
+
+    /** What its sender says of the kanban in a batch or a receipt. */
+    public Optional<BatchSummary> summary() {
+        return Optional.ofNullable(summary);
     }
 
     /** Not a copy, except for a kanban of a batch. */

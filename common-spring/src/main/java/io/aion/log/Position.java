@@ -8,8 +8,9 @@ package io.aion.log;
  */
 public record Position(long offset, String id) {
 
-    /** Of a batch, the position names the last kanban. */
+    /** Of a batch, the position names the last kanban. A message with a summary has that id itself. */
     public static Position of(LogEntry entry) {
-        return new Position(entry.offset(), entry.unpacked().getLast().id());
+        LogEntry last = entry.summary().isPresent() ? entry : entry.unpacked().getLast();
+        return new Position(entry.offset(), last.id());
     }
 }

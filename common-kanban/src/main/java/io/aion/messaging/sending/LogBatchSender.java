@@ -3,6 +3,7 @@ package io.aion.messaging.sending;
 import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.connection.AckBatch;
 import io.aion.messaging.message.LogBatch;
+import io.aion.messaging.message.LogMessage;
 import io.aion.messaging.message.Target;
 import io.aion.topology.Names;
 import java.time.Duration;
@@ -111,8 +112,7 @@ final class LogBatchSender implements AutoCloseable {
 
     private void send(Batch batch) {
         try {
-            byte[] body = LogBatch.write(batch.copies);
-            sender.sendNotice(target, instance.service(), instance.number(), LogBatch.CONTENT_TYPE, body)
+            sender.sendToLog(target, now -> LogMessage.batch(instance, batch.copies, now))
                     .whenComplete((_, failure) -> answered(batch, failure));
         } catch (InterruptedException | RuntimeException | Error e) {
             answered(batch, e);

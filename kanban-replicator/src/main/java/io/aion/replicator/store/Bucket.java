@@ -111,10 +111,15 @@ record Bucket(
                 && flow.charAt(14) == '7'
                 && isHex(flow, 0, 8)
                 && isHex(flow, 9, 13)) {
-            return (HexFormat.fromHexDigitsToLong(flow, 0, 8) << 16 | HexFormat.fromHexDigitsToLong(flow, 9, 13))
-                    / 1_000;
+            return flowKey(
+                    HexFormat.fromHexDigitsToLong(flow, 0, 8) << 16 | HexFormat.fromHexDigitsToLong(flow, 9, 13));
         }
         return flow;
+    }
+
+    /** The same for a UUIDv7 of this time, in milliseconds since the epoch. */
+    static Object flowKey(long millis) {
+        return millis / 1_000;
     }
 
     private static boolean isHex(String text, int from, int to) {

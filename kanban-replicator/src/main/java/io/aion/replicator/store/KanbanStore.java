@@ -227,6 +227,9 @@ public final class KanbanStore implements AutoCloseable {
     /** How many kanban there are, and the bytes of their buckets. */
     public Extent extent() {
         return onWholeLog(() -> {
+            if (!pending.batches().isEmpty()) {
+                storePending(); // counting them in memory would open them
+            }
             int waiting = inMemory().size();
             Extent stored = writer.extent();
             return new Extent(stored.kanban() + waiting, stored.bytes());
@@ -263,7 +266,7 @@ public final class KanbanStore implements AutoCloseable {
         return onWholeLog(() -> {
             Set<String> waiting = erased.waiting();
             int removed = writer.removeOldest(selection, waiting, enough, most);
-            if (removed < enough && pending.all().stream().anyMatch(selection::matches)) {
+            if (removed < enough && pending.mayHave(selection)) {
                 storePending();
                 removed += writer.removeOldest(selection, waiting, enough - removed, most - removed);
             }

@@ -63,6 +63,11 @@ final class PendingKanban {
         return List.copyOf(byId.values());
     }
 
+    /** It opens no batch to find out. */
+    boolean mayHave(Selection selection) {
+        return !batches.isEmpty() || byId.values().stream().anyMatch(selection::matches);
+    }
+
     boolean isFull() {
         return byId.size() >= FULL || bytes >= Bucket.MOST_BYTES;
     }

@@ -3,6 +3,7 @@ package io.aion.replicator.store;
 import io.aion.kanban.Trail;
 import io.aion.log.GzippedBody;
 import io.aion.log.LogEntry;
+import io.aion.messaging.message.BatchSummary;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.topology.Names;
 import java.io.ByteArrayInputStream;
@@ -48,12 +49,32 @@ public record WholeBatch(BsonDocument stored, int[] hashes, Set<Object> flows, l
      * @param now microseconds since the epoch
      */
     public static Optional<WholeBatch> of(LogEntry message, long now) {
-        List<Trail> trails = message.trails();
-        if (trails.size() < FEWEST || !GzippedBody.suits(message.body())) {
+        if (!GzippedBody.suits(message.body())
+                || !(message.properties().getAppId() instanceof String service)
+                || !message.exchange().equals(Names.after(service))) {
             return Optional.empty();
         }
-        Trail first = trails.getFirst();
-        if (first.service().isEmpty() || !message.exchange().equals(Names.after(first.service()))) {
+        return message.summary()
+                .map(summary -> bySummary(message, summary, now))
+                .or(() -> byTrails(message, now));
+    }
+
+    private static WholeBatch bySummary(LogEntry message, BatchSummary summary, long now) {
+        int[] hashes = new int[summary.size()];
+        Set<Object> flows = new HashSet<>();
+        LongSummaryStatistics times = new LongSummaryStatistics();
+        for (int row = 0; row < hashes.length; row++) {
+            hashes[row] = (int) summary.id(row);
+            flows.add(Bucket.flowKey(summary.flowMillis(row)));
+            times.accept(KanbanDocument.timeOf(summary.sent(row), now));
+        }
+        return new WholeBatch(
+                document(message, message.trail(), now), hashes, flows, times.getMin(), times.getMax(), message.size());
+    }
+
+    private static Optional<WholeBatch> byTrails(LogEntry message, long now) {
+        List<Trail> trails = message.trails();
+        if (trails.size() < FEWEST) {
             return Optional.empty();
         }
         int[] hashes = new int[trails.size()];
@@ -66,16 +87,19 @@ public record WholeBatch(BsonDocument stored, int[] hashes, Set<Object> flows, l
             }
             hashes[i] = StorableText.storable(trail.id()).hashCode();
             flows.add(Bucket.flowKey(StorableText.storable(trail.flow())));
-            times.accept(KanbanDocument.timeOf(trail, now));
+            times.accept(KanbanDocument.timeOf(trail.sent(), now));
         }
-        BsonDocument stored = new BsonDocument(Fields.SERVICE, new BsonString(first.service()))
-                .append(Fields.NUMBER, new BsonInt32(first.number()))
-                .append(Fields.SENT, new BsonInt64(first.sent()))
+        BsonDocument stored = document(message, trails.getFirst(), now);
+        return Optional.of(new WholeBatch(stored, hashes, flows, times.getMin(), times.getMax(), message.size()));
+    }
+
+    private static BsonDocument document(LogEntry message, Trail sender, long now) {
+        return new BsonDocument(Fields.SERVICE, new BsonString(sender.service()))
+                .append(Fields.NUMBER, new BsonInt32(sender.number()))
+                .append(Fields.SENT, new BsonInt64(sender.sent()))
                 .append(ROUTING_KEY, new BsonString(message.routingKey()))
                 .append(READ, new BsonInt64(now))
                 .append(GZIP, new BsonBinary(GzippedBody.pack(message.body())));
-        return Optional.of(
-                new WholeBatch(stored, hashes, flows, times.getMin(), times.getMax(), message.body().length));
     }
 
     /** How many kanban it has. */

@@ -1,11 +1,13 @@
 package io.aion.status.board;
 
+import io.aion.messaging.message.BatchSummary;
 import io.aion.status.board.BoardState.LastIn;
 import io.aion.status.board.BoardState.LastOut;
 import io.aion.topology.Names.Instance;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** What is known of one instance. */
@@ -17,7 +19,9 @@ final class InstanceLine {
 
     private static final int SHORT_QUEUE = 10;
 
-    private final Recent<String, Boolean> parents = new Recent<>(PARENTS);
+    /** The hashes of their ids, as a ring. */
+    private final long[] parents = new long[PARENTS];
+
     private final Rate inRate = new Rate();
     private final Rate outRate = new Rate();
     private final Hops hops = new Hops(HOPS);
@@ -33,33 +37,55 @@ final class InstanceLine {
 
     /** The instance was entered with this kanban; answers whether it is a new one. */
     boolean in(String id, String flow, long entered) {
-        if (underway != null && underway.id().equals(id)) {
+        boolean isNew = in(BatchSummary.hash(id), entered);
+        if (isNew) {
+            lastInAt = entered;
+            lastInId = id;
+            lastInFlow = flow;
+        }
+        return isNew;
+    }
+
+    /** The same for a kanban that is not the last, by the hash of its id. */
+    boolean in(long id, long entered) {
+        if (underway != null && BatchSummary.hash(underway.id()) == id) {
             underway = null;
         }
-        if (parents.putIfAbsent(id, true) != null) {
+        if (hasHad(id)) {
             return false;
         }
         firstInAt = in == 0 ? entered : Math.min(firstInAt, entered);
-        in++;
+        parents[(int) (in++ % PARENTS)] = id;
         inRate.add(entered);
-        lastInAt = entered;
-        lastInId = id;
-        lastInFlow = flow;
         return true;
     }
 
-    /** @param counts false for a receipt that would look like a kanban for the next microservice */
-    void out(Finished kanban, boolean counts) {
-        if (counts) {
-            out++;
-            outRate.add(kanban.sent());
+    private boolean hasHad(long id) {
+        for (long parent : parents) {
+            if (parent == id) {
+                return true;
+            }
         }
-        lastOut = kanban;
+        return false;
+    }
+
+    /** It has finished kanban, of which so many count as outputs. */
+    void out(Finished last, int outputs, IntToLongFunction sentAt) {
+        out += outputs;
+        for (int i = 0; i < outputs; i++) {
+            outRate.add(sentAt.applyAsLong(i));
+        }
+        lastOut = last;
+    }
+
+    /** Whether the instance has done anything. */
+    boolean hasNews() {
+        return in > 0 || lastOut != null || underway != null;
     }
 
     /** What is told of a kanban that is handled already comes too late. */
     void underway(Underway told) {
-        if (!parents.containsKey(told.id())) {
+        if (!hasHad(BatchSummary.hash(told.id()))) {
             underway = told;
         }
     }
@@ -92,7 +118,7 @@ final class InstanceLine {
                 workMicros,
                 inRate.perSecond(now),
                 outRate.perSecond(now),
-                in == 0 ? null : new LastIn(lastInId, lastInFlow, Iso.micros(lastInAt)),
+                lastInId.isEmpty() ? null : new LastIn(lastInId, lastInFlow, Iso.micros(lastInAt)),
                 lastOut == null ? null : shown(lastOut),
                 last == 0 ? null : Math.max(0, (now - last) / 1000),
                 hop.get(0),
