@@ -76,7 +76,12 @@ final class WindowStart {
         if (!old.open.isEmpty() && (next.holdsValues() || settings.empty)) {
             next.openAt(Math.max(reached, next.closedUntil), settings.spans);
         }
-        write(successor, step.entry(reached, at));
+        // A series without an open window has no clock, and must not set that of the other one back.
+        write(
+                successor,
+                old.open.isEmpty()
+                        ? step.entry(reached(successor, next), reachedAt(successor))
+                        : step.entry(reached, at));
     }
 
     private WindowStep load(String name) {

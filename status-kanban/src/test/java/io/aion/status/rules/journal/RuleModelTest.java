@@ -54,6 +54,12 @@ class RuleModelTest {
         Seeds.forEach(3_000, random -> new Run(random).check());
     }
 
+    /** With this seed, the spans of a silent series change back and forth. */
+    @Test
+    void aChangeOfSpansOpensNoWindowInThePast() {
+        new Run(new Random(-9169551456201961536L)).check();
+    }
+
     private enum Flow {
         LIVE,
         SLOW,
