@@ -43,10 +43,6 @@ prepare_runner() {
 }
 make_runner() { python3 -m venv "$1/venv" && "$1/venv/bin/pip" install --disable-pip-version-check -q -r "$2"; }
 
-# Each language gets an AION of its own. These cases start and kill processes: those of four languages at once kept two cores so busy
-# that RabbitMQ's management did not answer for minutes.
-rounds() { printf '%s\n' "$@"; }
-
 # A Redis that is full from the beginning, in CONFORMANCE_FULL_REDIS: one for all, since nobody can write into it.
 servers_up() {
   local full=(--save '' --maxmemory 1) redis

@@ -74,9 +74,6 @@ run_go() { "$tools/go/conformance" "$kit/cases.json" "$@"; }
 prepare() { "prepare_$1"; }
 run_cases() { "run_$1" "${@:2}"; }
 
-# rounds LANGUAGE...: which languages share an AION and run side by side, with commas; conformance-amqp.sh has others.
-rounds() { local IFS=,; echo "$*"; }
-
 # servers_up, servers_down: servers of the kit's own, beside those of scripts/servers; conformance-amqp.sh has one.
 servers_up() { :; }
 servers_down() { :; }
