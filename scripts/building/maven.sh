@@ -33,9 +33,3 @@ maven_errors() {
   grep -a '^\[ERROR\]' "$1" | grep -avE 'Re-run Maven|re-run Maven|For more information|^\[ERROR\] \[Help [0-9]+\]|^\[ERROR\] *$|After correcting|mvn <args>' |
     awk '!seen[$0]++ && ++lines <= 40'
 }
-
-# test_counts LOG: the sums of what Maven's modules ran.
-test_counts() {
-  sed -n 's/^\[\(INFO\|WARNING\|ERROR\)\] Tests run: \([0-9]*\), Failures: \([0-9]*\), Errors: \([0-9]*\), Skipped: \([0-9]*\)$/\2 \3 \4 \5/p' "$1" |
-    awk '{run += $1; bad += $2 + $3; skipped += $4} END {printf "%d tests, %d failed, %d skipped", run, bad, skipped}'
-}

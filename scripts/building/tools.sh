@@ -9,6 +9,7 @@ maven_hash=831a8591fe20c8243b1dbe7d71e3244f31d1665b0804b2e825e38cbbe5ce0cafb8338
 # AION_MAVEN_URL, AION_JDK_URL: where else the same files are, for machines behind a mirror.
 maven_url=${AION_MAVEN_URL:-https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/$maven_version/apache-maven-$maven_version-bin.tar.gz}
 
+jdk_package=openjdk-25-jdk-headless
 jdk_version=25.0.5+8
 jdk_url=https://github.com/adoptium/temurin25-binaries/releases/download/jdk-${jdk_version/+/%2B}
 # A 32-bit system may have a 64-bit kernel, which names the processor.
@@ -30,51 +31,41 @@ maven_program() {
   [[ ! $(mvn --version 2>/dev/null) =~ Apache\ Maven\ 3\.[0-7]\. ]] && command -v mvn
 }
 
-# need_tools: a JDK and Maven are there when it returns. Asks once for both.
+# need_tools [page]: a JDK and Maven are there when it returns. With `page` it also offers Node.js, which builds the web page.
+# The distribution's packages go first, because they get updates.
 need_tools() {
-  local missing=() said
-  said=$("$project/scripts/jdk" 2>&1 >/dev/null) || missing+=(jdk)
-  maven_program >/dev/null || missing+=(maven)
-  [ ${#missing[@]} -gt 0 ] || return 0
-  may_fetch "${missing[@]}" || refuse_without "$said" "${missing[@]}"
-  local tool
-  for tool in "${missing[@]}"; do "fetch_$tool" || refuse_without "$said" "$tool"; done
+  local packages=() why=''
+  if ! has_jdk; then
+    if [ -n "$(apt-cache madison "$jdk_package" 2>/dev/null)" ]; then
+      packages+=("$jdk_package")
+    elif ! command -v curl wget >/dev/null; then
+      packages+=(curl)
+    fi
+  fi
+  [ "${1:-}" != page ] || command -v npm >/dev/null || packages+=(nodejs npm)
+  [ ${#packages[@]} -eq 0 ] || install_packages "${packages[*]}" || say "  $why"
+  has_jdk || { may_fetch_jdk && fetch_jdk; } || "$project/scripts/jdk" >/dev/null || exit 1
+  # Without a question, as every Maven wrapper does.
+  maven_program >/dev/null || { [ "${AION_INSTALL:-}" != no ] && fetch_maven; } ||
+    fail "Maven 3.8 or newer is needed to build AION, and there is none on the path. This gets it:" \
+      "  sudo apt-get install maven        (Ubuntu 22.04 has an older one: sdk install maven)"
+  [ "${1:-}" != page ] || "$project/scripts/page" --possible ||
+    say "${red}!${plain} AION is built without its web page and screens. They need Node.js 18 or newer: sudo apt-get install nodejs npm"
 }
 
-refuse_without() { # WHAT-JDK-SAID TOOL...
-  local said=$1
-  shift
-  case " $* " in *" jdk "*) say "$said" ;; esac
-  case " $* " in *" maven "*) say "Maven 3.8 or newer is needed to build AION, and there is none on the path. This gets it:" \
-    "  sudo apt-get install maven        (Ubuntu 22.04 has an older one: sdk install maven, or AION_INSTALL=yes make build)" ;; esac
-  exit 1
-}
+has_jdk() { "$project/scripts/jdk" >/dev/null 2>&1; }
 
-# may_fetch TOOL...: yes in a terminal, where AION_INSTALL=yes says so, or for root; never with AION_INSTALL=no.
-may_fetch() {
-  local names=() tool list answer=''
-  for tool in "$@"; do
-    case $tool in
-      jdk) names+=("a JDK ${jdk_version%%.*} (140 MB)") ;;
-      maven) names+=("Maven $maven_version (9 MB)") ;;
-    esac
-  done
-  case ${AION_INSTALL:-} in no) return 1 ;; yes) return 0 ;; esac
-  [ "$(id -u)" -ne 0 ] || return 0
-  [ -t 0 ] && [ "$tty" = yes ] || return 1
-  list=$(IFS=,; echo "${names[*]}")
-  read -r -p "AION is built with ${list/,/ and }. Fetch it into ${tools#"$PWD"/}, for this project only? [Y/n] " answer || return 1
+# may_fetch_jdk: asks in a terminal, unless AION_INSTALL is yes or no.
+may_fetch_jdk() {
+  local answer=''
+  [ -n "$jdk_url" ] && [ "${AION_INSTALL:-}" != no ] || return 1
+  [ "${AION_INSTALL:-}" != yes ] && [ -t 0 ] && [ "$tty" = yes ] || return 0
+  read -r -p "AION is built with a JDK ${jdk_version%%.*} (140 MB). Fetch it into ${tools#"$PWD"/}, for this project only? [Y/n] " answer || return 1
   case $answer in '' | [Yy]*) ;; *) return 1 ;; esac
 }
 
+fetch_jdk() { fetch "JDK $jdk_version" "$jdk_url" sha256sum "$jdk_hash" "$tools/jdk"; }
 fetch_maven() { fetch "Maven $maven_version" "$maven_url" sha512sum "$maven_hash" "$tools/maven"; }
-
-# The distribution's own where it has one and we are root: it gets updates.
-fetch_jdk() {
-  if [ "$(id -u)" -eq 0 ] && [ -n "$(apt-cache madison openjdk-25-jdk-headless 2>/dev/null)" ] && install_packages openjdk-25-jdk-headless; then return 0; fi
-  [ -n "$jdk_url" ] || return 1
-  fetch "JDK $jdk_version" "$jdk_url" sha256sum "$jdk_hash" "$tools/jdk"
-}
 
 # fetch NAME URL SUM HASH FOLDER: unpacks the archive there if its hash is the right one.
 fetch() {
@@ -85,11 +76,23 @@ fetch() {
 fetch_archive() { # URL SUM HASH FOLDER
   local archive=$4.tar.gz
   rm -rf "$4" "$4.new" "$archive"
-  if command -v curl >/dev/null; then curl -fsSL --retry 2 -o "$archive" "$1"; else wget -q -O "$archive" "$1"; fi || { echo "It can't be fetched from $1."; return 1; }
+  download "$1" "$archive" || { echo "It can't be fetched from $1."; return 1; }
   if [ "$("$2" <"$archive" | cut -d' ' -f1)" != "$3" ]; then
     rm -f "$archive"
     echo "What came from $1 is not the expected file: its hash is another one. Nothing of it is kept."
     return 1
   fi
   mkdir "$4.new" && tar -xzf "$archive" -C "$4.new" --strip-components=1 && mv "$4.new" "$4" && rm -f "$archive"
+}
+download() { # URL FILE
+  if command -v curl >/dev/null; then
+    curl -fsSL --retry 2 -o "$2" "$1"
+  elif command -v wget >/dev/null; then
+    wget -q -O "$2" "$1"
+  elif has_jdk; then
+    "$("$project/scripts/jdk")/bin/java" "$project/scripts/building/Download.java" "$1" "$2"
+  else
+    echo "Neither curl nor wget is installed: sudo apt-get install curl"
+    return 1
+  fi
 }

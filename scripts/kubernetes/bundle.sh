@@ -46,7 +46,8 @@ believed() {
   local file=$1 public=$2 folder=$3
   [ -r "$file" ] || fail "There is no bundle $file."
   [ -r "$public" ] || fail "There is no public key $public (--public-key)." "  Get it from whoever made the bundle, by another route than the bundle itself."
-  openssl pkey -pubin -in "$public" -noout 2>/dev/null || fail "$public is not a public key."
+  # A newer OpenSSL also takes a private key here, which must not be on a device.
+  openssl pkey -pubin -in "$public" -noout 2>/dev/null && ! grep -q 'PRIVATE KEY' "$public" || fail "$public is not a public key."
   { tar -xOf "$file" --occurrence=1 SIGNATURE | head -c 65 >"$folder/SIGNATURE"; } 2>/dev/null || true
   { tar -xOf "$file" --occurrence=1 CONTENT | head -c "$bundle_limit" >"$folder/CONTENT"; } 2>/dev/null || true
   [ "$(wc -c <"$folder/SIGNATURE")" -eq 64 ] && [ -s "$folder/CONTENT" ] || fail "$file is not a bundle, or is incomplete."

@@ -47,6 +47,7 @@ end_step() {
 }
 
 # step TEXT LOG COMMAND...: runs it with its output in LOG and shows that it goes on. Returns its code.
+# With may_prompt=yes it draws nothing before the command's first output, because that would erase a question such as sudo's.
 step() {
   local text=$1 log=$2 began=$SECONDS status=0
   shift 2
@@ -80,7 +81,9 @@ show_progress() {
   local marks=('|' '/' '-' "\\")
   width=$(tput cols 2>/dev/null || echo 80)
   while kill -0 "$step_pid" 2>/dev/null; do
-    if [ "$tty" = yes ]; then
+    if [ -n "${may_prompt:-}" ] && [ ! -s "$log" ]; then
+      :
+    elif [ "$tty" = yes ]; then
       last=$(tail -n 1 "$log" 2>/dev/null | tr -d '\r\033' | sed 's/\[[0-9;]*m//g' || true)
       last="${marks[turn % 4]} $text $((SECONDS - began)) s  $last"
       printf '\r\e[K%s' "${last:0:width-1}" >&2
@@ -141,7 +144,7 @@ free_ports() {
 # http_get PORT PATH [USER:PASSWORD]
 http_get() { http_ask GET "$1" "$2" ${3:+"Authorization: Basic $(printf %s "$3" | base64 | tr -d '\n')"}; }
 
-# http_ask METHOD PORT PATH [HEADER [BODY]]: the answer's body of this machine's server; fails unless it is 200. Needs no curl. BODY is ASCII.
+# http_ask METHOD PORT PATH [HEADER [BODY]]: the answer's body of this machine's server; fails unless its status is 2xx. Needs no curl. BODY is ASCII.
 http_ask() (
   trap '' PIPE # a proxy may take the connection and close it again: no answer yet, not the end of us
   exec 3<>"/dev/tcp/127.0.0.1/$2" || exit 1
@@ -153,7 +156,7 @@ http_ask() (
     if [ -z "$status" ]; then status=${line#* } && status=${status%% *}; fi
     if [ "$body" = yes ]; then printf '%s\n' "$line"; elif [ -z "$line" ]; then body=yes; fi
   done
-  [ "$status" = 200 ]
+  [[ $status == 2?? ]]
 )
 
 # own_archive FILE JAR: removes an archive of classes that does not fit the program. Java makes a new one where Java has changed, but

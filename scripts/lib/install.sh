@@ -22,35 +22,44 @@ install_packages() {
 ask_to_install() {
   local answer=''
   [ -t 0 ] && [ "$tty" = yes ] || return 1
-  read -r -p "Install $1 from your distribution with sudo apt-get? Their system services are left off. [Y/n] " answer || return 1
+  read -r -p "Install $1 from your distribution with sudo apt-get? No system service is started. [Y/n] " answer || return 1
   case $answer in '' | [Yy]*) sudo -v ;; *) return 1 ;; esac
 }
 
 # quiet_install: for a shell of root, with names as arguments. Debian's packages ask policy-rc.d whether they may start their
 # service; left behind, it would stop those of all later packages. So this one shell also removes it, and where Ctrl-C ends the script,
-# apt-get goes on to its end before that.
+# apt-get goes on to its end before that. It waits up to ten minutes for another apt, which a new machine often runs by itself.
+# apt's own DPkg::Lock::Timeout covers only one of its three locks.
 # shellcheck disable=SC2016 # of that shell
-quiet_install='policy=/usr/sbin/policy-rc.d
+quiet_install='policy=/usr/sbin/policy-rc.d errors=$(mktemp) own_policy=""
 trap "exit 130" HUP INT TERM
+trap "rm -f \$errors \$own_policy" EXIT
+patiently() {
+  for _ in $(seq 300); do
+    LC_ALL=C DEBIAN_FRONTEND=noninteractive apt-get "$@" 2>"$errors" && return
+    grep -q "Could not get lock" "$errors" || break
+    echo "Waiting for another apt to finish."
+    sleep 2
+  done
+  cat "$errors" >&2
+  return 1
+}
+patiently update
 if [ ! -e $policy ]; then
-  trap "rm -f $policy" EXIT
+  own_policy=$policy
   printf "#!/bin/sh\nexit 101\n" >$policy && chmod 755 $policy
 fi
-DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "$@" || exit'
+patiently install -y --no-install-recommends "$@"'
 
 # apt_install "NAMES" [sudo]
 apt_install() {
-  local names=$1 status=0 log
+  local names=$1 log
   shift
   log=$(mktemp "${TMPDIR:-/tmp}/aion-install.XXXXXX")
-  step "apt-get update" "$log" "$@" apt-get update || true
   # shellcheck disable=SC2086 # several names
-  step "apt-get install $names" "$log" "$@" sh -c "$quiet_install" sh $names || status=$?
-  if [ "$status" -eq 0 ]; then
-    rm -f "$log"
-    services_off "$names" "$@"
-  fi
-  return "$status"
+  may_prompt=yes step "apt-get install $names" "$log" "$@" sh -c "$quiet_install" sh $names || return
+  rm -f "$log"
+  services_off "$names" "$@"
 }
 
 # services_off "NAMES" [sudo]: nor at the next start of the machine. Only what was installed just now comes here.

@@ -99,8 +99,11 @@ packages_rabbitmq_up() {
 }
 
 rabbitmq_package_try() {
+  local printed_before
+  printed_before=$(stat -c %s "$state/log/rabbitmq.out" 2>/dev/null || echo 0)
+  : >"$state/log/rabbitmq-start.log"
   (trap : INT TERM HUP && rabbitmq_package_start)
-  step "RabbitMQ starts" "$state/log/rabbitmq-start.log" await_rabbitmq_package
+  step "RabbitMQ starts" "$state/log/rabbitmq-start.log" await_rabbitmq_package "$printed_before"
 }
 
 # other_rabbitmq: what to do where the data are of another version, as after an upgrade of the system. A much newer one refuses them.
@@ -144,11 +147,39 @@ rabbitmq_package_start() {
   find_moved_queues "$data/$RABBITMQ_NODENAME"
   start_daemon "$state/run/rabbitmq.pid" "$state/log/rabbitmq.out" "$(program rabbitmq-server)"
 }
-await_rabbitmq_package() {
-  if until_true "${AION_READY_LIMIT:-120}" rabbitmq_checked_or_ended && running "$state/run/rabbitmq.pid"; then return 0; fi
-  last_lines "$state/log/rabbitmq.out" || true
-  return 1
+await_rabbitmq_package() { # BYTES-OF-EARLIER-STARTS
+  local limit=${AION_READY_LIMIT:-120}
+  until_true "$limit" rabbitmq_checked_or_ended || { echo "It runs, but has not answered within $limit s. AION_READY_LIMIT sets that time." && return 1; }
+  running "$state/run/rabbitmq.pid" || { tail -c "+$(($1 + 1))" "$state/log/rabbitmq.out" | rabbitmq_cause && return 1; }
 }
+
+# rabbitmq_cause: one line for the hundreds on standard input. The system's own error says most. Next come RabbitMQ's first complaint,
+# and the term that ended its boot.
+rabbitmq_cause() {
+  awk '
+    BEGIN {
+      meaning["eaddrinuse"] = "Another program uses one of its ports"
+      meaning["enospc"] = "The disk is full"
+      meaning["erofs"] = "The disk is read-only"
+      meaning["eacces"] = "It may not open a file or a port"
+      meaning["emfile"] = "It may not open enough files (ulimit -n)"
+      meaning["enomem"] = "There is not enough memory"
+    }
+    { for (code in meaning) if (!system_error && $0 ~ "[{, ]" code "[}, ]") system_error = meaning[code] " (" code "). " }
+    { logged = sub(/^.*\[error\] <[0-9.]+> /, "") }
+    logged && !complaint && !boot && /^[A-Z][a-z]/ { complaint = $0 }
+    boot == 1 && !NF { boot = 2 }
+    boot == 1 && !/^=+/ { term = term " " $0 }
+    /^BOOT FAILED/ && !boot { boot = 1 }
+    NF { last = $0 }
+    END {
+      cause = complaint ? complaint : term ? term : last
+      gsub(/[ \t\r]+/, " ", cause)
+      sub(/^ /, "", cause)
+      print system_error (cause ? substr(cause, 1, 200) : "It ended and printed no cause here.")
+    }'
+}
+
 # find_moved_queues FOLDER: RabbitMQ 3.10 keeps the whole path of its folder with each quorum queue, and does not find the queue
 # once the folder has moved. A path with signs that Erlang writes in another way stays as it is.
 find_moved_queues() {

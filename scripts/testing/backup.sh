@@ -84,6 +84,7 @@ test_backup_says_all_that_is_wrong_at_once() {
   has "$output" "TO is missing"
   refused k8s backup --to /no/such/folder/file
   has "$output" "/no/such/folder is not a folder"
+  has_kubectl || return 0
   has "$output" "Kubernetes does not answer"
 }
 

@@ -20,13 +20,13 @@ test_k8s_asks_for_the_node() {
 }
 
 test_k8s_says_what_was_not_made_before() {
+  refused env KUBECTL=no-such-kubectl "$here/k8s" status
+  has "$output" "kubectl is needed"
+  has_kubectl || return 0
   refused k8s apply master --host edge
   has "$output" "make build-master HOST=edge"
   refused k8s apply single --namespace default
   has "$output" "make build-single"
-  refused env KUBECTL=no-such-kubectl "$here/k8s" status
-  has "$output" "kubectl is needed"
-  has_kubectl || return 0
   refused k8s render master --host edge --with nonsense
   has "$output" "There are:"
   refused k8s status

@@ -4,6 +4,7 @@
 
 test_package_has_a_valid_unit() {
   command -v systemd-analyze >/dev/null || { left_out "there is no systemd-analyze"; return 0; }
+  [ -d /run/systemd ] || [ -w /run ] || { left_out "systemd-analyze needs /run/systemd, which only root can make"; return 0; }
   # It looks whether the programs are there.
   sed "s|/usr/lib/aion/scripts/|$project/package/|" "$project/package/aion.service" >"$own/aion.service"
   same "$(systemd-analyze verify --man=no "$own/aion.service" 2>&1)" ""

@@ -88,6 +88,19 @@ test_rabbitmq_that_refuses_the_data_of_an_older_one_says_what_helps() {
   lacks "$output" 4.0.5
 }
 
+test_rabbitmq_that_does_not_start_gives_its_cause_in_one_line() {
+  server_parts cause
+  [ -z "$(packages_missing)" ] || { left_out "not installed: $(packages_missing)"; return; }
+  echo 'no_such_setting = 3' >"$state/rabbitmq.more"
+  # shellcheck disable=SC2329 # one start is enough
+  start_without() { false; }
+  refused packages_rabbitmq_up
+  rabbitmq_package_stop
+  same "$(grep '^    ' <<<"$output")" "    You've tried to set no_such_setting, but there is no setting with that name."
+  same "$(printf '%s\n' 'BOOT FAILED' === 'Error during startup: {error,' '     {listen_error,19555,eaddrinuse}}' '' 'Crash dump is being written' | rabbitmq_cause)" \
+    "Another program uses one of its ports (eaddrinuse). Error during startup: {error, {listen_error,19555,eaddrinuse}}"
+}
+
 test_servers_say_which_packages_are_too_old() {
   server_parts old
   mkdir -p "$own/bin" "$own"/lib/rabbitmq_server-3.{8.9,9.27}
@@ -133,7 +146,8 @@ test_an_installation_that_is_ended_leaves_no_policy() {
   . "$here/lib/install.sh"
   mkdir "$own/bin"
   mkfifo "$own/end"
-  printf '#!/bin/sh\ncp %s/policy-rc.d %s/seen\necho "$*" >%s/asked\nread -r line <%s/end\n' "$own" "$own" "$own" "$own" >"$own/bin/apt-get"
+  # shellcheck disable=SC2016 # of that script
+  printf '#!/bin/sh\n[ $1 = install ] || exit 0\ncp %s/policy-rc.d %s/seen\necho "$*" >%s/asked\nread -r line <%s/end\n' "$own" "$own" "$own" "$own" >"$own/bin/apt-get"
   chmod +x "$own/bin/apt-get"
   PATH=$own/bin:$PATH sh -c "${quiet_install//\/usr\/sbin/$own}" sh one two &
   local shell=$!
@@ -145,4 +159,22 @@ test_an_installation_that_is_ended_leaves_no_policy() {
   same "$(cat "$own/asked")" "install -y --no-install-recommends one two"
   same "$(tail -n 1 "$own/seen")" "exit 101"
   [ ! -e "$own/policy-rc.d" ] || bad "the policy is still there"
+}
+
+test_an_installation_waits_for_another_apt_but_not_for_a_missing_package() {
+  # shellcheck source=SCRIPTDIR/../lib/install.sh
+  . "$here/lib/install.sh"
+  mkdir "$own/bin"
+  cat >"$own/bin/apt-get" <<T
+#!/bin/sh
+echo "\$1" >>$own/asked
+if mkdir $own/\$1 2>/dev/null; then echo "E: Could not get lock /var/lib/apt/lists/lock. It is held by process 7 (apt-get)" >&2 && exit 100; fi
+case "\$*" in *absent) echo "E: Unable to locate package absent" >&2 && exit 100 ;; esac
+T
+  chmod +x "$own/bin/apt-get"
+  PATH=$own/bin:$PATH
+  has "$(sh -c "${quiet_install//\/usr\/sbin/$own}" sh one)" "Waiting for another apt"
+  same "$(xargs <"$own/asked")" "update update install install"
+  refused sh -c "${quiet_install//\/usr\/sbin/$own}" sh absent
+  same "$output" "E: Unable to locate package absent"
 }

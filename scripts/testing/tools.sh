@@ -13,6 +13,7 @@ test_tools_are_fetched_and_checked() {
   export AION_MAVEN_URL=file://$own/maven.tar.gz
   # shellcheck source=../building/tools.sh
   . "$here/building/tools.sh"
+  ln -s "$here" "$own/scripts"
   project=$own tools=$own/tools
   maven_hash=$(sha512sum <"$own/maven.tar.gz" | cut -d' ' -f1)
   fetch_maven 2>"$own/said" || bad "$(cat "$own/said")"
@@ -26,12 +27,35 @@ test_tools_are_fetched_and_checked() {
 }
 
 test_tools_are_asked_for_not_taken() {
-  mkdir "$own/bin"
+  # A copy, because the clone may have fetched its tools, or be building.
+  mkdir "$own/bin" "$own/project"
+  cp -R "$here" "$own/project/"
   local program
   for program in bash dirname readlink sed id grep cat cut cksum find mkdir sort touch tput uname; do ln -s "$(type -P "$program")" "$own/bin/"; done
-  refused env -u JAVA_HOME PATH="$own/bin" AION_INSTALL=no AION_JDK_PLACES=/none "$here/build" --run none
+  refused env -u JAVA_HOME PATH="$own/bin" AION_INSTALL=no AION_JDK_PLACES=/none "$own/project/scripts/build" --run none
   has "$output" "A JDK 25 or newer is needed"
+  refused env PATH="$own/bin" AION_INSTALL=no "$own/project/scripts/build" --run none
   has "$output" "sudo apt-get install maven"
+}
+
+test_tools_are_offered_in_one_question() {
+  # shellcheck source=../building/tools.sh
+  . "$here/building/tools.sh"
+  # shellcheck disable=SC2329 # need_tools calls them
+  {
+    has_jdk() { [ -e "$own/offered" ]; }
+    install_packages() { echo "$1" >>"$own/offered"; }
+    maven_program() { :; }
+  }
+  offered_with() { # WHAT-APT-HAS
+    rm -f "$own/offered"
+    printf '#!/bin/sh\nprintf "%s"\n' "$1" >"$own/apt-cache" && chmod +x "$own/apt-cache"
+    (PATH=$own need_tools page) 2>"$own/said"
+    cat "$own/offered"
+  }
+  same "$(offered_with 25.0.1)" "openjdk-25-jdk-headless nodejs npm"
+  same "$(offered_with '')" "curl nodejs npm"
+  has "$(cat "$own/said")" "built without its web page"
 }
 
 test_tools_pass_over_a_maven_that_is_too_old() {

@@ -91,8 +91,8 @@ class DeadLettersTest {
         GetResponse first = Objects.requireNonNull(channel.basicGet("dead", true));
         assertThat(first.getProps().getMessageId()).isEqualTo("one");
         Object count = first.getProps().getHeaders().getOrDefault("x-delivery-count", 0L);
-        // Giving all back at the end counts once on older servers, whatever is done; twenty looks count as none.
-        assertThat(((Number) count).longValue()).isEqualTo(host.broker().atLeast(4, 0) ? 0 : 1);
+        // Giving all back at the end counts once before 4.3, whatever is done; twenty looks count as none.
+        assertThat(((Number) count).longValue()).isEqualTo(host.broker().atLeast(4, 3) ? 0 : 1);
     }
 
     @Test
