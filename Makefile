@@ -27,7 +27,7 @@ test-more: ## the rest: an older RabbitMQ, devices that are killed or full, new 
 	@scripts/verify -- sh -c 'microservices/test --tb=short && examples/camera-watch/run --test'
 
 test-mongodb: ## the log of kanban, the logs and erasure on a real MongoDB: the mongod of the path, or of AION_TEST_MONGOD
-	@scripts/verify --mongodb
+	@scripts/verify -Pmongodb
 
 test-long: ## both, and the long forms: 20 rounds of each kill, a million documents, conformance, system-test
 	@scripts/verify --long

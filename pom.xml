@@ -38,13 +38,29 @@
   </modules>
 
   <properties>
-    <!-- Tags of JUnit; scripts/verify says which there are. -->
-    <wanted-tests/>
-    <left-out-tests>long</left-out-tests>
+    <!-- Which tests run, as an expression over JUnit's tags. The profiles more, long, mongodb, older-rabbitmq and everything change it.
+         Failsafe runs those with the tag `servers`, and Surefire the others. -->
+    <tests.tags>!more &amp; !long</tests.tags>
+    <tests.alone>!servers &amp; (${tests.tags})</tests.alone>
+    <tests.on-servers>servers &amp; (${tests.tags})</tests.on-servers>
     <tests.at-once>4</tests.at-once>
     <!-- JVMs of tests live for minutes: the second compiler would take a third of their processor time and give nothing back. -->
     <tests.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</tests.jvm>
-    <one-rabbitmq-is-enough>false</one-rabbitmq-is-enough>
+    <!-- Mockito is not used; jline and netty reach for native access.
+         A JVM has one Logback, which each start of a service would set up anew: of two at once, one may fail. So tests log with its
+         defaults. Programs that tests start as processes log as they do for users.
+         Classes wait more than they work, so several run at once; the tests of one class run in turn. A class that can't bear others
+         beside it says so with @Isolated, and why. -->
+    <tests.options>
+      --enable-native-access=ALL-UNNAMED -Xmx768m ${tests.jvm}
+      -Dorg.springframework.boot.logging.LoggingSystem=none
+      -Djunit.jupiter.execution.parallel.enabled=true
+      -Djunit.jupiter.execution.parallel.mode.default=same_thread
+      -Djunit.jupiter.execution.parallel.mode.classes.default=concurrent
+      -Djunit.jupiter.execution.parallel.config.strategy=fixed
+      -Djunit.jupiter.execution.parallel.config.fixed.parallelism=${tests.at-once}
+      -Djunit.jupiter.execution.parallel.config.fixed.max-pool-size=${tests.at-once}
+    </tests.options>
     <revision>0.1.0-SNAPSHOT</revision>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -73,6 +89,7 @@
     <docker-java.version>3.7.1</docker-java.version>
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <surefire.version>3.5.4</surefire.version>
     <spotless.version>3.11.0</spotless.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <protobuf-plugin.version>2.13.1</protobuf-plugin.version>
@@ -247,31 +264,11 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>${surefire.version}</version>
           <configuration>
-            <failIfNoTests>false</failIfNoTests>
+            <groups>${tests.alone}</groups>
+            <argLine>${tests.options}</argLine>
             <trimStackTrace>true</trimStackTrace>
-            <groups>${wanted-tests}</groups>
-            <excludedGroups>${left-out-tests}</excludedGroups>
-            <!-- Mockito is not used; jline and netty reach for native access. -->
-            <argLine>--enable-native-access=ALL-UNNAMED -Xmx768m ${tests.jvm}</argLine>
-            <systemPropertyVariables>
-              <!-- A JVM has one Logback, which each start of a service would set up anew: of two at once, one may fail. So tests log
-                   with its defaults. Programs that tests start as processes log as they do for users. -->
-              <org.springframework.boot.logging.LoggingSystem>none</org.springframework.boot.logging.LoggingSystem>
-            </systemPropertyVariables>
-            <properties>
-              <!-- Classes wait for servers more than they work, so four run at once; the tests of one class run in turn. A class that
-                   can't bear others beside it says so with @Isolated, and why. -->
-              <configurationParameters>
-                junit.jupiter.execution.parallel.enabled = true
-                junit.jupiter.execution.parallel.mode.default = same_thread
-                junit.jupiter.execution.parallel.mode.classes.default = concurrent
-                junit.jupiter.execution.parallel.config.strategy = fixed
-                junit.jupiter.execution.parallel.config.fixed.parallelism = ${tests.at-once}
-                junit.jupiter.execution.parallel.config.fixed.max-pool-size = ${tests.at-once}
-              </configurationParameters>
-            </properties>
           </configuration>
         </plugin>
         <plugin>
@@ -364,6 +361,26 @@
         </executions>
       </plugin>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <version>${surefire.version}</version>
+        <configuration>
+          <!-- The tag chooses, not the name. -->
+          <includes><include>**/*Test.java</include></includes>
+          <groups>${tests.on-servers}</groups>
+          <argLine>${tests.options}</argLine>
+          <trimStackTrace>true</trimStackTrace>
+          <!-- Not the module's jar, which may hold its libraries as well. -->
+          <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+        </configuration>
+        <executions>
+          <execution>
+            <id>on-servers</id>
+            <goals><goal>integration-test</goal><goal>verify</goal></goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <version>${spotless.version}</version>
@@ -403,39 +420,40 @@
   </build>
 
   <profiles>
-    <!-- Where AION_TEST_OTHER_RABBITMQ and AION_TEST_OTHER_RABBITMQ_MANAGEMENT name a RabbitMQ of the distribution's package, each
-         module's tests marked with @OnRabbitMq run on it as well (scripts/verify). -->
+    <!-- Tests that take minutes: whole devices, and stores and servers that are killed or filled. -->
     <profile>
-      <id>other-rabbitmq</id>
+      <id>more</id>
+      <properties><tests.tags>more &amp; !long</tests.tags></properties>
+    </profile>
+    <!-- Tests with a million files or documents. -->
+    <profile>
+      <id>long</id>
+      <properties><tests.tags>long</tests.tags></properties>
+    </profile>
+    <!-- Classes with @OnMongoDb, on the mongod that AION_TEST_MONGOD names. -->
+    <profile>
+      <id>mongodb</id>
+      <properties><tests.tags>mongodb &amp; !long</tests.tags></properties>
+    </profile>
+    <!-- Classes with @OnRabbitMq, on the RabbitMQ of the distribution's package. -->
+    <profile>
+      <id>older-rabbitmq</id>
+      <properties>
+        <tests.tags>rabbitmq &amp; !long</tests.tags>
+        <tests.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Daion.test.broker=environment,package</tests.jvm>
+      </properties>
+    </profile>
+    <profile>
+      <id>everything</id>
+      <properties><tests.tags>any() | none()</tests.tags></properties>
+    </profile>
+    <!-- `mvn test -Dtest=Name` runs that class, whatever its tags are. -->
+    <profile>
+      <id>one-test</id>
       <activation>
-        <property><name>env.AION_TEST_OTHER_RABBITMQ</name></property>
+        <property><name>test</name></property>
       </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>other-rabbitmq</id>
-                <phase>test</phase>
-                <goals><goal>test</goal></goals>
-                <configuration>
-                  <skip>${one-rabbitmq-is-enough}</skip>
-                  <groups>rabbitmq</groups>
-                  <reportsDirectory>${project.build.directory}/surefire-reports-other-rabbitmq</reportsDirectory>
-                  <systemPropertyVariables>
-                    <aion.test.rabbitmq>${env.AION_TEST_OTHER_RABBITMQ}</aion.test.rabbitmq>
-                    <aion.test.rabbitmq.management>${env.AION_TEST_OTHER_RABBITMQ_MANAGEMENT}</aion.test.rabbitmq.management>
-                    <!-- Those that a test may kill are of the package too. -->
-                    <aion.test.broker>environment,package</aion.test.broker>
-                  </systemPropertyVariables>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
+      <properties><tests.alone>any() | none()</tests.alone></properties>
     </profile>
     <!-- -Daion.run: what runs, and nothing else, for `make run` (scripts/build). No tests and what they need, no Error Prone,
          no check of format or dependencies, no facts of git: `make build` has those. -->
@@ -502,6 +520,16 @@
           </plugins>
         </pluginManagement>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>on-servers</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>

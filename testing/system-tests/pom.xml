@@ -12,8 +12,6 @@
   <description>The whole suite on real processes: what must never happen.</description>
 
   <properties>
-    <!-- Whole devices: that AION works on both is shown by the tests of its services. -->
-    <one-rabbitmq-is-enough>true</one-rabbitmq-is-enough>
     <!-- A whole device keeps two cores busy while it starts, but waits most of the time. -->
     <tests.at-once>2</tests.at-once>
   </properties>
@@ -119,7 +117,7 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
+        <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- JUnit begins with the last ones, which let AION end by itself: that leaves the archive from which all others start. -->
           <runOrder>alphabetical</runOrder>
@@ -140,4 +138,12 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Whole devices run on one version: the tests of the services show that AION works on both. -->
+    <profile>
+      <id>older-rabbitmq</id>
+      <properties><skipITs>true</skipITs></properties>
+    </profile>
+  </profiles>
 </project>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.aion.testing.FreePorts;
+import io.aion.testing.OnServers;
 import io.aion.testing.TestRedis;
 import java.io.IOException;
 import java.net.URI;
@@ -27,6 +28,7 @@ import redis.clients.jedis.StreamEntryID;
 /** From the service's folders and a real Redis to another machine. */
 @Tag("more")
 @SuppressWarnings("NullAway.Init") // set before each test
+@OnServers
 class BackupTest extends CommandTest {
 
     private static final String PASSPHRASE = "grüne Presse 9";

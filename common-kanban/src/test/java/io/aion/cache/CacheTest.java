@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 
+import io.aion.testing.OnServers;
 import io.aion.testing.TestRedis;
 import java.time.Duration;
 import java.util.Arrays;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClient;
 
+@OnServers
 class CacheTest {
 
     private static final byte[] BYTES = {0, 1, (byte) 0xff};

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.aion.kanban.Kanban;
+import io.aion.testing.OnServers;
 import io.aion.testing.TestRedis;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.RedisClient;
 
+@OnServers
 class PayloadsTest {
 
     private static final Duration SOON = Duration.ofSeconds(60);

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.aion.status.api.LiveVideoController;
 import io.aion.status.cache.TestTemplates;
+import io.aion.testing.OnServers;
 import io.aion.testing.TestRedis;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
 /** On a real Redis, with AION in database 1 and the microservices in database 0. */
+@OnServers
 class LiveVideoTest {
 
     @Test

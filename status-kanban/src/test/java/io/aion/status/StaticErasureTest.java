@@ -10,6 +10,7 @@ import io.aion.spring.erase.Wanted;
 import io.aion.status.api.StaticErasureController;
 import io.aion.status.cache.TestTemplates;
 import io.aion.status.statics.StaticStore;
+import io.aion.testing.OnServers;
 import io.aion.testing.TestRedis;
 import java.time.Instant;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
+@OnServers
 class StaticErasureTest {
 
     @Test

@@ -13,6 +13,7 @@ import io.aion.sweeper.sweep.Sweeper;
 import io.aion.sweeper.waiting.InUse;
 import io.aion.sweeper.watch.DataPaths;
 import io.aion.testing.FreePorts;
+import io.aion.testing.OnServers;
 import io.aion.testing.TestMariaDb;
 import java.net.URI;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ import org.mariadb.jdbc.Driver;
 
 /** On a real MariaDB. */
 @SuppressWarnings("NullAway.Init") // set before each test
+@OnServers
 class TablesTest {
 
     private static final SweepSettings CALM =

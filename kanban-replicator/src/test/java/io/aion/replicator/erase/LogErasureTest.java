@@ -16,6 +16,7 @@ import io.aion.spring.erase.Wanted;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
 import io.aion.testing.OnMongoDb;
+import io.aion.testing.OnServers;
 import io.aion.testing.TestMongo;
 import java.time.Clock;
 import java.time.Instant;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 
 /** On the embedded store, and on FerretDB or MongoDB where there is one. */
 @OnMongoDb
+@OnServers
 class LogErasureTest {
 
     private static final String ODD = "Jane \"$JJ\" *O'Neil";

@@ -1,12 +1,14 @@
 package io.aion.replicator.store;
 
 import io.aion.testing.OnMongoDb;
+import io.aion.testing.OnServers;
 import io.aion.testing.TestMongo;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 
 /** The same on FerretDB or MongoDB, where one is to be had; the embedded store is always. */
 @OnMongoDb
+@OnServers
 class ServerStoreContractTest extends StoreContract {
 
     @BeforeAll

@@ -8,6 +8,7 @@ import io.aion.status.board.Depths;
 import io.aion.status.board.Finished;
 import io.aion.status.cache.TestTemplates;
 import io.aion.status.history.LastDay.ServiceDay;
+import io.aion.testing.OnServers;
 import io.aion.testing.TestRedis;
 import io.aion.topology.Names.Instance;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
 /** On a real Redis. */
+@OnServers
 class BoardHistoryTest {
 
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");

@@ -8,6 +8,7 @@ import io.aion.kanban.BadKanban;
 import io.aion.kanban.Kanban;
 import io.aion.status.cache.TestTemplates;
 import io.aion.status.statics.StaticTopics.Subscription;
+import io.aion.testing.OnServers;
 import io.aion.testing.TestRedis;
 import java.net.URI;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 
+@OnServers
 class StaticTopicsTest {
 
     private static final Duration WAIT = Duration.ofSeconds(60);

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
+@OnServers
 @Tag(OnRabbitMq.TAG)
 @ExtendWith(VirtualHosts.class)
 public @interface OnRabbitMq {

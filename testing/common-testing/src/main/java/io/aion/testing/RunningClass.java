@@ -1,5 +1,6 @@
 package io.aion.testing;
 
+import java.util.stream.Collectors;
 import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -12,8 +13,8 @@ public final class RunningClass implements TestExecutionListener {
     public void executionStarted(TestIdentifier test) {
         test.getSource()
                 .filter(ClassSource.class::isInstance)
-                .ifPresent(source -> BrokerUse.running(
+                .ifPresent(source -> ServerUse.running(
                         ((ClassSource) source).getClassName(),
-                        test.getTags().contains(TestTag.create(OnRabbitMq.TAG))));
+                        test.getTags().stream().map(TestTag::getName).collect(Collectors.toSet())));
     }
 }

@@ -70,7 +70,7 @@ public final class TestBroker implements AutoCloseable {
 
     /** The one shared by all tests of this JVM; started at first use, ended with the JVM. */
     public static TestBroker get() {
-        BrokerUse.check();
+        ServerUse.checkRabbitMq();
         return Shared.BROKER;
     }
 
@@ -79,7 +79,7 @@ public final class TestBroker implements AutoCloseable {
      * it was. A named server is never used for this.
      */
     public static TestBroker own() {
-        BrokerUse.check();
+        ServerUse.checkRabbitMq();
         TestBroker free = FREE.poll();
         return free != null
                 ? free
@@ -95,7 +95,7 @@ public final class TestBroker implements AutoCloseable {
      * is to be had: then that is said where all see it.
      */
     public static Optional<TestBroker> onSmallDisk(int megabytes) {
-        BrokerUse.check();
+        ServerUse.checkRabbitMq();
         try {
             return Optional.of(new Choice<TestBroker>("RabbitMQ on a small disk", HELP)
                     .announce(
@@ -135,7 +135,7 @@ public final class TestBroker implements AutoCloseable {
 
     /** A fresh virtual host with a random name and a user of its own. */
     public TestVirtualHost newVirtualHost() {
-        BrokerUse.check();
+        ServerUse.checkRabbitMq();
         String name = "test-" + HexFormat.of().formatHex(random(6));
         String password = HexFormat.of().formatHex(random(12));
         Management api = api();

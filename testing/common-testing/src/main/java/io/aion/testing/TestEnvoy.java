@@ -41,6 +41,7 @@ public final class TestEnvoy implements AutoCloseable {
      * @return empty where no container engine has or can pull it; the reason has been printed then
      */
     public static Optional<TestEnvoy> inFrontOf(int gateway) {
+        ServerUse.checkServer();
         int port = FreePorts.next();
         String settings = settings()
                 .replace("0.0.0.0", "127.0.0.1")

@@ -45,6 +45,7 @@ public final class TestMariaDb {
 
     /** {@code mariadb://host:port}; empty where none can be had. The reason has been printed then. */
     public static Optional<URI> get() {
+        ServerUse.checkServer();
         return Shared.MARIADB;
     }
 

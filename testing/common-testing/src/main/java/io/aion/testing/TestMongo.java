@@ -54,17 +54,19 @@ public final class TestMongo implements AutoCloseable {
 
     /** The one shared by all tests of this JVM; started at first use, ended with the JVM. */
     public static TestMongo get() {
+        ServerUse.checkServer();
         return Shared.MONGO;
     }
 
     /** A new one for a test that kills it. The caller closes it. A named server is never used for this. */
     public static TestMongo own() {
+        ServerUse.checkServer();
         return new TestMongo(true);
     }
 
     /** The address of the shared MongoDB if {@code AION_TEST_MONGOD} is set, else the given one. */
     public static String insteadOf(String url) {
-        return Settings.get(Settings.MONGOD).isPresent() ? get().url() : url;
+        return Settings.get(Settings.MONGOD).isPresent() ? Shared.MONGO.url() : url;
     }
 
     /** For a test that starts its store by itself: the command for MongoDB, if {@code AION_TEST_MONGOD} is set. The folder must exist. */

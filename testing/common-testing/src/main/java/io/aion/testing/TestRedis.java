@@ -53,11 +53,13 @@ public final class TestRedis implements AutoCloseable {
 
     /** The one shared by all tests of this JVM; started at first use, ended with the JVM. */
     public static TestRedis get() {
+        ServerUse.checkServer();
         return Shared.REDIS;
     }
 
     /** A new one for a test that kills it. The caller closes it. A named server is never used for this. */
     public static TestRedis own() {
+        ServerUse.checkServer();
         return new TestRedis(true);
     }
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("more")
+@OnServers
 class SmallDiskTest {
 
     private static final int MEGABYTES = 4;

@@ -9,6 +9,7 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.MessageProperties;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -28,17 +29,18 @@ class TestBrokerTest {
         assertThat(host.countMessages("counted")).isEqualTo(3);
     }
 
-    /** Else it would run on one version of RabbitMQ only. */
+    /** Else it would run on one version of RabbitMQ only, and in `mvn test`. */
     @Test
     void aClassThatIsNotMarkedIsRefused(TestVirtualHost host) {
         assertThat(host.broker()).isSameAs(TestBroker.get());
-        BrokerUse.running("io.aion.ForgottenTest", false);
+        ServerUse.running("io.aion.ForgottenTest", Set.of());
         try {
             assertThatThrownBy(TestBroker::get)
                     .hasMessageContaining("io.aion.ForgottenTest")
                     .hasMessageContaining("@OnRabbitMq");
+            assertThatThrownBy(TestRedis::get).hasMessageContaining("@OnServers");
         } finally {
-            BrokerUse.running(TestBrokerTest.class.getName(), true);
+            ServerUse.running(TestBrokerTest.class.getName(), Set.of(OnRabbitMq.TAG, OnServers.TAG));
         }
     }
 

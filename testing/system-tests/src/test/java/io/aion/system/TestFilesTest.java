@@ -3,6 +3,7 @@ package io.aion.system;
 import static io.aion.testing.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aion.testing.OnServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code aionctl test} as a process, with programs on the RabbitMQ that it starts. */
+@OnServers
 class TestFilesTest {
 
     @Test
