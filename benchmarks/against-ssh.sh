@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Files from edge-1 to edge-2 with AION, rsync and scp in turn. Sourced after two-devices.sh; expects `rounds`.
+# Files from edge-1 to edge-2 with AION and rsync in turn. Sourced after two-devices.sh; expects `rounds`.
 
 sshd=$(PATH=$PATH:/usr/sbin command -v sshd || true)
 { [ -n "$sshd" ] && command -v rsync >/dev/null; } ||
@@ -20,8 +20,7 @@ both_ends() {
   ssh-keygen -q -t ed25519 -N '' -f "$state/key"
   mkdir -p /run/sshd "$copy"
   ip netns exec "$(namespace edge-2)" "$sshd" -D -e -f /dev/null -o ListenAddress="$address" -h "$state/host" \
-    -o AuthorizedKeysFile="$state/key.pub" -o StrictModes=no -o UsePAM=no -o PidFile=none -o Subsystem="sftp internal-sftp" \
-    2>"$state/sshd.log" &
+    -o AuthorizedKeysFile="$state/key.pub" -o StrictModes=no -o UsePAM=no -o PidFile=none 2>"$state/sshd.log" &
   server=$!
   both
   microservices
@@ -65,7 +64,6 @@ with() { # PROGRAM FILE
   case $1 in
     AION) with_aion "$2" ;;
     rsync*) with_ssh "$2" rsync -r -e "ssh ${ssh_options[*]}" ;;
-    scp) with_ssh "$2" scp -q -r "${ssh_options[@]}" ;;
   esac
 }
 

@@ -15,21 +15,20 @@ bench() {
 # limit_of NAME: seconds after which a benchmark is ended, two to three times what it takes; nothing if there is none.
 limit_of() {
   case $1 in
-    start | plan) echo 120 ;;
-    process | cpu | rules) echo 300 ;;
-    hop | fast-hop | stream | loss | limit | receivers | gateway-kills | files | bad-link | forward | own-pages | live | camera | workers | modbus-units | plc-cycles | far-broker | far-database) echo 600 ;;
-    trial | trial-log | rate | cycles | cycles-clients | cycles-chain | clients) echo 900 ;;
-    first | store | sweep | page | breaks | ready-made | csv-rows | inspection) echo 1800 ;;
+    cpu | rules) echo 300 ;;
+    hop | loss | files | bad-link) echo 600 ;;
+    trial-log | rate | cycles | cycles-clients | cycles-chain) echo 900 ;;
+    first | store | sweep | breaks | inspection) echo 1800 ;;
     offline | hangs | power-cuts | inspection-line) echo 3600 ;;
-    pods | away | cloud-away | wear | memory) echo 4800 ;;
+    pods | away | wear | memory) echo 4800 ;;
   esac
 }
 
 # brief: everything as short as it can be, to see whether it runs.
 brief() {
-  export AION_BENCH_OPTS="-Drounds=1 -Dwarmup=0 -Dseconds=5 -Dfull=15 -Dstarts=2 ${AION_BENCH_OPTS:-}"
+  export AION_BENCH_OPTS="-Drounds=1 -Dwarmup=0 -Dseconds=5 ${AION_BENCH_OPTS:-}"
   export AION_BENCH_KANBAN=12000 AION_BENCH_KANBAN_FERRETDB=3000 AION_BENCH_TRACES=200
-  export AION_BENCH_STARTS=1 AION_BENCH_SECONDS=5 AION_BENCH_ROUNDS=1 AION_BENCH_KILLS=2 AION_BENCH_AWAY=40 AION_BENCH_MB=50 AION_BENCH_BAD_MB=1 AION_BENCH_LOAD=10 AION_BENCH_FILES=100000
+  export AION_BENCH_STARTS=1 AION_BENCH_SECONDS=5 AION_BENCH_ROUNDS=1 AION_BENCH_KILLS=2 AION_BENCH_MB=50 AION_BENCH_BAD_MB=1 AION_BENCH_FILES=100000
 }
 
 # calm: whether the processors have little to do, seen for a second; 18 JVMs that have just started have much.

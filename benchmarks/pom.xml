@@ -46,17 +46,6 @@
     </dependency>
     <dependency>
       <groupId>io.aion</groupId>
-      <artifactId>fleet</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.aion</groupId>
-      <artifactId>status-kanban</artifactId>
-      <version>${project.version}</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.aion</groupId>
       <artifactId>kanban-replicator</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>
@@ -65,17 +54,6 @@
       <groupId>io.aion</groupId>
       <artifactId>send-anything</artifactId>
       <version>${project.version}</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.aion</groupId>
-      <artifactId>avis-backend</artifactId>
-      <version>${project.version}</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.msgpack</groupId>
-      <artifactId>msgpack-core</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -12,7 +12,6 @@ import io.aion.broker.topology.TopologyLimits;
 import io.aion.messaging.BrokerAddress;
 import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
-import io.aion.topology.Names;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -26,42 +25,20 @@ import java.util.Set;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A virtual host for one side of a comparison, with what service-broker would declare there for a services.yml: its own,
- * where {@code bench-a} hands on to {@code bench-b}, which kanban start, or another one. Deleted when closed.
+ * A virtual host with what service-broker would declare there for a services.yml. Deleted when closed.
  *
  * @param management RabbitMQ's management interface, with user and password
  * @param broker where its clients connect to
  */
 record BenchmarkVirtualHost(URI management, String name, BrokerAddress broker) implements AutoCloseable {
 
-    private static final String SERVICES = """
-            microservices:
-              bench-a:
-                startup: yes
-                always: yes
-                nextService:
-                  default: [{name: bench-b}]
-              bench-b: {}
-            """;
     /** As service-broker's own defaults. */
     private static final TopologyLimits LIMITS = new TopologyLimits(64 << 20, 64 << 20, 1 << 30, Duration.ofDays(7));
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** @param awake whether bench-b counts as running, so that kanban for it make no hints */
-    static BenchmarkVirtualHost wired(URI management, BrokerAddress broker, String name, boolean awake)
-            throws Exception {
-        return wired(management, broker, name, SERVICES, awake ? Set.of(new Names.Instance("bench-b", 1)) : Set.of());
-    }
-
-    /**
-     * The same for another services.yml.
-     *
-     * @param awake instances that count as running
-     */
-    static BenchmarkVirtualHost wired(
-            URI management, BrokerAddress broker, String name, String services, Set<Names.Instance> awake)
+    static BenchmarkVirtualHost wired(URI management, BrokerAddress broker, String name, String services)
             throws Exception {
         URI old = URI.create(broker.uri());
         BenchmarkVirtualHost host = new BenchmarkVirtualHost(
@@ -74,7 +51,7 @@ record BenchmarkVirtualHost(URI management, String name, BrokerAddress broker) i
         ServicesFile file = ServicesParser.parse(services.getBytes(StandardCharsets.UTF_8), name)
                 .file()
                 .orElseThrow();
-        host.declare(TopologyCompiler.compile(file, LIMITS, awake));
+        host.declare(TopologyCompiler.compile(file, LIMITS, Set.of()));
         return host;
     }
 

@@ -5,25 +5,19 @@ import io.aion.messaging.BrokerAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 
 /**
  * {@code Benchmarks NAME AMQP_URL}: one table on standard output. The services {@code bench-a} and {@code bench-b} of
- * {@code benchmarks/services.yml} must have been applied; {@code benchmarks/run} does all of it.
+ * {@code benchmarks/services.yml} must have been applied; {@code scripts/bench} does all of it.
  */
 public final class Benchmarks {
 
     private static final int IN_FLIGHT = 32;
     private static final int BARE_PREFETCH = 32;
-    private static final int WARM_UP_KANBAN = Integer.getInteger("warm-up-kanban", 10_000);
-    /** Between two kanban of a client, at 100 a second. */
-    private static final long CLIENT_GAP_NANOS = 10_000_000;
-
     private static final int WARM_UP = Integer.getInteger("warmup", 2);
     private static final int ROUNDS = Integer.getInteger("rounds", 5);
     private static final double MILLION = 1_000_000.0;
@@ -38,33 +32,24 @@ public final class Benchmarks {
 
     public static void main(String[] args) throws Exception {
         if (args.length < 2) {
-            System.err.println(
-                    "usage: Benchmarks hop|fast-hop|rate|stream|loss|limit|plan|load|hops-meanwhile AMQP_URL,"
-                            + " or cycles|chain-link|log|replication|receivers|device-*|forward-*|live|workers AMQP_URL and what"
-                            + " benchmarks/cycles, benchmarks/store, benchmarks/receivers,"
-                            + " benchmarks/two-devices.sh, benchmarks/forward and benchmarks/live give");
+            System.err.println("usage: Benchmarks NAME AMQP_URL [ARGUMENT...], as the scripts in benchmarks call it");
             System.exit(2);
         }
         Benchmarks benchmarks = new Benchmarks(args[1]);
         List<String> more = List.of(args).subList(2, args.length);
         switch (args[0]) {
             case "hop" -> benchmarks.hop();
-            case "fast-hop" -> benchmarks.fastHop();
             case "rate" -> benchmarks.rate();
             case "hops-meanwhile" -> {
                 try (Pair pair = more.isEmpty()
                         ? AionPair.between(benchmarks.broker, "bench-a", "bench-b", IN_FLIGHT)
-                        : Owned.declare(benchmarks.factory(), benchmarks.broker, more.getFirst(), true, IN_FLIGHT)
+                        : Owned.declare(benchmarks.factory(), benchmarks.broker, more.getFirst(), IN_FLIGHT)
                                 .whole()) {
                     HopsMeanwhile.run(pair);
                 }
             }
-            case "java-hop" -> benchmarks.clientHop(number(more, 0), number(more, 1), more.get(2));
-            case "stream" -> benchmarks.stream();
             case "alone-aion" -> benchmarks.alone(true);
             case "alone-bare" -> benchmarks.alone(false);
-            case "load" -> benchmarks.load();
-            case "limit" -> new Limit(benchmarks.url).run();
             case "cycles" ->
                 Cycles.run(
                         benchmarks.broker,
@@ -76,17 +61,6 @@ public final class Benchmarks {
             case "rules" -> new RuleRate(benchmarks.url, more.getFirst()).run();
             case "press-day" -> PressDay.write(more.get(0), number(more, 1), number(more, 2));
             case "loss" -> new Loss(benchmarks.broker).run();
-            case "job" ->
-                OnDemand.pods(benchmarks.factory(), benchmarks.broker, more.getFirst(), more.subList(1, more.size()));
-            case "plan" -> Plan.run();
-            case "receivers" ->
-                new ManyReceivers(
-                                URI.create(more.get(0)),
-                                benchmarks.broker,
-                                Path.of(more.get(1)),
-                                Path.of(more.get(2)),
-                                more.subList(3, more.size()))
-                        .run(Math.min(WARM_UP, 1), ROUNDS);
             case "log" ->
                 new Log(more.get(0), number(more, 2))
                         .run(more.get(1), number(more, 3), number(more, 4), more.subList(5, more.size()));
@@ -103,15 +77,6 @@ public final class Benchmarks {
             case "device-arrive" -> DeviceKanban.arrive(benchmarks.broker);
             case "device-gather" -> DeviceKanban.gather(benchmarks.broker, number(more, 0));
             case "device-count" -> DeviceKanban.count(benchmarks.broker, number(more, 0));
-            case "forward-serve" -> ForwardedLogs.serve(more.get(0), Path.of(more.get(1)), more.size() > 2);
-            case "forward-send" -> ForwardedLogs.send(number(more, 0), number(more, 1));
-            case "forward-decode" -> ForwardedLogs.decode(number(more, 0));
-            case "live" ->
-                new LiveLog(number(more, 0), number(more, 1), number(more, 4), number(more, 5))
-                        .run(number(more, 2), number(more, 3));
-            case "workers" ->
-                new ManyWorkers(more.get(0), Path.of(more.get(1)), more.get(2))
-                        .run(Path.of(more.get(3)), number(more, 4));
             default -> {
                 System.err.println("no benchmark is called " + args[0]);
                 System.exit(2);
@@ -128,39 +93,6 @@ public final class Benchmarks {
                 Pair grpc = new GrpcPair("bench-c", "bench-d", IN_FLIGHT);
                 Pair bare = new BarePair(factory(), "hop", IN_FLIGHT, BARE_PREFETCH, true)) {
             compareHops(100, 1_000, 256, aion, grpc, bare);
-        }
-    }
-
-    /** As `hop` of the clients in other languages, and with the same lines: language, round, side, p50 and p99 in us, count. */
-    private void clientHop(int seconds, int rounds, String side) throws Exception {
-        try (Pair pair = side.equals("bare")
-                ? new BarePair(factory(), "client", IN_FLIGHT, BARE_PREFETCH, false)
-                : Owned.declare(factory(), broker, "client", false, IN_FLIGHT).whole()) {
-            Hop hop = new Hop();
-            hop.attach(pair);
-            // A microservice runs for weeks; at the pace of the rounds most of either side would stay uncompiled.
-            Histogram unused = hop.round(pair, WARM_UP_KANBAN, 1_000, 256);
-            for (int round = 1; round <= rounds; round++) {
-                // By the machine's clock half a period apart, so that neither side has the other's work within its
-                // hops.
-                long phase = Instant.now().getNano() % CLIENT_GAP_NANOS;
-                LockSupport.parkNanos(CLIENT_GAP_NANOS - phase + (side.equals("bare") ? 0 : CLIENT_GAP_NANOS / 2));
-                Histogram times = hop.round(pair, seconds * 100, 100, 256);
-                System.out.printf(
-                        "java\t%d\t%s\t%d\t%d\t%d%n",
-                        round,
-                        side,
-                        times.getValueAtPercentile(50) / 1_000,
-                        times.getValueAtPercentile(99) / 1_000,
-                        times.getTotalCount());
-            }
-        }
-    }
-
-    private void stream() throws Exception {
-        try (Owned with = Owned.declare(factory(), broker, "with", true, IN_FLIGHT);
-                Owned without = Owned.declare(factory(), broker, "without", false, IN_FLIGHT)) {
-            compareHops(100, 1_000, 256, with.pair(), without.pair());
         }
     }
 
@@ -265,24 +197,6 @@ public final class Benchmarks {
                 a.text("%.0f"),
                 b.text("%.0f"),
                 a.over(b).text("%.2f"));
-    }
-
-    private void fastHop() throws Exception {
-        try (Pair fast = AionPair.between(broker, "bench-e", "bench-f", IN_FLIGHT);
-                Pair bare = new BarePair(factory(), "classic", IN_FLIGHT, BARE_PREFETCH, true, "classic")) {
-            compareHops(100, 1_000, 256, fast, bare);
-        }
-    }
-
-    /** Only a load, for those who measure something else meanwhile: connected at first, then at 200 a second. */
-    private void load() throws Exception {
-        try (Pair aion = AionPair.between(broker, "bench-a", "bench-b", IN_FLIGHT)) {
-            Hop hop = new Hop();
-            hop.attach(aion);
-            LockSupport.parkNanos(
-                    Duration.ofSeconds(Integer.getInteger("idle", 0)).toNanos());
-            hop.round(aion, 200 * Integer.getInteger("seconds", 30), 200, 256);
-        }
     }
 
     private ConnectionFactory factory() {

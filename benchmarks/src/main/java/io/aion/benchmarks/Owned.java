@@ -7,10 +7,10 @@ import io.aion.messaging.BrokerAddress;
 import java.util.Map;
 import java.util.function.LongConsumer;
 
-/** AION's client on an exchange and a queue made for one benchmark, with or without the log stream beside them. */
-record Owned(Connection connection, String name, boolean log, Pair pair) implements AutoCloseable {
+/** AION's client on an exchange and a queue made for one benchmark, with a log stream beside them. */
+record Owned(Connection connection, String name, Pair pair) implements AutoCloseable {
 
-    static Owned declare(ConnectionFactory factory, BrokerAddress broker, String name, boolean log, int inFlight)
+    static Owned declare(ConnectionFactory factory, BrokerAddress broker, String name, int inFlight)
             throws Exception {
         Connection connection = factory.newConnection("benchmark");
         try (Channel channel = connection.createChannel()) {
@@ -28,23 +28,21 @@ record Owned(Connection connection, String name, boolean log, Pair pair) impleme
             channel.queueDeclare(
                     exchange + ".end", true, false, false, Map.of("x-max-length", 1, "x-overflow", "drop-head"));
             channel.queueBind(exchange + ".end", exchange + ".done", "");
-            if (log) {
-                channel.queueDeclare(
-                        exchange + ".log",
-                        true,
-                        false,
-                        false,
-                        Map.of("x-queue-type", "stream", "x-max-length-bytes", 100_000_000));
-                channel.queueBind(exchange + ".log", exchange, "#");
-            }
+            channel.queueDeclare(
+                    exchange + ".log",
+                    true,
+                    false,
+                    false,
+                    Map.of("x-queue-type", "stream", "x-max-length-bytes", 100_000_000));
+            channel.queueBind(exchange + ".log", exchange, "#");
             Pair pair = AionPair.over(broker, exchange, exchange + ".queue", exchange + ".done", inFlight);
-            return new Owned(connection, exchange, log, new Renamed(pair, log ? "with log stream" : "without", pair));
+            return new Owned(connection, exchange, pair);
         }
     }
 
     /** The pair, which when closed takes all of this with it. */
     Pair whole() {
-        return new Renamed(pair, pair.name(), this);
+        return new Closing(pair, pair.name(), this);
     }
 
     @Override
@@ -60,7 +58,7 @@ record Owned(Connection connection, String name, boolean log, Pair pair) impleme
         connection.close();
     }
 
-    private record Renamed(Pair pair, String name, AutoCloseable with) implements Pair {
+    private record Closing(Pair pair, String name, AutoCloseable with) implements Pair {
 
         @Override
         public void receive(LongConsumer handler) throws Exception {

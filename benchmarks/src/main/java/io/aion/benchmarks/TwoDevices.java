@@ -108,7 +108,7 @@ final class TwoDevices {
                   recorder: {startup: yes, always: yes}
                 """;
         try (BenchmarkVirtualHost host =
-                BenchmarkVirtualHost.wired(management, broker, "two-devices", services, Set.of())) {
+                BenchmarkVirtualHost.wired(management, broker, "two-devices", services)) {
             List<Thread> parts = List.of(
                     start(() -> receive(host.broker(), second, "127.0.0.1", port)),
                     start(() -> send(host.broker(), first, "127.0.0.1", port)),

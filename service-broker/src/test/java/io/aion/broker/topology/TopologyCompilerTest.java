@@ -229,7 +229,7 @@ class TopologyCompilerTest {
                 .isEqualTo(10_000_000);
     }
 
-    /** {@code make bench WHAT=plan} measures it; on a busy machine this only finds a way that takes far too long. */
+    /** The limit allows for a busy machine, so this finds only a way that takes far too long. */
     @Test
     void plansAThousandServicesInSeconds() {
         ServicesFile thousand = Files.file(IntStream.range(0, 1000)
