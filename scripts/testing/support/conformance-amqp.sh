@@ -7,7 +7,7 @@
 # shellcheck source=../../lib/engine.sh
 . "$here/lib/engine.sh"
 cases_file=$kit/amqp.json
-page=$project/docs/clients/amqp.md
+page=$project/clients/conformance/amqp-cases.md
 # shellcheck disable=SC2034 # for scripts/conformance
 all_languages=()
 for language in python go node java; do

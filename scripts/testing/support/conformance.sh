@@ -8,7 +8,7 @@ state=$tools/aion
 # shellcheck disable=SC2034 # for scripts/conformance
 all_languages=(python go node)
 cases_file=$kit/cases.json
-page=$project/docs/clients/grpc.md
+page=$project/clients/conformance/grpc-cases.md
 proto=$project/common-kanban/src/main/protobuf
 
 # Each prepare_LANGUAGE answers whether it can be run; else `why` says why not. What it fetches is kept in .run/conformance.
