@@ -1,4 +1,4 @@
-// Sends this browser's camera and microphone to AION's ready-made microservice `browser`, or shows its live video. docs/guides/browser.md is the manual.
+// Sends this browser's camera and microphone to AION's ready-made microservice `browser`, or shows its live video. docs/ready-made/browser.md is the manual.
 // The syntax is that of 2017, so that an older browser gets as far as its sentence. It is one long file, because a page loads it with one tag.
 // @ts-check
 
