@@ -10,8 +10,7 @@ import java.util.function.LongConsumer;
 /** AION's client on an exchange and a queue made for one benchmark, with a log stream beside them. */
 record Owned(Connection connection, String name, Pair pair) implements AutoCloseable {
 
-    static Owned declare(ConnectionFactory factory, BrokerAddress broker, String name, int inFlight)
-            throws Exception {
+    static Owned declare(ConnectionFactory factory, BrokerAddress broker, String name, int inFlight) throws Exception {
         Connection connection = factory.newConnection("benchmark");
         try (Channel channel = connection.createChannel()) {
             String exchange = "own." + name;

@@ -107,8 +107,7 @@ final class TwoDevices {
                   sensor: {startup: yes, always: yes, nextService: {default: [{name: recorder, device: edge-2}]}}
                   recorder: {startup: yes, always: yes}
                 """;
-        try (BenchmarkVirtualHost host =
-                BenchmarkVirtualHost.wired(management, broker, "two-devices", services)) {
+        try (BenchmarkVirtualHost host = BenchmarkVirtualHost.wired(management, broker, "two-devices", services)) {
             List<Thread> parts = List.of(
                     start(() -> receive(host.broker(), second, "127.0.0.1", port)),
                     start(() -> send(host.broker(), first, "127.0.0.1", port)),
