@@ -46,6 +46,12 @@
     </dependency>
     <dependency>
       <groupId>io.aion</groupId>
+      <artifactId>status-kanban</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.aion</groupId>
       <artifactId>kanban-replicator</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>
