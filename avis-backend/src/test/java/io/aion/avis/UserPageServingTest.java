@@ -2,7 +2,6 @@ package io.aion.avis;
 
 import static io.aion.avis.Service.assertProblem;
 import static io.aion.avis.Service.header;
-import static io.aion.avis.Service.send;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -319,5 +318,12 @@ class UserPageServingTest {
     private static HttpRequest.Builder to(int port, String path) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                 .timeout(LIMIT);
+    }
+
+    /** On a new connection: the server closes one that has been idle for 5 s, and a POST is not repeated then. */
+    private static HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            return client.send(request.build(), BodyHandlers.ofString());
+        }
     }
 }
