@@ -2,18 +2,26 @@
 
 import base64
 import io
+import sys
 from collections.abc import Iterator
 from pathlib import Path
 
 import aion
 import numpy as np
-from PIL import Image, ImageOps
+from PIL import Image, ImageFile, ImageOps, TiffImagePlugin
 
 from readymade.retry import one_line
 
 MAX_FILE = 256 * 2**20  # bytes, as for a payload
 PICTURES = ("JPEG", "PNG", "BMP", "TIFF", "WEBP", "GIF", "PPM")
 MAX_ASPECT = 200  # Preprocessors enlarge the shorter side to hundreds of pixels, which would take gigabytes.
+# Cameras put 10 or 12 bits into a file of 16, and the file does not say so. With 14 here, each dim picture of 16 bits would be misread.
+DEPTHS = 8, 10, 12, 16
+OVERSHOOT = 0.25  # of the range; a correction of the lighting leaves floats a little beyond black and white
+MAX_UNIT_FLOAT = 8  # floats up to this are 0 to 1 with highlights; as 0 to 255 they would be black
+
+# numpy's usual floats have 64 bits. Pillow can unpack them, but does not know them in a TIFF.
+TiffImagePlugin.OPEN_INFO[TiffImagePlugin.II, 1, (3,), 1, (64,), ()] = "F", "F;64F"
 
 
 def inputs(work: aion.Work, payload: str | None) -> Iterator[tuple[bytes, tuple[str, ...]]]:
@@ -48,17 +56,58 @@ def read(file: Path) -> bytes:
 
 
 def picture(data: bytes) -> Image.Image:
-    """Upright, in RGB. Raises GiveUp."""
+    """Upright, in RGB of 8 bits. Raises GiveUp."""
     try:
-        found = ImageOps.exif_transpose(Image.open(io.BytesIO(data), formats=PICTURES))
+        found = ImageOps.exif_transpose(_opened(data))
         if max(found.size) > MAX_ASPECT * min(found.size):
             raise aion.GiveUp(f"its picture of {found.width} x {found.height} pixels is too narrow for a model")
-        if found.mode.startswith("I;16"):  # Pillow would clip the values instead of scaling them.
-            found = Image.fromarray((np.asarray(found) >> 8).astype(np.uint8))
+        if found.mode.startswith(("I", "F")):  # Pillow would clip the values instead of scaling them.
+            found = _in_8_bits(np.asarray(found))
+        elif low := _low_bytes(data):
+            whole = np.asarray(found).astype(np.uint16) << 8 | np.asarray(low)
+            scaled = _in_8_bits(whole[..., :3])
+            if found.mode == "RGBA":
+                scaled.putalpha(_in_8_bits(whole[..., 3]))
+            found = scaled
         if found.has_transparency_data:  # Transparent pixels are mostly black, like the text on them.
             found = Image.alpha_composite(Image.new("RGBA", found.size, "white"), found.convert("RGBA"))
         return found.convert("RGB")
     except Image.UnidentifiedImageError:
-        raise aion.GiveUp(f"its input is not a picture in {', '.join(PICTURES)}") from None
+        raise aion.GiveUp(f"its input is not a picture in {', '.join(PICTURES)}, or has floats in colour") from None
     except (OSError, ValueError, SyntaxError, Image.DecompressionBombError) as error:
         raise aion.GiveUp(f"its picture can't be read: {one_line(error)}") from None
+
+
+def _opened(data: bytes) -> ImageFile.ImageFile:
+    file = Image.open(io.BytesIO(data), formats=PICTURES)
+    match file.tile:
+        case [("ppm", _, _, ("RGB", 65535)) as tile]:  # That decoder would round the low bytes away.
+            file.tile = [tile._replace(codec_name="raw", args="RGB;16B")]
+        case [("libtiff", _, _, ("F;32BF" | "I;16BS" | "I;32BS" as raw_mode, *rest)) as tile]:  # libtiff has swapped the bytes already.
+            file.tile = [tile._replace(args=(raw_mode.replace("B", "N"), *rest))]
+    return file
+
+
+def _low_bytes(data: bytes) -> Image.Image | None:
+    """Of colours with 16 bits, of which Pillow keeps only the high byte. Decoding in the other byte order gives the low one."""
+    file, tiles = _opened(data), []
+    other_order = {"16B": "16L", "16L": "16B", "16N": "16B" if sys.byteorder == "little" else "16L"}
+    for tile in file.tile:
+        raw_mode, *rest = tile.args if isinstance(tile.args, tuple) else (tile.args,)
+        colours, _, depth = str(raw_mode).partition(";")
+        if colours in ("RGB", "RGBA", "RGBX") and depth in other_order:
+            tiles.append(tile._replace(args=(f"{colours};{other_order[depth]}", *rest)))
+    file.tile = tiles
+    return ImageOps.exif_transpose(file) if tiles else None
+
+
+def _in_8_bits(values: np.ndarray) -> Image.Image:
+    """Takes the smallest usual range that holds the values. To stretch each picture to its own extremes would hide a wrong shade."""
+    least, most, floats = float(values.min()), float(values.max()), values.dtype.kind == "f"
+    scale = 255 if floats and most <= MAX_UNIT_FLOAT else 1
+    reach = most / (1 + OVERSHOOT) if floats else most
+    bits = next((bits for bits in DEPTHS if reach < 2**bits), None)
+    if bits is None or least * scale < -OVERSHOOT * 2**bits:
+        raise aion.GiveUp(f"its picture has values from {least:g} to {most:g}; save it with values from 0 to 1, 255 or 65535")
+    whole = np.rint(values * scale).astype(np.int32) if floats else values
+    return Image.fromarray((whole >> (bits - 8)).clip(0, 255).astype(np.uint8))
