@@ -1,7 +1,9 @@
 """Learns from a folder of good pictures, and hands each kanban on with the verdict on its picture."""
 
+import logging
 import os
 import re
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any, NotRequired, TypedDict
 
@@ -13,17 +15,23 @@ import weights
 from aion.payloads import MEMBER
 from aion.store import Seldom
 from dinov2 import PATCH, Dinov2
-from picture_files import keep_reject, keep_taught, marked
+from picture_files import file_name, keep_reject, marked
 from PIL import Image
-from products import MAX_PICTURES, Product, Products, entries
+from products import BLANK_FAULT, MAX_PICTURES, Product, Products, entries
 from readymade import template
 from readymade.model_input import inputs, picture
 from readymade.retry import one_line
 from readymade.service import Service
 from readymade.settings import load
+from scoring import is_blank, thumbnail
+from teachings import KINDS, Teachings
 
 LOOK = 2.0  # seconds between two looks at the folders
 FOLDER_NAME = re.compile(r"(?!\.)[^/\x00-\x1f\ud800-\udfff]{1,63}")
+# A second press of a screen's button answers the question within these times. A sooner one came before anybody could read it.
+SOONEST_ANSWER, LATEST_ANSWER = timedelta(seconds=1), timedelta(minutes=1)
+
+log = logging.getLogger("inspect")
 
 
 class InspectSettings(TypedDict):
@@ -43,26 +51,37 @@ class Inspection:
         self._settings = settings
         self._model = model
         # `pictures` may be read-only. All instances share this folder, and a backup takes hidden ones along.
-        self._taught = service.here.data_path.with_name(f"{service.here.service}_1") / ".taught"
-        self._folders = beside_services(settings["pictures"]), self._taught
+        self._teachings = Teachings(service.here.data_path.with_name(f"{service.here.service}_1") / ".taught")
+        self._folders = beside_services(settings["pictures"]), self._teachings.folder
         self._products = Products(self._new_product)
-        self._unwritten = Seldom()
+        self._unwritten, self._unlisted = Seldom(), Seldom()
+        self._asked: dict[tuple[str, ...], datetime] = {}  # by user, product and picture
 
     def follow_folders(self) -> None:
         """Until the process stops."""
         while not self._service.stopping.is_set():
+            try:
+                self._teachings.follow_files()
+            except aion.GiveUp as fault:
+                self._unlisted.warning("the list of teachings is not current: %s", fault)
             subfolders = (entry.name for folder in self._folders for entry in entries(folder) if entry.is_dir())
             self._products.learn(list(subfolders) if "product" in self._settings else [""])
             self._service.stopping.wait(LOOK)
 
     def handle(self, work: aion.Work) -> None:
-        """One output for each picture of the kanban, unless it teaches them."""
-        metadata, name = work.kanban.metadata, self._product_name(work)
+        """One output for each picture of the kanban, unless it teaches them or undoes a teaching."""
+        metadata = work.kanban.metadata
+        if isinstance(teach := metadata.get("teach"), dict) and "undo" in teach:
+            name = self._teachings.undo(number := template.as_text(teach["undo"])[:30], user_of(work))
+            log.info("the teaching %s is undone", number)
+            self._products.get(name).learn()
+            return
+        name = self._product_name(work)
         pictures = inputs(work, None if "shown" in metadata else self._settings.get("payload"))
-        if metadata.get("teach") in ("good", "bad"):
+        if teach in KINDS:
             for data, files in pictures:
                 if not any(file.endswith(".marked.jpg") for file in files):
-                    self._teach(name, metadata["teach"], data)
+                    self._teach(work, name, metadata["teach"], data)
             return
         # Without its payloads, so that several services can follow.
         kept = {key: value for key, value in metadata.items() if key != MEMBER}
@@ -78,6 +97,10 @@ class Inspection:
             score, oddness = judge.score(self._model.patches(seen, self._settings["pixels"]))
             good = score <= judge.limit
             facts |= {"limit": judge.limit, "falseRejects": round(100 * judge.false_rejects)}
+        if is_blank(thumbnail(seen)):
+            good, facts["fault"] = False, BLANK_FAULT
+        elif not judge:
+            facts["fault"] = f"the product {product.fault}"
         verdict = {"good": good, "score": score, "inspection": facts}
         try:
             return verdict, () if good else keep_reject(self._service.here.data_path / "rejects", data, marked(seen, oddness))
@@ -85,16 +108,34 @@ class Inspection:
             self._unwritten.warning("rejects go on without their pictures, which can't be written: %s", error)
             return verdict, ()
 
-    def _teach(self, name: str, kind: str, data: bytes) -> None:
-        picture(data)
+    def _teach(self, work: aion.Work, name: str, kind: str, data: bytes) -> None:
+        if is_blank(thumbnail(seen := picture(data))):
+            raise aion.GiveUp(f"nothing was taught: {BLANK_FAULT}")
         product = self._products.get(name)
         if len(product.files(kind)) >= MAX_PICTURES:
-            raise aion.GiveUp(f"this product has {MAX_PICTURES} {kind} pictures already; delete some, also in {self._taught / name}")
-        try:
-            keep_taught(self._taught / name, kind, data)
-        except OSError as error:
-            raise aion.GiveUp(f"nothing was taught, because {self._taught} can't be written: {error.strerror}") from None
+            raise aion.GiveUp(f"this product has {MAX_PICTURES} {kind} pictures already; delete some, also in {self._teachings.folder / name}")
+        score = None
+        if judge := product.judge:
+            score = judge.score(self._model.patches(seen, self._settings["pixels"]))[0]
+            if kind == "good" and score > judge.far:
+                self._ask(work, (user_of(work), name, file_name(data)), score)
+        self._teachings.add(name, kind, data, user_of(work), score, work.kanban.metadata.get("shown"))
         product.learn()
+
+    def _ask(self, work: aion.Work, question: tuple[str, ...], score: float) -> None:
+        """Raises GiveUp with the question, unless this kanban answers it. One that is resent from `dead` is older than the question."""
+        now, metadata = datetime.now(UTC), work.kanban.metadata
+        self._asked = {one: at for one, at in self._asked.items() if abs(now - at) < LATEST_ANSWER}
+        asked = self._asked.get(question)
+        if metadata.get("sure") is True or (asked and template.flow_start(work) - asked >= SOONEST_ANSWER):
+            return
+        if "aionPage" in metadata:
+            self._asked.setdefault(question, now)
+        answer = "press again" if "aionPage" in metadata else "send it with 'sure: true'"
+        raise aion.GiveUp(
+            f"this picture is far from all good ones: it scores {score:.2f}, and they about 1. "
+            f"If it shows a flaw, that flaw would pass from now on. If the part is really good, {answer}"
+        )
 
     def _product_name(self, work: aion.Work) -> str:
         if "product" not in self._settings:
@@ -107,7 +148,12 @@ class Inspection:
 
     def _new_product(self, name: str) -> Product:
         folders, settings = [folder / name for folder in self._folders], self._settings
-        return Product(folders, lambda data: self._model.patches(picture(data), settings["pixels"]), settings["tolerance"] / 100)
+        return Product(folders, lambda seen: self._model.patches(seen, settings["pixels"]), settings["tolerance"] / 100)
+
+
+def user_of(work: aion.Work) -> str:
+    """Who is signed in at the page. Else the name of the page, or of the microservice that sent the kanban."""
+    return template.fill("{aionPage.user?}", work) or template.fill("{aionPage.name?}", work) or work.sender
 
 
 def beside_services(path: str) -> Path:

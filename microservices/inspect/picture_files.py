@@ -29,16 +29,16 @@ def keep_reject(folder: Path, original: bytes, marked_jpeg: bytes) -> tuple[str,
     folder.mkdir(parents=True, exist_ok=True)
     for old in sorted(folder.iterdir(), key=os.path.getmtime)[: -2 * (MAX_REJECTS - 1)]:
         old.unlink()
-    file = folder / _name(original)
+    file = folder / file_name(original)
     files = {file.with_suffix(".marked.jpg"): marked_jpeg, file: original}
     for path, data in files.items():
         path.write_bytes(data)
     return tuple(map(str, files))
 
 
-def keep_taught(folder: Path, kind: str, data: bytes) -> None:
+def keep_taught(folder: Path, kind: str, name: str, data: bytes) -> None:
     """Into the subfolder `good` or `bad`, and out of the other one. Safe from a power cut. Raises OSError."""
-    file = folder / kind / _name(data)
+    file = folder / kind / name
     file.parent.mkdir(parents=True, exist_ok=True)
     with open(part := file.with_name(".part"), "wb") as output:
         output.write(data)
@@ -48,7 +48,7 @@ def keep_taught(folder: Path, kind: str, data: bytes) -> None:
     (folder / ("bad" if kind == "good" else "good") / file.name).unlink(missing_ok=True)
 
 
-def _name(data: bytes) -> str:
+def file_name(data: bytes) -> str:
     """By its content, so that a repeated kanban makes no second file."""
     kind = str(Image.open(io.BytesIO(data)).format).lower()
     return f"{hashlib.sha256(data).hexdigest()[:20]}.{'jpg' if kind in ('jpeg', 'mpo') else kind}"

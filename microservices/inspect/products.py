@@ -4,20 +4,23 @@ import contextlib
 import hashlib
 import logging
 import threading
+from collections import Counter
 from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
 import aion
 import numpy as np
-from readymade.model_input import read
-from scoring import MIN_GOOD, GoodPictures, Judge
+from PIL import Image
+from readymade.model_input import picture, read
+from scoring import MIN_GOOD, GoodPictures, Judge, are_alike, is_blank, thumbnail
 
 MAX_PICTURES = 100  # good ones of a product, and as many bad ones; each good one slows every verdict
 MAX_PRODUCTS = 100  # in memory, also those without pictures
 MAX_BYTES = 120 * 2**20  # of all products' patches in memory: 300 pictures at the default size
 SUFFIXES = ".jpg", ".jpeg", ".png", ".bmp", ".tif", ".tiff", ".webp", ".gif", ".ppm", ".pgm"
 SUBFOLDERS = {"good": ("", "good"), "bad": ("bad",)}
+BLANK_FAULT = "the picture is blank; check the camera, its light and its format"
 
 log = logging.getLogger("inspect")
 
@@ -28,20 +31,27 @@ class FileVersion(NamedTuple):
     path: Path
 
 
+class Features(NamedTuple):
+    patches: np.ndarray
+    thumbnail: np.ndarray
+
+
 class Product:
     """Learns on one thread, while another goes on with the `judge` from before."""
 
-    def __init__(self, folders: Sequence[Path], patches_of: Callable[[bytes], np.ndarray], tolerance: float) -> None:
+    def __init__(self, folders: Sequence[Path], patches_of: Callable[[Image.Image], np.ndarray], tolerance: float) -> None:
         self._folders = folders
         self._patches_of = patches_of
         self._tolerance = tolerance
         self._learning = threading.Lock()
         self._files: list[list[FileVersion]] = []
-        self._digests: dict[FileVersion, bytes] = {}  # empty for a file that is no picture
-        self._patches: dict[bytes, np.ndarray] = {}
+        self._digests: dict[FileVersion, bytes | str] = {}  # a text says why the file is left out
+        self._features: dict[bytes, Features] = {}
         self._good = GoodPictures()
-        self._learnt: set[bytes] = set()
+        self._learnt: list[bytes] = []  # in the order of `_good`
         self.judge: Judge | None = None
+        self.fault = ""
+        """Why it has no judge, as a sentence without its subject."""
         self.taught = 0
         """Its different good pictures."""
         self.size = 0
@@ -64,37 +74,56 @@ class Product:
             if max(map(len, files)) > MAX_PICTURES:
                 log.warning("%s has too many pictures; only the newest %d good and bad ones count", self._folders[0], MAX_PICTURES)
             self._digests = {file: self._digest(file) for some in files for file in some[-MAX_PICTURES:]}
-            # Copies count once. They would make good parts seem more alike than they are.
-            good, bad = ({self._digests[file] for file in some[-MAX_PICTURES:]} - {b""} for some in files)
-            good -= bad
-            self._patches = {digest: self._patches[digest] for digest in good | bad}
-            if not self._learnt <= good:
-                self._good, self._learnt = GoodPictures(), set()
-            for digest in good - self._learnt:
-                self._good = self._good.adding(self._patches[digest])
-            self.judge = Judge(self._good, [self._patches[digest] for digest in bad], self._tolerance) if len(good) >= MIN_GOOD else None
-            self._files, self._learnt, self.taught, self.size = files, good, len(good), sum(one.nbytes for one in self._patches.values())
-            self._tell(len(bad))
+            self._features = {digest: self._features[digest] for digest in self._digests.values() if isinstance(digest, bytes)}
+            bad = {digest for file in files[1][-MAX_PICTURES:] if isinstance(digest := self._digests[file], bytes)}
+            good, left_out = self._different(files[0][-MAX_PICTURES:], bad)
+            if not set(self._learnt) <= good.keys():
+                self._good, self._learnt = GoodPictures(), []
+            for digest in [digest for digest in good if digest not in self._learnt]:
+                self._good, self._learnt = self._good.adding(self._features[digest].patches), [*self._learnt, digest]
+            self.fault = f"has {len(good)} good pictures and needs {MIN_GOOD}, so every part is rejected"
+            self.fault += "".join(f"; {count} left out: {reason}" for reason, count in left_out.most_common(2))
+            self.judge = Judge(self._good, [self._features[one].patches for one in bad], self._tolerance) if len(good) >= MIN_GOOD else None
+            self._files, self.taught, self.size = files, len(good), sum(array.nbytes for one in self._features.values() for array in one)
+            self._tell([good[digest] for digest in self._learnt], len(bad))
 
-    def _digest(self, file: FileVersion) -> bytes:
+    def _different(self, files: Sequence[FileVersion], bad: set[bytes]) -> tuple[dict[bytes, Path], Counter[str]]:
+        """The good pictures that count, and why the others don't. Copies would make good parts seem more alike than they are."""
+        good: dict[bytes, Path] = {}
+        left_out: Counter[str] = Counter()
+        for file in files:
+            if isinstance(digest := self._digests[file], str):
+                left_out[digest] += 1
+            elif any(are_alike(self._features[digest].thumbnail, self._features[other].thumbnail) for other in good):
+                left_out["the picture is the same as another; take different parts"] += 1
+            elif digest not in bad:
+                good[digest] = file.path
+        return good, left_out
+
+    def _digest(self, file: FileVersion) -> bytes | str:
         if file in self._digests:
             return self._digests[file]
         try:
             data = read(file.path)
-            if (digest := hashlib.sha256(data).digest()) not in self._patches:
-                self._patches[digest] = self._patches_of(data)
+            if (digest := hashlib.sha256(data).digest()) not in self._features:
+                if is_blank(small := thumbnail(seen := picture(data))):
+                    raise aion.GiveUp(BLANK_FAULT)
+                self._features[digest] = Features(self._patches_of(seen), small)
         except aion.GiveUp as fault:
             log.warning("%s is left out: %s", file.path, fault)
-            return b""
+            return str(fault)
         return digest
 
-    def _tell(self, bad: int) -> None:
+    def _tell(self, good: Sequence[Path], bad: int) -> None:
         folder, judge = self._folders[0], self.judge
         if not judge:
-            log.warning("%s has %d good pictures, so every part is rejected; it needs %d, and better 20", folder, self.taught, MIN_GOOD)
+            log.warning("%s %s", folder, self.fault)
             return
         sentence = "%s has taught %d good and %d bad pictures; the limit %.2f will reject about %.0f %% of good parts"
         log.info(sentence, folder, self.taught, bad, judge.limit, 100 * judge.false_rejects)
+        for file, score in zip(good, judge.scores, strict=True):
+            if score > judge.far:
+                log.warning("%s is far from all other good pictures, with the score %.2f; if it shows a flaw, that flaw passes", file, score)
         if judge.missed:
             log.warning("%d of the bad pictures of %s would pass; show the flaw larger, or raise 'pixels'", judge.missed, folder)
 

@@ -8,6 +8,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 import numpy as np
+from PIL import Image
 
 MIN_GOOD = 5  # pictures; fewer say nothing of how good parts vary
 ODDEST = 10  # patches whose mean counts; the oddest one alone is mostly noise
@@ -16,10 +17,14 @@ MISSING = 0.37  # its share of the score; without it, a plate that lacks a hole 
 OVERALL = 0.55  # share of the median patch that is taken off; other light makes all patches odd, and a flaw only some
 USUAL_SPREAD = 0.11  # of good scores. Twenty pictures show their own spread only roughly, so this one counts twice as much
 SPREADS = 2.5  # from the median good score to the limit
+FAR = 1.5  # times as far from the median good score as the limit; few good parts score that high
 FEWEST_SPREADS = 1.5  # the same, however close a bad picture is
 BELOW_BAD = 0.95  # share of a bad picture's score; the next part with its flaw may score a little less
 MAD_TO_SPREAD = 1.4826  # from the median absolute deviation to the standard deviation
 TINY = 1e-3  # distance; vectors of 16 bits tell no less apart
+THUMBNAIL = 64, 64  # pixels, each the mean of several, which evens out a sensor's noise
+BLANK = 6  # of 255 shades, from the darkest pixel of a thumbnail to its brightest
+ALIKE = 2  # shades by which no pixel of two thumbnails differs
 
 
 @dataclass(frozen=True)
@@ -56,6 +61,10 @@ class Judge:
         scores, bad_scores = peaks @ self._shares, [self.score(one)[0] for one in bad]
         self.limit = round(tolerance * limit_for(scores, bad_scores), 2)
         """The highest score of a good part."""
+        self.far = round(1 + FAR * (limit_for(scores, ()) - 1), 2)
+        """A picture with a higher score is far from all good ones, whatever the tolerance."""
+        self.scores: list[float] = scores.round(2).tolist()
+        """Of each good picture, judged by the others."""
         self.false_rejects = (int(np.sum(scores > self.limit)) + 0.5) / (len(scores) + 1)
         """The share of good parts that it is expected to reject. Each good picture was judged by the others."""
         self.missed = sum(score <= self.limit for score in bad_scores)
@@ -85,6 +94,21 @@ def limit_for(good: np.ndarray, bad: Sequence[float]) -> float:
     spread = (2 * USUAL_SPREAD + MAD_TO_SPREAD * float(np.median(np.abs(good - 1)))) / 3
     lowest = 1 + FEWEST_SPREADS * spread
     return min([1 + SPREADS * spread, *(max(BELOW_BAD * score, lowest) for score in bad if score > lowest)])
+
+
+def thumbnail(picture: Image.Image) -> np.ndarray:
+    """For `is_blank` and `are_alike`."""
+    return np.asarray(picture.resize(THUMBNAIL, Image.Resampling.BOX), np.int16)
+
+
+def is_blank(small: np.ndarray) -> bool:
+    """Whether it has one colour all over."""
+    return bool(np.ptp(small, axis=(0, 1)).max() <= BLANK)
+
+
+def are_alike(small: np.ndarray, other: np.ndarray) -> bool:
+    """Whether they are one picture, as from a frozen camera or in two formats."""
+    return bool(np.abs(small - other).max() <= ALIKE)
 
 
 def _distances(patches: np.ndarray, others: Sequence[np.ndarray]) -> tuple[list[np.ndarray], list[np.ndarray]]:

@@ -1,15 +1,19 @@
 """The real model, from Hugging Face, on the plates of examples/inspection."""
 
 import base64
+import contextlib
 import io
 import os
 import runpy
+import sqlite3
+import time
 from pathlib import Path
 
 import numpy as np
 import pytest
-from conftest import PATIENCE
-from picture_files import MAX_REJECTS, keep_reject
+from aion import ids
+from conftest import PATIENCE, until
+from picture_files import MAX_REJECTS, file_name, keep_reject
 from PIL import Image
 from scoring import limit_for
 
@@ -41,6 +45,16 @@ def judged(device, data, **fields):
     return device.take()
 
 
+def converted(png, format, values):
+    Image.fromarray(values(np.asarray(Image.open(io.BytesIO(png)), float))).save(file := io.BytesIO(), format)
+    return file.getvalue()
+
+
+def teachings(device, columns):
+    with contextlib.closing(sqlite3.connect(device.data / ".taught" / "teachings.db")) as database:
+        return database.execute(f"select {columns} from teachings order by number").fetchall()
+
+
 def test_it_marks_a_flaw_and_learns_from_the_button_of_a_screen(device, tmp_path):
     fill(tmp_path / "pictures" / "007", map(plate, range(8)))
     device.start("inspect", {"pictures": str(tmp_path / "pictures"), "product": "{kind}"})
@@ -54,7 +68,12 @@ def test_it_marks_a_flaw_and_learns_from_the_button_of_a_screen(device, tmp_path
     down, right = np.median(np.argwhere(shown[..., 0] - shown[..., 1] > 100), axis=0) / shown.shape[:2]
     assert down > 0.6 and right < 0.4
 
-    device.handled(device.put({"teach": "good", "shown": reject["metadata"]}, fileList=reject["fileList"]))
+    press, now = {"teach": "good", "shown": reject["metadata"], "aionPage": {"name": "station", "user": "kim"}}, time.time_ns() // 1000
+    for began in now, now + 1000:  # a second press that came before the question is no answer
+        device.put(press, ids.first_id(began), fileList=reject["fileList"])
+        assert device.dead()[1].endswith("If the part is really good, press again")
+    device.handled(device.put(press, ids.first_id(time.time_ns() // 1000 + 2_000_000), fileList=reject["fileList"]))
+    assert teachings(device, "product, kind, user, json_extract(shown, '$.kind')") == [("007", "good", "kim", "007")]
     again = judged(device, broken, kind="007")["metadata"]
     assert again["good"] and again["inspection"]["taught"] == 9
     put(device, broken, kind="007", teach="bad")
@@ -79,6 +98,66 @@ def test_nothing_is_good_until_it_is_taught_and_it_follows_its_folder(device, tm
     folder.rename(tmp_path / "gone")
     device.logs("has 1 good pictures")
     assert not judged(device, pictures[0])["metadata"]["good"]
+
+
+def test_it_asks_before_it_learns_a_flaw_and_an_undo_brings_the_earlier_verdicts_back(device, tmp_path):
+    fill(tmp_path / "pictures", map(plate, range(7)))
+    (earlier := device.data / ".taught" / "good").mkdir(parents=True)  # as a release without the table has left it
+    (earlier / file_name(plate(7))).write_bytes(plate(7))
+    device.start("inspect", {"pictures": str(tmp_path / "pictures"), "tolerance": 200, "pixels": 168})
+    scratch, next_scratch = plate(100, "scratch"), plate(101, "scratch")
+    before = judged(device, next_scratch)["metadata"]
+    assert not before["good"] and before["inspection"]["taught"] == 8
+    device.logs("has taught 8 good")
+
+    put(device, scratch, teach="good")
+    assert "far from all good ones" in device.dead()[1] and judged(device, next_scratch)["metadata"] == before
+    put(device, scratch, teach="bad")
+    for _ in range(2):
+        put(device, scratch, teach="good", sure=True)
+    assert judged(device, next_scratch)["metadata"]["good"]
+    assert f"{file_name(scratch)} is far from all other good pictures" in device.log
+
+    for _ in range(2):
+        device.put({"teach": {"undo": 3}, "aionPage": {"name": "station", "user": "ann"}})
+    assert judged(device, next_scratch)["metadata"] == before
+    assert (earlier.with_name("bad") / file_name(scratch)).exists()
+    assert teachings(device, "number, kind, user, undone_by") == [(1, "good", None, None), (2, "bad", "sensor", None), (3, "good", "sensor", "ann")]
+    device.put({"teach": {"undo": 4}})
+    assert "no teaching with the number 4" in device.dead()[1]
+    device.put({"teach": {"undo": "1"}})
+    assert judged(device, next_scratch)["metadata"]["inspection"]["taught"] == 7
+    (earlier.with_name("bad") / file_name(scratch)).unlink()
+    until(lambda: all(undone for (undone,) in teachings(device, "undone")))
+
+
+def test_the_format_changes_no_verdict_and_blank_or_equal_pictures_teach_nothing(device, tmp_path):
+    formats = [
+        ("PPM", lambda values: (values * 257).astype(np.uint16)),
+        ("PNG", lambda values: (values * 16).astype(np.uint16)),
+        ("TIFF", lambda values: (values * 4).astype(np.uint16)),
+        ("TIFF", lambda values: (values / 255).astype(np.float32)),
+        ("TIFF", lambda values: values.astype(np.float32)),
+    ]
+    folder, good, bad = tmp_path / "pictures", plate(21), plate(51, "broken corner")
+    fill(folder / "mixed", [converted(plate(number), *format) for number, format in enumerate(formats)])
+    fill(folder / "blank", map(plain, range(250, 256)))
+    fill(folder / "frozen", [converted(good, *format) for format in formats])
+    device.start("inspect", {"pictures": str(folder), "product": "{kind}", "tolerance": 200, "pixels": 112})
+    for data in good, bad:
+        verdict = judged(device, data, kind="mixed")["metadata"]
+        assert verdict["good"] == (data is good) and "fault" not in verdict["inspection"]
+        assert all(judged(device, converted(data, *format), kind="mixed")["metadata"]["score"] == verdict["score"] for format in formats)
+
+    for kind, data, cause in (
+        ("blank", good, "6 left out: the picture is blank"),
+        ("frozen", good, "4 left out: the picture is the same as another"),
+        ("mixed", plain(255), "the picture is blank"),
+    ):
+        verdict = judged(device, data, kind=kind)["metadata"]
+        assert not verdict["good"] and cause in verdict["inspection"]["fault"]
+    put(device, plain(255), kind="mixed", teach="good", sure=True)
+    assert "the picture is blank" in device.dead()[1]
 
 
 def test_a_wrong_model_ends_it_with_the_cure(device, tmp_path):

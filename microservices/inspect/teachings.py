@@ -1,0 +1,87 @@
+"""The pictures that kanban have taught, and the table that says who taught each and when."""
+
+import contextlib
+import json
+import sqlite3
+from collections.abc import Iterator
+from datetime import UTC, datetime
+from pathlib import Path
+
+import aion
+from picture_files import file_name, keep_taught
+from products import entries
+from readymade.model_input import read
+from readymade.template import as_text
+
+TABLE = """CREATE TABLE IF NOT EXISTS teachings (
+    number INTEGER PRIMARY KEY AUTOINCREMENT, product TEXT, file TEXT, kind TEXT, time TEXT, user TEXT, score REAL, shown TEXT,
+    undone TEXT, undone_by TEXT)"""
+MAX_UNDONE = 1_000  # rows
+KINDS = "good", "bad"
+
+
+class Teachings:
+    """The files decide what is taught, because people and earlier releases change them without the table. Methods raise GiveUp."""
+
+    def __init__(self, folder: Path) -> None:
+        self.folder = folder
+        self._file = folder / "teachings.db"
+
+    def add(self, product: str, kind: str, data: bytes, user: str, score: float | None, shown: object) -> None:
+        """`shown` is the metadata behind a screen's picture. A picture that is taught as this kind already gets no second row."""
+        with self._table() as table:
+            name = file_name(data)
+            if _kinds(table).get((product, name)) != kind:
+                row = product, name, kind, as_text(datetime.now(UTC)), user, score, shown and json.dumps(shown)
+                table.execute("INSERT INTO teachings (product, file, kind, time, user, score, shown) VALUES (?, ?, ?, ?, ?, ?, ?)", row)
+            keep_taught(self.folder / product, kind, name, data)
+
+    def undo(self, number: str, user: str) -> str:
+        """Deletes its picture, unless another teaching of that picture is left, whose kind it then gets. Returns the product."""
+        with self._table() as table:
+            if not (row := table.execute("SELECT product, file, kind, undone FROM teachings WHERE number = ?", [number]).fetchone()):
+                raise aion.GiveUp(f"there is no teaching with the number {number}; take one from the list")
+            product, name, kind, undone = row
+            if not undone:
+                table.execute("UPDATE teachings SET undone = ?, undone_by = ? WHERE number = ?", (as_text(datetime.now(UTC)), user, number))
+                file = self.folder / product / kind / name
+                if not (left := _kinds(table).get((product, name))):
+                    file.unlink(missing_ok=True)
+                elif left != kind and file.exists():
+                    keep_taught(self.folder / product, left, name, read(file))
+            return str(product)
+
+    def follow_files(self) -> None:
+        """Writes only if the files differ from the table."""
+        with self._table() as table:
+            listed, folders = _kinds(table), {"": self.folder} | {entry.name: entry for entry in entries(self.folder)}
+            found = ((product, file) for product, folder in folders.items() for kind in KINDS for file in entries(folder / kind))
+            files = {(product, file.name): file for product, file in found if file.is_file()}
+            oldest = "SELECT number FROM teachings WHERE undone IS NOT NULL ORDER BY undone DESC LIMIT -1 OFFSET ?"
+            table.executemany("DELETE FROM teachings WHERE number = ?", table.execute(oldest, [MAX_UNDONE]).fetchall())
+            for gone in listed.keys() - files.keys():
+                now = as_text(datetime.now(UTC))
+                table.execute("UPDATE teachings SET undone = ? WHERE product = ? AND file = ? AND undone IS NULL", (now, *gone))
+            for changed, key in sorted((file.stat().st_mtime, key) for key, file in files.items() if listed.get(key) != file.parent.name):
+                row = *key, files[key].parent.name, as_text(datetime.fromtimestamp(changed, UTC))
+                table.execute("INSERT INTO teachings (product, file, kind, time) VALUES (?, ?, ?, ?)", row)
+
+    @contextlib.contextmanager
+    def _table(self) -> Iterator[sqlite3.Connection]:
+        """One transaction. Its lock also keeps other threads and instances from the files."""
+        try:
+            self.folder.mkdir(parents=True, exist_ok=True)
+            with contextlib.closing(sqlite3.connect(self._file)) as table, table:
+                table.execute("BEGIN IMMEDIATE")
+                table.execute(TABLE)
+                yield table
+        except OSError as error:
+            raise aion.GiveUp(f"{self.folder} can't be written: {error.strerror}") from None
+        except (sqlite3.Error, UnicodeError) as error:
+            raise aion.GiveUp(f"{self._file} can't be used: {error}; if it is damaged, delete it, which loses no picture") from None
+
+
+def _kinds(table: sqlite3.Connection) -> dict[tuple[str, str], str]:
+    """For each product and file, the kind of its last teaching that was not undone."""
+    rows = table.execute("SELECT product, file, kind FROM teachings WHERE undone IS NULL ORDER BY number")
+    return {(product, name): kind for product, name, kind in rows}
