@@ -7,10 +7,10 @@ microservices:
         port: 5020
         every: 50ms
         onlyChanges: yes
-        read: {ready: 40001.0 BOOL, part: 40002 UDINT, product: 40004 UINT}
+        read: {ready: 40001.0 BOOL, part: 40002 UDINT, product: 40004 UINT, taken: 40005 UDINT}
         write: {good: coil 10, judged: 40012 UDINT}    # in this order: 'good' is valid once 'judged' equals 'part'
         maxAge: 5s
-    nextService: {default: [{name: trigger}]}
+    nextService: {default: [{name: trigger}, {name: record}]}
   trigger:                             # once for each part
     readyMade:
       compute: {keep: {judged: null}, where: ready = true and part != judged, set: {judged: part}}
@@ -23,24 +23,44 @@ microservices:
     readyMade:
       # These flaws score far above good parts, so twice the limit still finds them, and spares good ones.
       inspect: {pictures: pictures, product: "{product}", tolerance: 200}
-    nextService: {default: [{name: plc}, {name: parts}, {name: rejects}]}
+    nextService: {default: [{name: plc}, {name: record}, {name: rejects}]}
 
   rejects:
     readyMade: {compute: {where: good = false}}
+  record:                              # joins what the PLC and 'inspect' say of a part
+    readyMade:
+      compute:
+        by: part
+        keep: {began: null, good: null, score: null, taken: null, inTime: false}
+        forgetAfter: 10m
+        where: ready = true or began != null
+        set:
+          began: "began ?: $now()"
+          inTime: inTime or taken = part
+          verdict: "good = null ? 'none' : $not(inTime) ? 'not taken by the PLC' : good ? 'good' : 'rejected'"
+    nextService: {default: [{name: parts}]}
   parts:
     readyMade:
       sql:
         url: sqlite:parts.db
         table: parts
-        columns: {part: "{part}", product: "{product}", good: "{good}", score: "{score}"}
+        key: [part, began]
+        columns: {part: "{part}", began: "{began}", product: "{product}", verdict: "{verdict}", good: "{good}", score: "{score}"}
         keep: 90d
   find:
     readyMade:
       sql:
         url: sqlite:../parts_1/parts.db
         query: >-
-          select cast(part as integer) as part, iif(good, 'good', 'rejected') as verdict, score, kanban_time as time
+          select cast(part as integer) as part, verdict, score, began as time
           from parts where {part} = '' or part = {part} order by time desc
+  taught:
+    readyMade:
+      sql:
+        url: sqlite:../inspect_1/.taught/teachings.db
+        query: >-
+          select number, product, json_extract(shown, '$.part') as part, kind as "taught as", score, user as "by", time, undone, undone_by as "undone by"
+          from teachings order by number desc
 
   # Stands in for the PLC and the camera, and draws the good pictures. Remove it for real ones.
   simulator:
@@ -62,5 +82,7 @@ pages:
       - {value: inspect.inspection.limit, label: Limit}
       - {value: inspect.inspection.taught, label: Good pictures}
       - {value: inspect.inspection.falseRejects, label: Expected false rejects, unit: "%"}
-      - {picture: rejects, label: Last reject, caption: [part, score], button: This one was good, send: {inspect: {teach: good}}}
+      - {picture: rejects, label: Last reject, caption: [part, score, inspection.fault], button: This one was good, send: {inspect: {teach: good}}}
       - {lookup: find, label: Find a part, fields: {part: Part number}}
+      - {lookup: taught, label: What was taught}
+      - {input: inspect.teach.undo, label: Undo the teaching with number}

@@ -19,12 +19,12 @@ GOOD, JUDGED = 10, 11  # addresses that AION writes
 
 class Station:
     def __init__(self) -> None:
-        self._part, self._ready, self._good = 0, False, False
+        self._part, self._ready, self._good, self._taken = 0, False, False, 0
         self._picture = plates.png(0)
         self._judged = asyncio.Event()
 
     def registers(self) -> list[int]:
-        return [self._ready, self._part >> 16, self._part, PRODUCT] + [0] * 9
+        return [self._ready, self._part >> 16, self._part, PRODUCT, self._taken >> 16, self._taken] + [0] * 7
 
     def written(self, address: int, data: bytes) -> None:
         if address == GOOD:
@@ -46,6 +46,8 @@ class Station:
             with contextlib.suppress(TimeoutError):
                 await asyncio.wait_for(self._judged.wait(), seconds)
             self._ready = False
+        if self._judged.is_set():
+            self._taken = part
         fate = "got no verdict" if not self._judged.is_set() else "passed" if self._good else "was rejected"
         print(f"Part {part} ({flaw or 'good'}) {fate} after {time.monotonic() - began:.2f} s")
 
