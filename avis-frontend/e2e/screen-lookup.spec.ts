@@ -16,7 +16,7 @@ const LINE = `
   count:
     readyMade: {sql: {url: "sqlite:../pressed_1/parts.db", query: "with recursive c (n) as (select 1 union all select n + 1 from c limit 100000) select n from c"}}
   teach:
-    readyMade: {compute: {set: {got: "$exists(order) ? order : verdict & ' ' & shown.bottle"}}}
+    readyMade: {compute: {set: {got: "$exists(order) ? order : shown.bottle = 2001 ? $error('press again') : verdict & ' ' & shown.bottle"}}}
 pages:
   line:
     port: ${port}
@@ -89,6 +89,22 @@ test("the button of a picture means the one that was shown, though a newer one h
   await expect(page.getByText("Written at")).toBeHidden();
   await page.getByRole("button", { name: "This one was good" }).click();
   await expect(page.getByText("Written at")).toBeVisible();
+});
+
+test("a picture whose button was refused stays with the reason, though a newer one has come", async ({ page }) => {
+  await page.goto(screen);
+  await send("camera", 1, { bottle: 2001 });
+  await expect(page.locator(".picture")).toContainText("2001");
+  await page.route("**/aion/show/*", async (route) => {
+    await send("camera", 1, { bottle: 2002 });
+    await expect(page.locator(".picture")).toContainText("2002");
+    await route.continue();
+  }, { times: 1 });
+  await page.getByRole("button", { name: "This one was good" }).click();
+  await expect(page.locator(".picture")).toContainText(/2001.*Refused at .*press again/);
+  await expect(page.getByRole("button", { name: "This one was good" })).toBeEnabled();
+  const dead = (await (await api("GET", "dead")).json()) as { id: string; service: string }[];
+  for (const { id } of dead.filter(({ service }) => service === "teach")) await api("DELETE", `dead/${id}`);
 });
 
 test("an input with `text` keeps its zeros", async ({ page }) => {

@@ -1,4 +1,4 @@
-import type { ShowPicture } from "@aion/page";
+import type { ShowPicture, ShowWrite } from "@aion/page";
 import { useEffect, useState } from "react";
 import { visible } from "../model/readable";
 import { exactValue, shownValue } from "../model/screen";
@@ -7,6 +7,10 @@ import { Control } from "./Control";
 
 /** A tap within so many milliseconds of a new picture was meant for the one before. */
 const REACTION = 700;
+/** A picture whose button was refused stays for so many milliseconds, because the reason may ask for a second press. */
+const REFUSAL_STAYS = 30_000;
+
+type Shown = NonNullable<ShowPicture["shown"]>;
 
 interface PictureProps {
   item: ShowPicture;
@@ -18,21 +22,27 @@ interface PictureProps {
 
 /** The newest picture of a microservice, with its caption and its button. */
 export function Picture(props: PictureProps) {
-  const { label, shown } = props.item;
+  const { label, write, shown: newest } = props.item;
   const { screen } = useWords();
+  const [used, setUsed] = useState<{ shown: Shown; flow: string } | null>(null);
+  const own = write?.flow === used?.flow ? write : undefined;
+  const shown = used && own?.state === "refused" && props.now - own.at < REFUSAL_STAYS ? used.shown : newest;
   return (
     <section className="picture">
       <h2>{visible(label)}</h2>
-      {shown ? <Figure key={shown.id} {...props} shown={shown} /> : <p className="quiet">{screen.noPicture}</p>}
+      {shown ? (
+        <Figure key={shown.id} {...props} shown={shown} write={shown.id === used?.shown.id ? own : undefined} press={async () => setUsed({ shown, flow: (await props.send(shown.id)).flow })} />
+      ) : (
+        <p className="quiet">{screen.noPicture}</p>
+      )}
     </section>
   );
 }
 
 /** One for each kanban, so that no picture stands beside the caption or the "Written" of another. */
-function Figure({ item: { label, button, write }, shown, live, now, send }: PictureProps & { shown: NonNullable<ShowPicture["shown"]> }) {
+function Figure({ item: { label, button }, shown, write, live, now, press }: PictureProps & { shown: Shown; write: ShowWrite | undefined; press: () => Promise<void> }) {
   const words = useWords();
   const [state, setState] = useState<"loading" | "loaded" | "seen" | "missing">(shown.url ? "loading" : "missing");
-  const [flow, setFlow] = useState("");
   useEffect(() => {
     const timer = state === "loaded" ? window.setTimeout(() => setState("seen"), REACTION) : undefined;
     return () => window.clearTimeout(timer);
@@ -55,7 +65,7 @@ function Figure({ item: { label, button, write }, shown, live, now, send }: Pict
       <p className="quiet">
         {words.format.when(shown.at, now)}, {words.screen.old(words.format.span(now - shown.at))}
       </p>
-      {button && <Control item={write?.flow === flow ? { ...button, write } : button} live={live && state === "seen"} now={now} send={async () => setFlow((await send(shown.id)).flow)} />}
+      {button && <Control item={write ? { ...button, write } : button} live={live && state === "seen" && write?.state !== "sent"} now={now} send={press} />}
     </>
   );
 }
