@@ -128,6 +128,7 @@ class Inspection:
         self._asked = {one: at for one, at in self._asked.items() if abs(now - at) < LATEST_ANSWER}
         asked = self._asked.get(question)
         if metadata.get("sure") is True or (asked and template.flow_start(work) - asked >= SOONEST_ANSWER):
+            self._asked.pop(question, None)  # After an undo it must ask again.
             return
         if "aionPage" in metadata:
             self._asked.setdefault(question, now)

@@ -78,6 +78,8 @@ def test_it_marks_a_flaw_and_learns_from_the_button_of_a_screen(device, tmp_path
     assert again["good"] and again["inspection"]["taught"] == 9
     put(device, broken, kind="007", teach="bad")
     assert not judged(device, broken, kind="007")["metadata"]["good"]
+    device.put(press, ids.first_id(time.time_ns() // 1000 + 2_000_000), fileList=reject["fileList"])
+    assert device.dead()[1].endswith("press again")
 
     refused = [put(device, broken, kind="../007", teach="good"), put(device, b"no picture", kind="007", teach="good")]
     assert [device.dead()[0] for _ in refused] == refused and device.resident_mib < 500
