@@ -21,11 +21,6 @@
       <groupId>io.aion</groupId>
       <artifactId>common-kanban</artifactId>
     </dependency>
-    <!-- Which microservices have a short cycle. -->
-    <dependency>
-      <groupId>io.aion</groupId>
-      <artifactId>common-pipeline</artifactId>
-    </dependency>
     <dependency>
       <groupId>io.aion</groupId>
       <artifactId>common-spring</artifactId>

@@ -133,7 +133,7 @@ func (b *logBatches) send(copies []logCopy) {
 	if len(copies) == 0 {
 		return
 	}
-	message := summarised(b.env.publishing(batchType, batchBody(copies), b.now()), copies[0].key, batchRows(copies))
+	body := batchBody(copies)
 	answered := func(err error) {
 		if err != nil {
 			b.log.Warn(fmt.Sprintf("the log may lack %d kanban that were sent: %v", len(copies), err))
@@ -147,7 +147,7 @@ func (b *logBatches) send(copies []logCopy) {
 	}
 	err := b.sender.send(context.Background(), &outstanding{
 		exchange: b.env.Exchange, key: batchKey(b.env.Number), done: answered,
-		message: func() amqp.Publishing { return message },
+		message: func() amqp.Publishing { return b.env.publishing(batchType, body, b.now()) },
 	})
 	if err != nil {
 		answered(err)

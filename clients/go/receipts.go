@@ -105,14 +105,10 @@ func (r *receipts) send() {
 	}
 	body, _ := json.Marshal(rows) // texts and numbers only: it can't fail
 	env := r.receiver.env
-	message := env.publishing(receiptType, body, r.receiver.settings.Now())
-	if r.limit > 0 { // otherwise its kanban were logged one by one, so AION must open it
-		message = summarised(message, "", receiptRows(rows))
-	}
 	confirmed := func(err error) { r.confirmed(all, err) }
 	err := r.receiver.sender.send(context.Background(), &outstanding{
 		exchange: env.Exchange, key: receiptKey(env.Number), done: confirmed,
-		message: func() amqp.Publishing { return message },
+		message: func() amqp.Publishing { return env.publishing(receiptType, body, r.receiver.settings.Now()) },
 	})
 	if err != nil {
 		confirmed(err)

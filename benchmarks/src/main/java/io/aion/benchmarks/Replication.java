@@ -19,7 +19,6 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
 
 /** How fast a stream that is full goes into a database, through the replicator itself. */
 final class Replication {
@@ -64,7 +63,6 @@ final class Replication {
                             new LogReader(broker, "replicator", settings),
                             store,
                             progress,
-                            Set::of,
                             _ -> {},
                             Clock.systemUTC())) {
                 replicator.start();

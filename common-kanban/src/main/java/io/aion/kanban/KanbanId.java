@@ -6,9 +6,9 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Clock;
-import java.util.HexFormat;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /**
  * Identities of kanban. A first one is a UUIDv7 (RFC 9562, section 5.7), so that ids sort by time. One made while
@@ -19,6 +19,7 @@ public final class KanbanId {
 
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int RANDOM_BYTES = 10;
+    private static final Pattern VERSION_7 = Pattern.compile("\\p{XDigit}{8}-\\p{XDigit}{4}-7[-\\p{XDigit}]{21}");
 
     private KanbanId() {}
 
@@ -50,15 +51,8 @@ public final class KanbanId {
 
     /** When a flow began, in milliseconds since the epoch; empty if its id is no UUIDv7. */
     public static OptionalLong time(String flow) {
-        // No regular expression: a sender asks this for each kanban.
-        boolean fits = flow.length() == 36 && flow.charAt(8) == '-' && flow.startsWith("-7", 13);
-        for (int i = 0; fits && i < flow.length(); i++) {
-            char sign = flow.charAt(i);
-            fits = HexFormat.isHexDigit(sign) || (sign == '-' && (i == 8 || i >= 13));
-        }
-        return fits
-                ? OptionalLong.of(
-                        HexFormat.fromHexDigitsToLong(flow, 0, 8) << 16 | HexFormat.fromHexDigitsToLong(flow, 9, 13))
+        return VERSION_7.matcher(flow).matches()
+                ? OptionalLong.of(Long.parseLong(flow.substring(0, 8) + flow.substring(9, 13), 16))
                 : OptionalLong.empty();
     }
 

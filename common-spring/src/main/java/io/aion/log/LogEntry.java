@@ -6,7 +6,6 @@ import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.KanbanLimits;
 import io.aion.kanban.Trail;
-import io.aion.messaging.message.BatchSummary;
 import io.aion.messaging.message.LogBatch;
 import io.aion.messaging.message.Receipt;
 import io.aion.messaging.message.TrailHeaders;
@@ -16,7 +15,6 @@ import java.time.Clock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,8 +31,6 @@ public final class LogEntry {
 
     private final String exchange;
     private final String routingKey;
-    private final @Nullable BatchSummary summary;
-
     /** Of the whole message. */
     private final byte[] bytes;
 
@@ -54,9 +50,6 @@ public final class LogEntry {
         this.properties = properties;
         this.exchange = exchange;
         this.routingKey = routingKey;
-        summary = Names.isBatch(routingKey) || Names.isReceipt(routingKey)
-                ? BatchSummary.read(properties).orElse(null)
-                : null;
         bytes = body;
         from = 0;
         to = body.length;
@@ -68,7 +61,6 @@ public final class LogEntry {
         properties = null;
         exchange = batch.exchange;
         routingKey = copy.routingKey();
-        summary = null;
         bytes = batch.bytes;
         from = copy.from();
         to = copy.to();
@@ -123,11 +115,6 @@ public final class LogEntry {
         return routingKey;
     }
 
-    /** What its sender says of the kanban in a batch or a receipt. */
-    public Optional<BatchSummary> summary() {
-        return Optional.ofNullable(summary);
-    }
-
     /** Not a copy, except for a kanban of a batch. */
     public byte[] body() {
         return properties == null ? Arrays.copyOfRange(bytes, from, to) : bytes;
@@ -169,17 +156,6 @@ public final class LogEntry {
             receipt = new WeakReference<>(trails);
         }
         return trails;
-    }
-
-    /** The trails of the kanban in a batch or a receipt. For any other message, or one that can't be read, its own. */
-    public List<Trail> trails() {
-        try {
-            return Names.isReceipt(routingKey)
-                    ? receipt()
-                    : unpacked().stream().map(LogEntry::trail).toList();
-        } catch (BadKanban e) {
-            return List.of(trail());
-        }
     }
 
     private static <T> @Nullable T known(@Nullable WeakReference<T> parsed) {

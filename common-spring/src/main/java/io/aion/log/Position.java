@@ -8,9 +8,8 @@ package io.aion.log;
  */
 public record Position(long offset, String id) {
 
-    /** Of a batch, the position names the last kanban. A message with a summary has that id itself. */
+    /** Of a batch, the position names the last kanban. */
     public static Position of(LogEntry entry) {
-        LogEntry last = entry.summary().isPresent() ? entry : entry.unpacked().getLast();
-        return new Position(entry.offset(), last.id());
+        return new Position(entry.offset(), entry.unpacked().getLast().id());
     }
 }

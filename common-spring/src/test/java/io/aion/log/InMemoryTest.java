@@ -9,13 +9,9 @@ import io.aion.client.InstanceEnvironment;
 import io.aion.client.MicroserviceClient;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanCodec;
-import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.SenderSettings;
-import io.aion.messaging.message.BatchSummary;
-import io.aion.messaging.message.LogBatch;
-import io.aion.messaging.message.LogMessage;
 import io.aion.messaging.message.Target;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.messaging.sending.KanbanSender;
@@ -115,25 +111,6 @@ class InMemoryTest {
                 .extracting(LogEntry::routingKey)
                 .containsExactly("alert.1");
         assertThat(drain(51).getLast().getProps().getDeliveryMode()).isEqualTo(2);
-    }
-
-    @Test
-    void aSummaryComesOutOfTheStreamAndLeavesThePositionAsItWas() throws Exception {
-        bindLog();
-        List<LogBatch.Copy> copies = LongStream.range(0, 256)
-                .mapToObj(i -> new LogBatch.Copy(
-                        "default.1", Trail.first(KanbanId.first(CLOCK), "b", 1, i), KanbanCodec.toJson(numbered(0))))
-                .toList();
-        LogMessage sent = LogMessage.batch(new Names.Instance("b", 1), copies, 9);
-        channel.basicPublish("after.b", Names.batchKey(1), sent.properties(), sent.body());
-
-        try (LogReader reader = new LogReader(new BrokerAddress(host.amqp()), "test", READING);
-                LogSubscription log = reader.open(new Start.Oldest())) {
-            LogEntry batch = log.nextMessages(SOON).getFirst();
-            LogEntry last = batch.unpacked().getLast();
-            assertThat(batch.summary().orElseThrow().id(255)).isEqualTo(BatchSummary.hash(last.id()));
-            assertThat(Position.of(batch)).isEqualTo(Position.of(last));
-        }
     }
 
     /** So a kill before that leads to a repeated delivery, and the log misses nothing. */

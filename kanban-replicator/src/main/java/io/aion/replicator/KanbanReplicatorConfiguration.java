@@ -14,14 +14,11 @@ import io.aion.replicator.store.KanbanStore;
 import io.aion.replicator.trace.Collector;
 import io.aion.replicator.trace.SpanExport;
 import io.aion.replicator.trace.SpanSink;
-import io.aion.services.Cycle;
-import io.aion.spring.AionHome;
 import io.aion.spring.AionMeter;
 import io.aion.spring.AionProperties;
 import io.aion.spring.ApiToken;
 import io.aion.spring.CommonConfiguration;
 import io.aion.spring.DataLinks;
-import io.aion.spring.ServicesView;
 import io.aion.spring.mongo.StoreConfiguration;
 import io.aion.spring.mongo.StoreDatabase;
 import io.aion.spring.mongo.StoreTimeouts;
@@ -29,8 +26,6 @@ import io.aion.topology.Names;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.health.contributor.Health;
@@ -81,7 +76,6 @@ public class KanbanReplicatorConfiguration {
             KanbanReplicatorProperties properties,
             KanbanStore store,
             SpanSink spans,
-            AionHome home,
             Clock clock,
             ObjectProvider<MeterRegistry> registry) {
         LogReaderSettings settings = new LogReaderSettings(
@@ -94,24 +88,13 @@ public class KanbanReplicatorConfiguration {
                 properties.firstAnswer(),
                 properties.firstPause(),
                 properties.longestPause());
-        ServicesView file = new ServicesView(home.servicesFile());
         return new Replicator(
                 Names.LOG,
                 readers.reader("kanban-replicator", settings),
                 store,
                 new ReplicatorProgress(registry.getIfAvailable(SimpleMeterRegistry::new)),
-                () -> inShortCycle(file),
                 spans::offer,
                 clock);
-    }
-
-    /** Only these need whole batches, and the release before can't show their kanban. */
-    private static Set<String> inShortCycle(ServicesView file) {
-        file.look();
-        return file.current().microservices().values().stream()
-                .filter(service -> service.cycle().filter(Cycle::isShort).isPresent())
-                .map(service -> Names.after(service.name()))
-                .collect(Collectors.toSet());
     }
 
     @Bean(initMethod = "start")

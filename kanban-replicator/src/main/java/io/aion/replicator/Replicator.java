@@ -12,15 +12,12 @@ import io.aion.messaging.message.Micros;
 import io.aion.replicator.query.LogLag;
 import io.aion.replicator.store.KanbanDocument;
 import io.aion.replicator.store.KanbanStore;
-import io.aion.replicator.store.WholeBatch;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +39,6 @@ public final class Replicator implements AutoCloseable {
     private final KanbanStore store;
     private final ReplicatorProgress progress;
     private final Consumer<List<LogEntry>> stored;
-    private final Supplier<Set<String>> inShortCycle;
     private final Clock clock;
     private final LogFollower follower;
     private final StoredUntil until;
@@ -51,7 +47,6 @@ public final class Replicator implements AutoCloseable {
 
     /**
      * @param reader of the stream; closed with this
-     * @param inShortCycle the exchanges of the microservices whose batches are stored whole
      * @param stored is told each batch that searches can find; returns at once
      */
     public Replicator(
@@ -59,10 +54,8 @@ public final class Replicator implements AutoCloseable {
             LogReader reader,
             KanbanStore store,
             ReplicatorProgress progress,
-            Supplier<Set<String>> inShortCycle,
             Consumer<List<LogEntry>> stored,
             Clock clock) {
-        this.inShortCycle = inShortCycle;
         this.stored = stored;
         this.stream = stream;
         this.store = store;
@@ -108,15 +101,14 @@ public final class Replicator implements AutoCloseable {
         }
 
         @Override
-        public boolean takesBatchesWhole() {
-            return true;
-        }
-
-        @Override
         public void handle(List<LogEntry> batch) throws IOException {
             try {
-                write(batch);
-                if (isFlushDue()) {
+                boolean full = write(batch);
+                store.position(stream, Position.of(batch.getLast()));
+                if (flushAt == null) {
+                    flushAt = System.nanoTime() + FLUSH_AFTER.toNanos();
+                }
+                if (full || isFlushDue()) {
                     flush();
                 }
             } catch (DataAccessException e) {
@@ -166,56 +158,33 @@ public final class Replicator implements AutoCloseable {
         flushAt = null;
     }
 
-    private void write(List<LogEntry> messages) {
+    /** Returns whether the store must be flushed. */
+    private boolean write(List<LogEntry> batch) {
         long now = Micros.now(clock);
-        Set<String> exchanges = store.takesWholeBatches() ? inShortCycle.get() : Set.of();
-        int count = 0;
+        List<KanbanDocument> documents = new ArrayList<>(batch.size());
+        int bad = 0;
         long newest = 0;
-        for (LogEntry message : messages) {
-            if (exchanges.contains(message.exchange())
-                    && WholeBatch.of(message, now).orElse(null) instanceof WholeBatch whole) {
-                count += whole.count();
-                newest = Math.max(newest, whole.latest());
-                written(message, store.write(whole));
-            } else {
-                List<KanbanDocument> documents = decode(message, now);
-                count += documents.size();
-                for (KanbanDocument document : documents) {
-                    newest = Math.max(newest, document.at());
-                }
-                written(message, store.write(documents));
-            }
-        }
-        if (count > 0) {
-            progress.batch(count);
-        } else {
-            // Only reports of progress, which are not stored.
-            newest = messages.getLast().sent();
-        }
-        until.stored(newest > 0 ? newest : now, now);
-    }
 
-    private void written(LogEntry message, boolean full) {
-        store.position(stream, Position.of(message));
-        if (full) {
-            flush();
-        } else if (flushAt == null) {
-            flushAt = System.nanoTime() + FLUSH_AFTER.toNanos();
-        }
-    }
-
-    private List<KanbanDocument> decode(LogEntry message, long now) {
-        List<KanbanDocument> documents = new ArrayList<>();
-        for (LogEntry entry : message.unpacked()) {
+        for (LogEntry entry : batch) {
             for (KanbanDocument made : KanbanDocument.of(entry, now)) {
                 if (!made.bad().isEmpty()) {
-                    progress.unreadable();
+                    bad++;
                     about(entry).log("kanban {}: stored without its body: {}", entry.id(), made.bad());
                 }
                 documents.add(made);
+                newest = Math.max(newest, made.at());
             }
         }
-        return documents;
+        if (documents.isEmpty()) {
+            // Only reports of progress, which are not stored.
+            long sent = batch.getLast().sent();
+            until.stored(sent > 0 ? sent : now, now);
+            return false;
+        }
+        boolean full = store.write(documents);
+        progress.batch(documents.size(), bad);
+        until.stored(newest, now);
+        return full;
     }
 
     private static LoggingEventBuilder about(LogEntry entry) {

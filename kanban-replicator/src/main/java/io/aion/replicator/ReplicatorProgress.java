@@ -28,12 +28,9 @@ public final class ReplicatorProgress {
         AionMeter.BEHIND.gauge(registry, () -> behindSeconds.getAsDouble());
     }
 
-    void batch(int size) {
+    void batch(int size, int unreadable) {
         batches.record(size);
-    }
-
-    void unreadable() {
-        bad.increment();
+        bad.increment(unreadable);
     }
 
     void flushed(Written kanban) {

@@ -6,7 +6,6 @@ import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.Trail;
 import io.aion.log.LogEntry;
 import io.aion.messaging.message.LogBatch;
-import io.aion.messaging.message.Receipt;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.replicator.store.KanbanDocument;
 import io.aion.topology.Names;
@@ -63,15 +62,6 @@ public final class Entries {
                 .toList());
         var properties = TrailHeaders.write(service, 1, START + to * 1_000L, LogBatch.CONTENT_TYPE);
         return new LogEntry(0, 0, properties, Names.after(service), Names.batchKey(1), body);
-    }
-
-    /** Says that those of such a batch were handled. */
-    public static LogEntry receipt(String service, int from, int to) {
-        byte[] body = Receipt.write(IntStream.range(from, to)
-                .mapToObj(i -> trail("r" + i, "k" + i, service, i * 1_000L + 500, "k" + i))
-                .toList());
-        var properties = TrailHeaders.write(service, 2, START + to * 1_000L, Receipt.CONTENT_TYPE);
-        return new LogEntry(0, 0, properties, Names.after(service), Names.receiptKey(2), body);
     }
 
     public static Document document(Trail trail, Map<String, ? extends @Nullable Object> metadata) {

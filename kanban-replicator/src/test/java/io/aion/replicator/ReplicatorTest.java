@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.AMQP;
+import io.aion.log.LogEntry;
 import io.aion.log.LogState;
 import io.aion.log.Position;
 import io.aion.replicator.store.Selection;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -96,22 +98,35 @@ class ReplicatorTest {
     }
 
     @Test
-    void theBatchesOfAShortCycleAreStoredUnopenedAlsoOverARestart() throws Exception {
+    void batchesAreStoredByTheirBodiesWhateverTheirSummariesSay() throws Exception {
         stream.make(Map.of());
-        for (int from = 0; from < 200; from += 100) {
-            stream.publish(Entries.batch("sensor", from, from + 100));
+        for (int from = 0; from < 148; from += 74) {
+            stream.publish(withWrongSummary(Entries.batch("sensor", from, from + 74)));
             try (Running running = start()) {
-                await().atMost(LIMIT).until(() -> running.progress().read() >= 100);
+                await().atMost(LIMIT).until(() -> running.progress().read() >= 74);
                 running.replicator().close();
 
-                assertThat(running.progress().written()).isEqualTo(100);
+                assertThat(running.progress().written()).isEqualTo(74);
                 assertThat(running.progress().repeated()).isZero();
-                assertThat(running.progress().bad())
-                        .as("broken bodies that it has decoded")
-                        .isZero();
-                assertAll(running, from + 100);
+                assertThat(running.progress().bad()).isEqualTo(2);
+                assertAll(running, from + 74);
+                assertThat(running.store().ofFlows(List.of("k" + from), 10).kanban())
+                        .hasSize(1);
             }
         }
+    }
+
+    /** With the properties and headers that the clients of release 33a86859 add. */
+    private static LogEntry withWrongSummary(LogEntry batch) {
+        Map<String, Object> headers = new HashMap<>(batch.properties().getHeaders());
+        headers.putAll(Map.of("aion-summary", new byte[74 * 48], "aion-key", "other.1", "aion-parent", "other"));
+        var properties = batch.properties()
+                .builder()
+                .messageId("other")
+                .correlationId("other")
+                .headers(headers)
+                .build();
+        return new LogEntry(0, 0, properties, batch.exchange(), batch.routingKey(), batch.body());
     }
 
     @Test

@@ -8,7 +8,6 @@ import io.aion.topology.Names;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.Set;
 
 /** A replicator that runs, with its store and figures. */
 record Running(Replicator replicator, KanbanStore store, ReplicatorProgress progress) implements AutoCloseable {
@@ -36,7 +35,6 @@ record Running(Replicator replicator, KanbanStore store, ReplicatorProgress prog
                 new LogReader(new BrokerAddress(broker), "replicator test", settings),
                 store,
                 progress,
-                () -> Set.of(Names.after("sensor")),
                 batch -> {},
                 Clock.systemUTC());
         replicator.start();

@@ -4,7 +4,6 @@ import io.aion.kanban.Trail;
 import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.ReceiverSettings;
 import io.aion.messaging.connection.AckBatch;
-import io.aion.messaging.message.LogMessage;
 import io.aion.messaging.message.Receipt;
 import io.aion.messaging.message.Target;
 import io.aion.messaging.receiving.QueueDelivery;
@@ -109,7 +108,8 @@ final class ReceiptSender {
         }
         CompletableFuture<Void> confirm;
         try {
-            confirm = publish(all.stream().map(Handled::trail).toList());
+            byte[] body = Receipt.write(all.stream().map(Handled::trail).toList());
+            confirm = sender.sendNotice(target, settings.service(), settings.number(), Receipt.CONTENT_TYPE, body);
         } catch (InterruptedException | RuntimeException | Error e) {
             // Most likely a stop; whatever it is, the next receipt must not wait for this one.
             all.forEach(one -> one.kanban().giveBack());
@@ -118,15 +118,6 @@ final class ReceiptSender {
             return;
         }
         confirm.whenComplete((_, failure) -> confirmed(all, failure));
-    }
-
-    /** Only a receipt that gathers gets a summary. The kanban of any other were logged one by one, so the board must open it. */
-    private CompletableFuture<Void> publish(List<Trail> handled) throws InterruptedException {
-        Names.Instance instance = new Names.Instance(settings.service(), settings.number());
-        return enough > 1
-                ? sender.sendToLog(target, now -> LogMessage.receipt(instance, handled, now))
-                : sender.sendNotice(
-                        target, instance.service(), instance.number(), Receipt.CONTENT_TYPE, Receipt.write(handled));
     }
 
     private void confirmed(List<Handled> all, @Nullable Throwable failure) {

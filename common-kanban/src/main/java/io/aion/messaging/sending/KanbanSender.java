@@ -18,7 +18,6 @@ import io.aion.messaging.connection.Backoff;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.connection.ChannelRecovery;
 import io.aion.messaging.message.KanbanLogLine;
-import io.aion.messaging.message.LogMessage;
 import io.aion.messaging.message.Micros;
 import io.aion.messaging.message.Target;
 import io.aion.messaging.message.TrailHeaders;
@@ -30,7 +29,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -155,13 +153,6 @@ public final class KanbanSender implements AutoCloseable {
     public boolean trySendNotice(Target target, String service, int number, String type, byte[] body)
             throws InterruptedException {
         return publish(target, () -> TrailHeaders.write(service, number, Micros.now(clock), type), body, 0) != null;
-    }
-
-    /** Sends what this makes of the time, in microseconds since the epoch. Blocks while the window is full. */
-    public CompletableFuture<Void> sendToLog(Target target, LongFunction<LogMessage> atTime)
-            throws InterruptedException {
-        LogMessage message = atTime.apply(Micros.now(clock));
-        return publish(target, message::properties, message.body());
     }
 
     /** Encodes a kanban within this sender's limits. Throws {@link KanbanRefused} if it breaks one. */

@@ -3,7 +3,6 @@ package io.aion.messaging.sending;
 import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.connection.AckBatch;
 import io.aion.messaging.message.LogBatch;
-import io.aion.messaging.message.LogMessage;
 import io.aion.messaging.message.Target;
 import io.aion.topology.Names;
 import java.time.Duration;
@@ -112,7 +111,8 @@ final class LogBatchSender implements AutoCloseable {
 
     private void send(Batch batch) {
         try {
-            sender.sendToLog(target, now -> LogMessage.batch(instance, batch.copies, now))
+            byte[] body = LogBatch.write(batch.copies);
+            sender.sendNotice(target, instance.service(), instance.number(), LogBatch.CONTENT_TYPE, body)
                     .whenComplete((_, failure) -> answered(batch, failure));
         } catch (InterruptedException | RuntimeException | Error e) {
             answered(batch, e);

@@ -133,7 +133,7 @@ final class KanbanLogWatch implements LogHandler, AutoCloseable {
         FileMentions mentions = new FileMentions(data.pointers());
         for (LogEntry message : entries) {
             sent = Math.max(sent, message.sent());
-            boolean mayPoint = message.summary().isEmpty() && mayPoint(message, mentions);
+            boolean mayPoint = mayPoint(message, mentions);
             if (!current || mayPoint || known.hasWaitingFiles()) {
                 for (LogEntry entry : message.unpacked()) {
                     note(entry, mayPoint && mayPoint(entry, mentions), current);

@@ -111,15 +111,10 @@ record Bucket(
                 && flow.charAt(14) == '7'
                 && isHex(flow, 0, 8)
                 && isHex(flow, 9, 13)) {
-            return flowKey(
-                    HexFormat.fromHexDigitsToLong(flow, 0, 8) << 16 | HexFormat.fromHexDigitsToLong(flow, 9, 13));
+            return (HexFormat.fromHexDigitsToLong(flow, 0, 8) << 16 | HexFormat.fromHexDigitsToLong(flow, 9, 13))
+                    / 1_000;
         }
         return flow;
-    }
-
-    /** The same for a UUIDv7 of this time, in milliseconds since the epoch. */
-    static Object flowKey(long millis) {
-        return millis / 1_000;
     }
 
     private static boolean isHex(String text, int from, int to) {
@@ -134,7 +129,8 @@ record Bucket(
     /** The header of these sorted kanban, which have so many bytes when they are compressed. */
     static Bucket of(String id, List<RawKanban> content, int compressedBytes) {
         int[] sorted = hashes(content.stream().map(RawKanban::id).toList());
-
+        ByteBuffer hashes = ByteBuffer.allocate(sorted.length * Integer.BYTES);
+        hashes.asIntBuffer().put(sorted);
         List<String> services =
                 content.stream().map(RawKanban::service).distinct().toList();
         List<Object> flows = content.stream()
@@ -145,41 +141,20 @@ record Bucket(
                 .flatMap(kanban -> kanban.links().stream())
                 .distinct()
                 .toList();
-        return of(id, content.getFirst().at(), sorted, services, flows, links, compressedBytes);
-    }
-
-    /** The header of a new bucket with these batches, whose kanban have these sorted hashes. */
-    static Bucket of(List<WholeBatch> batches, int[] sorted) {
-        return of(
-                newId(batches.stream().mapToLong(WholeBatch::latest).max().orElseThrow()),
-                batches.stream().mapToLong(WholeBatch::from).min().orElseThrow(),
-                sorted,
-                batches.stream().map(WholeBatch::service).distinct().toList(),
-                batches.stream()
-                        .flatMap(batch -> batch.flows().stream())
-                        .distinct()
-                        .toList(),
-                List.of(),
-                batches.stream().mapToInt(WholeBatch::compressedSize).sum());
-    }
-
-    private static Bucket of(
-            String id,
-            long from,
-            int[] sorted,
-            List<String> services,
-            List<Object> flows,
-            List<String> links,
-            int compressedBytes) {
-        ByteBuffer hashes = ByteBuffer.allocate(sorted.length * Integer.BYTES);
-        hashes.asIntBuffer().put(sorted);
         long listed = Stream.of(services, flows, links)
                 .flatMap(List::stream)
                 .mapToLong(element -> ELEMENT_BYTES + element.toString().length())
                 .sum();
         long bytes = listed + HEADER_BYTES + hashes.capacity() + compressedBytes;
         return new Bucket(
-                id, from, sorted.length, bytes, hashes.array(), services, flows, links.isEmpty() ? null : links);
+                id,
+                content.getFirst().at(),
+                content.size(),
+                bytes,
+                hashes.array(),
+                services,
+                flows,
+                links.isEmpty() ? null : links);
     }
 
     /** The time in its id. No kanban of this bucket, or of one with a lower id, is newer. */

@@ -12,11 +12,9 @@ import com.mongodb.client.model.ReplaceOptions;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.zip.Deflater;
 import java.util.zip.InflaterInputStream;
@@ -33,8 +31,8 @@ import org.springframework.data.mongodb.core.MongoOperations;
 
 /**
  * The collection {@code buckets}: the kanban of each {@link Bucket}, under its id. MongoDB compresses well by itself, so there they
- * are an array that a person can read and search. Any other store gets their BSON documents in a row, compressed with zlib, or
- * {@link WholeBatch}es.
+ * are an array that a person can read and search. Any other store gets their BSON documents in a row, compressed with zlib. A bucket
+ * of release 33a86859 may have {@link WholeBatches} instead.
  */
 final class BucketContents {
 
@@ -115,18 +113,6 @@ final class BucketContents {
         put(id, new BsonDocument(ZLIB, new BsonBinary(compressed)));
     }
 
-    /** Whether a person can search the kanban in the database, who would miss those of a {@link WholeBatch}. */
-    boolean isReadable() {
-        return readable;
-    }
-
-    /** Release 3f2ba0da knows no batches, and fails without the field {@code zlib}. With it, that release sees an empty bucket. */
-    void putWhole(String id, List<WholeBatch> batches) {
-        BsonArray stored =
-                new BsonArray(batches.stream().map(WholeBatch::stored).toList());
-        put(id, new BsonDocument(ZLIB, new BsonBinary(compress(List.of()))).append(BATCHES, stored));
-    }
-
     private void put(String id, BsonDocument content) {
         mongo.execute(
                 COLLECTION,
@@ -153,18 +139,13 @@ final class BucketContents {
         }
         try (InflaterInputStream in = new InflaterInputStream(
                 new ByteArrayInputStream(found.getBinary(ZLIB).getData()))) {
-            return found.get(BATCHES) instanceof BsonArray batches ? open(batches) : split(in.readAllBytes());
-        } catch (IOException | UncheckedIOException e) {
+            return found.get(BATCHES) instanceof BsonArray batches
+                    ? WholeBatches.read(batches)
+                    : split(in.readAllBytes());
+        } catch (IOException e) {
             log.warn("bucket {} of the log is damaged, and its kanban are left out: {}", id, e.getMessage());
             return List.of();
         }
-    }
-
-    private static List<RawKanban> open(BsonArray batches) {
-        List<RawKanban> content = new ArrayList<>();
-        batches.iterator().forEachRemaining(batch -> content.addAll(WholeBatch.open(batch.asDocument())));
-        content.sort(Comparator.comparingLong(RawKanban::at));
-        return content;
     }
 
     /** A BSON document begins with its length. */

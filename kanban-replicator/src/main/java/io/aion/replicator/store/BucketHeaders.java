@@ -65,12 +65,7 @@ final class BucketHeaders {
 
     /** In one query, up to a limit that only a flow without an end reaches. */
     List<Bucket> someOfFlows(Collection<String> flows) {
-        return someOfFlowKeys(keys(flows));
-    }
-
-    /** The same by {@link Bucket#flowKey}s. */
-    List<Bucket> someOfFlowKeys(List<Object> keys) {
-        Criteria filter = oneOf(FLOWS, keys);
+        Criteria filter = oneOf(FLOWS, keys(flows));
         return Fitting.most(LARGEST_PIECE, most -> read(filter, Sort.unsorted(), most));
     }
 

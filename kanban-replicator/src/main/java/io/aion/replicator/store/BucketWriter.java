@@ -1,7 +1,5 @@
 package io.aion.replicator.store;
 
-import static java.util.Objects.requireNonNull;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -11,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,30 +56,6 @@ final class BucketWriter {
             }
         }
         return fresh.size();
-    }
-
-    /**
-     * Makes one bucket of these batches, and returns the number of their kanban. Returns 0 if they must be opened instead: they are few or
-     * far apart, or a kanban may have come twice.
-     */
-    int addWhole(List<WholeBatch> batches) {
-        int[] hashes = batches.stream()
-                .flatMapToInt(batch -> IntStream.of(batch.hashes()))
-                .sorted()
-                .toArray();
-        if (hashes.length < FEW_KANBAN || IntStream.range(1, hashes.length).anyMatch(i -> hashes[i] == hashes[i - 1])) {
-            return 0;
-        }
-        Bucket header = Bucket.of(batches, hashes);
-        if (header.latest() - header.from() > Bucket.SPAN
-                || headers.someOfFlowKeys(requireNonNull(header.flows())).stream()
-                        .anyMatch(other -> other.mayHaveAny(hashes))) {
-            return 0;
-        }
-        headers.put(header);
-        count(header, 1);
-        contents.putWhole(header.id(), batches);
-        return header.count();
     }
 
     private void grow(List<RawKanban> more) {

@@ -74,11 +74,6 @@ public final class KanbanDocument {
         return raw.document();
     }
 
-    /** The {@link Fields#AT} of a kanban that is read now. */
-    static long timeOf(long sent, long now) {
-        return sent >= EARLIEST && sent <= now + AHEAD ? sent : now;
-    }
-
     RawKanban raw() {
         return raw;
     }
@@ -128,7 +123,7 @@ public final class KanbanDocument {
             // The way of a traced kanban was the queue that its microservice named, whatever it says itself.
             Traced traced = Traced.read(entry.exchange(), entry.routingKey()).orElse(null);
             service = traced == null ? serviceOf(trail, entry.exchange()) : traced.service();
-            at = timeOf(trail.sent(), now);
+            at = trail.sent() >= EARLIEST && trail.sent() <= now + AHEAD ? trail.sent() : now;
             out = new BsonBuffer(expectedBytes);
             out.add(Fields.ID, trail.id());
             out.add(Fields.FLOW, trail.flow());

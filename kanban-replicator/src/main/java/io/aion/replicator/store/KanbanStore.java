@@ -97,20 +97,6 @@ public final class KanbanStore implements AutoCloseable {
         });
     }
 
-    /** The same for a batch that is not decoded. Only if it {@link #takesWholeBatches}. */
-    public boolean write(WholeBatch batch) {
-        return locked(() -> {
-            pending.add(batch);
-            received += batch.count();
-            return pending.isFull();
-        });
-    }
-
-    /** False on MongoDB, where users' own queries must find each kanban. Known after {@link #prepare}. */
-    public boolean takesWholeBatches() {
-        return !contents.isReadable();
-    }
-
     /**
      * Moves the kanban from memory into buckets, and then stores the position durably. After an exception they are still in memory.
      *
@@ -127,11 +113,6 @@ public final class KanbanStore implements AutoCloseable {
     }
 
     private void storePending() {
-        int whole = writer.addWhole(pending.batches());
-        if (whole > 0) {
-            added += whole;
-            pending.dropBatches();
-        }
         int fresh = writer.add(pending.all());
         if (pendingPosition != null) {
             database.durable().save(pendingPosition);
@@ -227,9 +208,6 @@ public final class KanbanStore implements AutoCloseable {
     /** How many kanban there are, and the bytes of their buckets. */
     public Extent extent() {
         return onWholeLog(() -> {
-            if (!pending.batches().isEmpty()) {
-                storePending(); // counting them in memory would open them
-            }
             int waiting = inMemory().size();
             Extent stored = writer.extent();
             return new Extent(stored.kanban() + waiting, stored.bytes());
@@ -266,7 +244,7 @@ public final class KanbanStore implements AutoCloseable {
         return onWholeLog(() -> {
             Set<String> waiting = erased.waiting();
             int removed = writer.removeOldest(selection, waiting, enough, most);
-            if (removed < enough && pending.mayHave(selection)) {
+            if (removed < enough && pending.all().stream().anyMatch(selection::matches)) {
                 storePending();
                 removed += writer.removeOldest(selection, waiting, enough - removed, most - removed);
             }

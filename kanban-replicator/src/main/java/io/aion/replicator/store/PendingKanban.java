@@ -15,7 +15,6 @@ final class PendingKanban {
 
     private final Map<String, RawKanban> byId = new LinkedHashMap<>();
     private final List<RawKanban> unchecked = new ArrayList<>();
-    private final List<WholeBatch> batches = new ArrayList<>();
     private long bytes;
 
     void add(RawKanban kanban) {
@@ -25,47 +24,19 @@ final class PendingKanban {
         }
     }
 
-    void add(WholeBatch batch) {
-        batches.add(batch);
-        bytes += batch.size();
-    }
-
-    /** Those that nobody has opened. */
-    List<WholeBatch> batches() {
-        return List.copyOf(batches);
-    }
-
-    /** Turns the batches into their kanban. */
-    private void openBatches() {
-        batches.forEach(batch -> WholeBatch.open(batch.stored()).forEach(this::add));
-        dropBatches();
-    }
-
-    void dropBatches() {
-        bytes -= batches.stream().mapToInt(WholeBatch::size).sum();
-        batches.clear();
-    }
-
     /**
      * Drops the kanban that came a second time. It takes a query, so it is left until somebody searches.
      *
      * @param stored gives the ids of those that a bucket has
      */
     void dropRepeated(Function<List<RawKanban>, Set<String>> stored) {
-        openBatches();
         byId.keySet().removeAll(stored.apply(unchecked));
         unchecked.clear();
     }
 
-    /** A copy of all, for which it opens the batches. */
+    /** A copy, in the order of the stream. */
     List<RawKanban> all() {
-        openBatches();
         return List.copyOf(byId.values());
-    }
-
-    /** It opens no batch to find out. */
-    boolean mayHave(Selection selection) {
-        return !batches.isEmpty() || byId.values().stream().anyMatch(selection::matches);
     }
 
     boolean isFull() {
@@ -74,7 +45,6 @@ final class PendingKanban {
 
     void clear() {
         byId.clear();
-        batches.clear();
         unchecked.clear();
         bytes = 0;
     }

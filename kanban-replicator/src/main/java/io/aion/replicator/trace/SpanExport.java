@@ -65,10 +65,6 @@ public final class SpanExport implements SpanSink {
 
     @Override
     public void offer(List<LogEntry> entries) {
-        entries.forEach(message -> offerUnpacked(message.unpacked()));
-    }
-
-    private void offerUnpacked(List<LogEntry> entries) {
         for (LogEntry entry : entries) {
             for (KanbanSpan span : KanbanSpan.of(entry)) {
                 if (span.context().sampled() && !queue.offer(span)) {

@@ -3,6 +3,7 @@ package io.aion.replicator.erase;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aion.replicator.Entries;
+import io.aion.replicator.StoredBatches;
 import io.aion.replicator.Stores;
 import io.aion.replicator.store.Documents;
 import io.aion.replicator.store.KanbanStore;
@@ -18,6 +19,7 @@ import io.aion.store.StoreOptions;
 import io.aion.testing.OnMongoDb;
 import io.aion.testing.OnServers;
 import io.aion.testing.TestMongo;
+import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -121,6 +123,20 @@ class LogErasureTest {
             assertThat(left(store)).containsExactly("a", "d", "e", "g");
             assertThat(erasure.take(new LogCalls.Chosen("e1", odd, true))).isZero();
         });
+    }
+
+    @Test
+    void aPersonGoesFromTheWholeBatchesOfRelease33a86859() throws IOException {
+        try (EmbeddedStore embedded = EmbeddedStore.open(StoreOptions.inMemory());
+                KanbanStore store = StoredBatches.open(embedded.url())) {
+            LogErasure erasure = new LogErasure(store, AT_END);
+            List<Ref> flow = found(erasure, person("operator 47"));
+
+            assertThat(erasure.take(new LogCalls.Chosen("e1", flow, true))).isEqualTo(3);
+            assertThat(left(store)).hasSize(237).doesNotContainAnyElementsOf(ids(flow));
+            assertThat(found(erasure, person("operator 47"))).isEmpty();
+            assertThat(ids(found(erasure, person("operator 48")))).hasSize(3);
+        }
     }
 
     @Test

@@ -13,7 +13,6 @@ import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Filters;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
-import io.aion.log.LogEntry;
 import io.aion.log.Position;
 import io.aion.messaging.message.Micros;
 import io.aion.replicator.Entries;
@@ -25,8 +24,6 @@ import io.aion.store.StoreOptions;
 import io.aion.testing.OnMongoDb;
 import io.aion.testing.Seeds;
 import io.aion.testing.TestMongo;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -38,9 +35,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.zip.InflaterInputStream;
 import org.bson.Document;
-import org.bson.types.Binary;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -105,54 +100,17 @@ class BucketsTest {
     }
 
     @Test
-    void wholeBatchesGiveTheSameAnswers() {
-        Seeds.once(random -> {
-            List<Document> all = new ArrayList<>();
-            for (int i = 0; i < 12; i++) {
-                // Some overlap with the ones before, as after a kill of their sender.
-                int from = i * 50 - (i > 0 && random.nextInt(5) == 0 ? 10 : 0);
-                for (LogEntry message :
-                        List.of(Entries.batch("s0", from, i * 50 + 50), Entries.receipt("s1", i * 50, i * 50 + 50))) {
-                    writeWhole(message);
-                    message.unpacked()
-                            .forEach(entry ->
-                                    KanbanDocument.of(entry, Entries.START).forEach(one -> all.add(one.document())));
-                }
-                if (i == 0 || random.nextBoolean()) {
-                    packed.flush();
-                }
-            }
-            Documents.write(inMemory, all);
-            assertThat(buckets().countDocuments(Filters.exists("batches"))).isPositive();
-            assertSameAnswers(random, all);
-
-            assertSame(store -> store.remove(List.of(ref(all.get(7)), ref(all.get(700)))));
-            assertSame(store -> store.removeOldest(Selection.ALL.before(Entries.START + 222_000), 1_000));
-            assertSameAnswers(random, all);
-        });
-    }
-
-    @Test
     void retentionSplitsNoBucketForAPiece() {
         for (int from = 0; from < 300; from += 100) {
-            writeWhole(Entries.batch("s", from, from + 100));
+            Entries.batch("s", from, from + 100)
+                    .unpacked()
+                    .forEach(entry -> packed.write(KanbanDocument.of(entry, Entries.START)));
             packed.flush();
         }
 
         assertThat(packed.removeOldest(Selection.ALL, 10, 250)).isEqualTo(100);
         assertThat(packed.removeOldest(Selection.ALL, 150, 150)).isEqualTo(150);
         assertThat(pages(packed, Selection.ALL, 100)).hasSize(50).last().returns("k250", StoredKanban::id);
-    }
-
-    /** That release reads the field {@code zlib} of each bucket that has no array {@code kanban}. */
-    @Test
-    void release3f2ba0daSeesWholeBatchesAsAnEmptyBucket() throws IOException {
-        writeWhole(Entries.batch("s", 0, 100));
-        packed.flush();
-
-        Binary zlib = requireNonNull(buckets().find().first()).get("zlib", Binary.class);
-        assertThat(new InflaterInputStream(new ByteArrayInputStream(zlib.getData())).readAllBytes())
-                .isEmpty();
     }
 
     @Test
@@ -342,10 +300,6 @@ class BucketsTest {
             documents.add(Entries.document(trail, random.nextInt(9) == 0 ? Map.of() : Map.of("value", value)));
         }
         return documents;
-    }
-
-    private void writeWhole(LogEntry message) {
-        packed.write(WholeBatch.of(message, Entries.START).orElseThrow());
     }
 
     private int store(List<Document> kanban) {

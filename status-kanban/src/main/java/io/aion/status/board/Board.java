@@ -2,12 +2,10 @@ package io.aion.status.board;
 
 import io.aion.kanban.KanbanId;
 import io.aion.messaging.Progress;
-import io.aion.messaging.message.BatchSummary;
 import io.aion.routes.Destination;
-import io.aion.services.Cycle;
+import io.aion.routes.InstanceRoutes;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
-import io.aion.status.board.BoardRoutes.Edge;
 import io.aion.status.cycle.CycleBoard;
 import io.aion.topology.Names.Instance;
 import io.aion.topology.StuckQueue;
@@ -15,13 +13,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntToLongFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,23 +47,27 @@ public final class Board {
     private static final Comparator<Instance> ORDER =
             Comparator.comparing(Instance::service).thenComparingInt(Instance::number);
     private static final int HOPS = 4_096;
+    private static final int EDGES = 5_000;
+
     private final Limits limits;
     private final Map<Instance, InstanceLine> lines = new HashMap<>();
     private final Map<Instance, QueueHealth> queues = new HashMap<>();
     private final SentKanban sent;
-    private final Recent<Edge, Long> lastOnEdge = new Recent<>(Edge.MOST);
+    private final Recent<Edge, Long> lastOnEdge = new Recent<>(EDGES);
+    private final Recent<Edge, List<Destination>> targetsOfEdge = new Recent<>(EDGES);
     private final Hops hops = new Hops(HOPS);
     private final Expected expected;
     private final Unlogged unlogged;
     private final CycleBoard cycles = new CycleBoard();
 
-    private final Receiver.Books books;
-    private final BoardRoutes routes = new BoardRoutes();
+    private InstanceRoutes routes = InstanceRoutes.of(ServicesFile.empty());
 
-    /** Only for a short cycle, because a matcher tells the rest of the board up to a second later what waits. */
-    private final Map<Instance, BatchMatcher> matchers = new HashMap<>();
+    /** Those by which RabbitMQ may still route. */
+    private final List<InstanceRoutes> formerRoutes = new ArrayList<>();
 
-    private long lastBatchAt;
+    private Set<Instance> known = Set.of();
+    private Set<Instance> waitedFor = Set.of();
+    private Set<String> handingOn = Set.of();
     private long changed;
     private @Nullable Depths depths;
     private long countedAt;
@@ -77,7 +80,6 @@ public final class Board {
         this.sent = new SentKanban(limits.ids());
         this.expected = new Expected(limits.expected(), micros(limits.grace()));
         this.unlogged = new Unlogged(limits.expected(), micros(limits.grace()));
-        this.books = new Receiver.Books(sent, expected, unlogged, hops, cycles);
     }
 
     /**
@@ -85,23 +87,44 @@ public final class Board {
      * the new file and all those of that time send it.
      */
     public void routes(ServicesFile file, long now) {
-        releaseBatches();
+        InstanceRoutes before = routes;
+        routes = InstanceRoutes.of(file);
         forgetFormerRoutes(now);
+        if (!known.isEmpty()) {
+            formerRoutes.add(before);
+        }
         // The board learns of a file after the service broker, and held kanban take the new edges.
-        routes.change(file).forEach(expected::forget);
+        Set<InstanceRoutes.Edge> edges = Set.copyOf(routes.edges());
+        before.edges().stream().filter(edge -> !edges.contains(edge)).forEach(edge -> expected.forget(edge.target()));
+        targetsOfEdge.clear();
         changed = now;
         countedAt = countedAt == 0 ? now : countedAt;
-        waitedFor().forEach(instance -> queues.computeIfAbsent(instance, _ -> new QueueHealth()));
-        expected.retain(routes.known()::contains);
-        unlogged.watch(BoardRoutes.names(file, Microservice::inMemory));
+        Set<Instance> all = new HashSet<>();
+        Set<Instance> withQueue = new HashSet<>();
+        for (Microservice service : file.microservices().values()) {
+            for (int number = 1; number <= service.scale(); number++) {
+                Instance instance = new Instance(service.name(), number);
+                if (InstanceRoutes.publishes(service)) {
+                    all.add(instance);
+                }
+                if (service.hasQueue()) {
+                    withQueue.add(instance);
+                }
+            }
+        }
+        known = Set.copyOf(all);
+        handingOn = file.microservices().values().stream()
+                .filter(service -> service.isRule() || !service.nextService().isEmpty())
+                .map(Microservice::name)
+                .collect(Collectors.toSet());
+        waitedFor = Set.copyOf(withQueue);
+        waitedFor.forEach(instance -> queues.computeIfAbsent(instance, _ -> new QueueHealth()));
+        expected.retain(known::contains);
+        unlogged.watch(file.microservices().values().stream()
+                .filter(Microservice::inMemory)
+                .map(Microservice::name)
+                .collect(Collectors.toSet()));
         cycles.file(file, now);
-        matchers.clear();
-        BoardRoutes.instances(
-                        file,
-                        service -> service.inMemory()
-                                && !service.isRule()
-                                && service.cycle().filter(Cycle::isShort).isPresent())
-                .forEach(instance -> matchers.put(instance, new BatchMatcher(receiver(instance))));
     }
 
     /** The cycles, which it feeds with what the log says. */
@@ -111,7 +134,7 @@ public final class Board {
 
     /** The instances that the file gives a queue. */
     public Set<Instance> waitedFor() {
-        return routes.withQueue();
+        return waitedFor;
     }
 
     /** The log has one more. */
@@ -120,52 +143,37 @@ public final class Board {
             repeated++;
             return;
         }
-        count(record, 1, _ -> record.sent());
-        single(record.instance(), now).handled(record, now);
-        if (!record.id().isEmpty()) {
-            sent.add(record.id(), record.sent(), record.flow());
-            forgetFormerRoutes(now);
-            routes.targets(record).forEach(target -> expect(record, target, now));
+        kanban++;
+        countOrder(record);
+        cycles.finished(record.instance(), record.parents(), record.sent(), record.entered(), record.left(), now);
+        InstanceLine line = line(record.instance());
+        if (line != null) {
+            line.out(record, !record.key().isEmpty() || !handingOn.contains(record.service()));
         }
-    }
-
-    /** The same for many. */
-    public void finished(FinishedBatch batch, long now) {
-        BatchSummary summary = batch.summary();
-        Finished last = batch.last();
-        lastBatchAt = now;
-        if (!sent.addIfAllNew(summary)) {
-            batch.open().forEach(record -> finished(record, now));
-            return;
+        if (record.entered() > 0 && queues.get(record.instance()) instanceof QueueHealth queue) {
+            queue.activity().worked(record.left() - record.entered());
         }
-        count(last, summary.size(), summary::sent);
-        if (last.parents().isEmpty()) {
-            cycles.began(last.instance(), summary, now);
-        } else if (matchers.get(last.instance()) instanceof BatchMatcher matcher) {
-            matcher.handled(batch, now);
-        } else {
-            Receiver maker = receiver(last.instance());
-            batch.open().forEach(record -> maker.handled(record, now));
-        }
-        forgetFormerRoutes(now);
-        for (Destination target : routes.targets(last)) {
-            BatchMatcher matcher = matchers.get(new Instance(target.service(), target.number()));
-            if (matcher != null && routes.surelyReaches(last, target)) {
-                matcher.sent(batch, now);
-            } else {
-                batch.open().forEach(record -> expect(record, target, now));
+        boolean first = false;
+        for (String parent : record.parents()) {
+            expected.arrives(record.instance(), parent, now);
+            if (arrived(record.instance(), line, parent, record.flow(), record.entered())) {
+                first = true;
+                unlogged.handled(record.service(), parent, now);
             }
         }
-    }
-
-    /** Opens the batches whose other side has not come. To be called once a second while the file has a cycle. */
-    public void expireBatches(long now) {
-        matchers.values().forEach(matcher -> matcher.expire(now));
+        // All outputs of a handler tell the same time.
+        if (first && line != null && record.entered() > 0) {
+            line.worked(record.left() - record.entered());
+        }
+        if (!record.id().isEmpty()) {
+            sent.add(record.id(), record.sent(), record.flow());
+            expect(record, now);
+        }
     }
 
     /** The gateway counts a kanban as handled whose microservice has not answered it. */
     public void handled(Instance instance, String id, String flow, long entered) {
-        single(instance, entered).arrived(id, flow, entered);
+        arrived(instance, line(instance), id, flow, entered);
         cycles.unanswered(instance, id);
     }
 
@@ -202,13 +210,11 @@ public final class Board {
 
     /** An operator has dropped or set aside what waited for a microservice: those kanban are not lost. */
     public void emptied(String service) {
-        releaseBatches();
         expected.forget(service);
     }
 
     /** A person has dropped a kanban that this instance gave up, perhaps before RabbitMQ counted it in {@code dead}. */
     public void dropped(Instance instance, String id) {
-        releaseBatches();
         expected.forget(instance, id);
     }
 
@@ -224,7 +230,7 @@ public final class Board {
         depths = newest;
         countedAt = now;
         queues.keySet()
-                .removeIf(one -> !waitedFor().contains(one) && !newest.counted().containsKey(one));
+                .removeIf(one -> !waitedFor.contains(one) && !newest.counted().containsKey(one));
         newest.counted()
                 .forEach((instance, count) ->
                         queues.computeIfAbsent(instance, _ -> new QueueHealth()).counted(count, now));
@@ -255,8 +261,8 @@ public final class Board {
     /** What it shows. */
     public BoardState state(long now) {
         Set<Instance> shown = new TreeSet<>(ORDER);
-        shown.addAll(routes.known());
-        lines.entrySet().stream().filter(line -> line.getValue().hasNews()).forEach(line -> shown.add(line.getKey()));
+        shown.addAll(known);
+        shown.addAll(lines.keySet());
         if (depths != null) {
             depths.waiting().entrySet().stream()
                     .filter(queue -> queue.getValue() > 0)
@@ -292,57 +298,70 @@ public final class Board {
                 cycles.states());
     }
 
-    private void expect(Finished record, Destination target, long now) {
-        if (routes.surelyReaches(record, target)) {
-            single(new Instance(target.service(), target.number()), now).sent(record, now);
-        } else {
+    /** @return whether the instance has not had this kanban before */
+    private boolean arrived(Instance instance, @Nullable InstanceLine line, String parent, String flow, long entered) {
+        SentKanban.Sent origin = sent.find(parent);
+        if (queues.get(instance) instanceof QueueHealth queue) {
+            queue.finished(parent);
+        }
+        boolean isNew = false;
+        if (line != null) {
+            isNew = line.in(parent, origin == null || origin.flow() == null ? flow : origin.flow(), entered);
+            if (isNew && origin != null && origin.at() > 0 && entered >= origin.at()) {
+                boolean start = line.startedAfter(origin.at());
+                line.hop(entered - origin.at(), start);
+                hops.add(entered - origin.at(), start);
+            }
+        }
+        if (known.contains(instance)) {
+            expected.arrived(instance, parent);
+        }
+        return isNew;
+    }
+
+    private void expect(Finished record, long now) {
+        if (record.key().isEmpty() || record.traced() || !record.device().isEmpty()) {
+            return; // nobody of this device is its next service
+        }
+        List<Destination> targets = targetsOfEdge.computeIfAbsent(
+                new Edge(record.instance(), record.key()),
+                _ -> routes.targets(record.service(), record.key(), record.number()));
+        for (Destination target : targets) {
             unlogged.logged(target.service(), record.id());
         }
-    }
-
-    /** The receiver, for a kanban that does not pass its matcher. */
-    private Receiver single(Instance instance, long now) {
-        if (matchers.get(instance) instanceof BatchMatcher matcher) {
-            matcher.pause(now);
+        forgetFormerRoutes(now);
+        for (InstanceRoutes one : formerRoutes) {
+            List<Destination> former = one.targets(record.service(), record.key(), record.number());
+            targets = targets.stream().filter(former::contains).toList();
         }
-        return receiver(instance);
-    }
-
-    private Receiver receiver(Instance instance) {
-        return new Receiver(
-                instance, line(instance), queues.get(instance), routes.known().contains(instance), books);
-    }
-
-    private void releaseBatches() {
-        matchers.values().forEach(matcher -> matcher.pause(lastBatchAt));
+        for (Destination target : targets) {
+            if (target.local()) {
+                Instance instance = new Instance(target.service(), target.number());
+                expected.expect(instance, record.id(), record.sent(), now);
+                cycles.sentTo(instance, record.id(), record.sent(), now);
+                if (queues.get(instance) instanceof QueueHealth queue) {
+                    queue.sent(record.id(), record.flow());
+                }
+            }
+        }
     }
 
     private void forgetFormerRoutes(long now) {
         if (depths != null && Math.abs(now - changed) >= micros(limits.grace())) {
-            routes.settled();
+            formerRoutes.clear();
         }
     }
 
-    /** Counts so many kanban of one edge, of which this is the last. */
-    private void count(Finished last, int size, IntToLongFunction sentAt) {
-        kanban += size;
-        Edge edge = Edge.of(last);
-        long before = lastOnEdge.getOrDefault(edge, 0L);
-        for (int i = 0; i < size; i++) {
-            long at = sentAt.applyAsLong(i);
-            if (at > 0) {
-                reordered += before > at ? 1 : 0;
-                before = at;
+    private void countOrder(Finished record) {
+        if (record.sent() > 0) {
+            Long last = lastOnEdge.put(new Edge(record.instance(), record.key()), record.sent());
+            if (last != null && last > record.sent()) {
+                reordered++;
             }
-        }
-        lastOnEdge.put(edge, before);
-        if (line(last.instance()) instanceof InstanceLine line) {
-            line.out(last, routes.countsAsOutput(last) ? size : 0, sentAt);
         }
     }
 
     private @Nullable InstanceLine line(Instance instance) {
-        Set<Instance> known = routes.known();
         InstanceLine line = lines.get(instance);
         if (line == null && (known.contains(instance) || lines.size() < limits.instances() + known.size())) {
             line = new InstanceLine();
@@ -358,4 +377,6 @@ public final class Board {
     private static long micros(Duration duration) {
         return TimeUnit.NANOSECONDS.toMicros(duration.toNanos());
     }
+
+    private record Edge(Instance instance, String key) {}
 }

@@ -1,13 +1,11 @@
 package io.aion.status.board;
 
-import io.aion.messaging.message.BatchSummary;
 import io.aion.status.board.BoardState.LastIn;
 import io.aion.status.board.BoardState.LastOut;
 import io.aion.topology.Names.Instance;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** What is known of one instance. */
@@ -19,9 +17,7 @@ final class InstanceLine {
 
     private static final int SHORT_QUEUE = 10;
 
-    /** The hashes of their ids, as a ring. */
-    private final long[] parents = new long[PARENTS];
-
+    private final Recent<String, Boolean> parents = new Recent<>(PARENTS);
     private final Rate inRate = new Rate();
     private final Rate outRate = new Rate();
     private final Hops hops = new Hops(HOPS);
@@ -37,55 +33,33 @@ final class InstanceLine {
 
     /** The instance was entered with this kanban; answers whether it is a new one. */
     boolean in(String id, String flow, long entered) {
-        boolean isNew = in(BatchSummary.hash(id), entered);
-        if (isNew) {
-            lastInAt = entered;
-            lastInId = id;
-            lastInFlow = flow;
-        }
-        return isNew;
-    }
-
-    /** The same for a kanban that is not the last, by the hash of its id. */
-    boolean in(long id, long entered) {
-        if (underway != null && BatchSummary.hash(underway.id()) == id) {
+        if (underway != null && underway.id().equals(id)) {
             underway = null;
         }
-        if (hasHad(id)) {
+        if (parents.putIfAbsent(id, true) != null) {
             return false;
         }
         firstInAt = in == 0 ? entered : Math.min(firstInAt, entered);
-        parents[(int) (in++ % PARENTS)] = id;
+        in++;
         inRate.add(entered);
+        lastInAt = entered;
+        lastInId = id;
+        lastInFlow = flow;
         return true;
     }
 
-    private boolean hasHad(long id) {
-        for (long parent : parents) {
-            if (parent == id) {
-                return true;
-            }
+    /** @param counts false for a receipt that would look like a kanban for the next microservice */
+    void out(Finished kanban, boolean counts) {
+        if (counts) {
+            out++;
+            outRate.add(kanban.sent());
         }
-        return false;
-    }
-
-    /** It has finished kanban, of which so many count as outputs. */
-    void out(Finished last, int outputs, IntToLongFunction sentAt) {
-        out += outputs;
-        for (int i = 0; i < outputs; i++) {
-            outRate.add(sentAt.applyAsLong(i));
-        }
-        lastOut = last;
-    }
-
-    /** Whether the instance has done anything. */
-    boolean hasNews() {
-        return in > 0 || lastOut != null || underway != null;
+        lastOut = kanban;
     }
 
     /** What is told of a kanban that is handled already comes too late. */
     void underway(Underway told) {
-        if (!hasHad(BatchSummary.hash(told.id()))) {
+        if (!parents.containsKey(told.id())) {
             underway = told;
         }
     }
@@ -118,7 +92,7 @@ final class InstanceLine {
                 workMicros,
                 inRate.perSecond(now),
                 outRate.perSecond(now),
-                lastInId.isEmpty() ? null : new LastIn(lastInId, lastInFlow, Iso.micros(lastInAt)),
+                in == 0 ? null : new LastIn(lastInId, lastInFlow, Iso.micros(lastInAt)),
                 lastOut == null ? null : shown(lastOut),
                 last == 0 ? null : Math.max(0, (now - last) / 1000),
                 hop.get(0),

@@ -1,6 +1,5 @@
 package io.aion.status.board;
 
-import io.aion.messaging.message.BatchSummary;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,13 +10,13 @@ final class SentKanban {
     /** Only so many of the newest keep their flow, which is an object. */
     private static final int FLOWS = 1_024;
 
-    /** @param flow null for an older kanban, and for one of a summary */
+    /** @param flow null for an older kanban */
     record Sent(long at, @Nullable String flow) {}
 
     // Kanban are numbered from 1. These arrays are rings, by that number.
     private final long[] hashes;
     private final long[] times;
-    private final @Nullable String[] flows = new String[FLOWS];
+    private final String[] flows = new String[FLOWS];
 
     /** The number of the kanban before it in its bucket. */
     private final long[] previous;
@@ -36,23 +35,7 @@ final class SentKanban {
 
     /** Hides an earlier one with this id, and forgets the oldest if it is full. */
     void add(String id, long at, String flow) {
-        add(BatchSummary.hash(id), at, flow);
-    }
-
-    /** Adds none, and returns false, if it has one of them. */
-    boolean addIfAllNew(BatchSummary batch) {
-        for (int row = 0; row < batch.size(); row++) {
-            if (find(batch.id(row)) != null) {
-                return false;
-            }
-        }
-        for (int row = 0; row < batch.size(); row++) {
-            add(batch.id(row), batch.sent(row), null);
-        }
-        return true;
-    }
-
-    private void add(long hash, long at, @Nullable String flow) {
+        long hash = hash(id);
         int place = place(++newest);
         hashes[place] = hash;
         times[place] = at;
@@ -63,10 +46,7 @@ final class SentKanban {
 
     @Nullable
     Sent find(String id) {
-        return find(BatchSummary.hash(id));
-    }
-
-    private @Nullable Sent find(long hash) {
+        long hash = hash(id);
         long forgotten = Math.max(0, newest - hashes.length);
         for (long number = buckets[place(hash)]; number > forgotten; number = previous[place(number)]) {
             if (hashes[place(number)] == hash) {
@@ -78,5 +58,14 @@ final class SentKanban {
 
     private int place(long value) {
         return Math.floorMod(value, hashes.length);
+    }
+
+    /** FNV-1a. */
+    private static long hash(String id) {
+        long hash = 0xcbf29ce484222325L;
+        for (int i = 0; i < id.length(); i++) {
+            hash = (hash ^ id.charAt(i)) * 0x100000001b3L;
+        }
+        return hash;
     }
 }

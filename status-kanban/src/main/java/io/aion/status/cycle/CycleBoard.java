@@ -1,6 +1,5 @@
 package io.aion.status.cycle;
 
-import io.aion.messaging.message.BatchSummary;
 import io.aion.routes.InstanceRoutes;
 import io.aion.services.Cycle;
 import io.aion.services.Microservice;
@@ -54,21 +53,6 @@ public final class CycleBoard {
         CycleMeter meter = meters.get(instance);
         if (meter != null) {
             meter.finished(parents, sent, entered, left, now);
-        }
-    }
-
-    /** The same for kanban without parents. */
-    public void began(Instance instance, BatchSummary batch, long now) {
-        for (int row = 0; row < batch.size(); row++) {
-            finished(instance, List.of(), batch.sent(row), 0, 0, now);
-        }
-    }
-
-    /** {@link #sentTo} and {@link #finished} in one, for a kanban that was sent to this instance at that time. */
-    public void handled(Instance instance, long sent, long entered, long left, long now) {
-        CycleMeter meter = meters.get(instance);
-        if (meter != null) {
-            meter.handled(sent, entered, left, now);
         }
     }
 

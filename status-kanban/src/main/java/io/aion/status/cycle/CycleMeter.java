@@ -90,38 +90,26 @@ final class CycleMeter {
     /** The instance has finished a kanban. {@code entered} and {@code left} are 0 if it does not tell them. */
     void finished(List<String> parents, long sent, long entered, long left, long now) {
         long done = source || entered == 0 ? sent : left;
-        if (done == 0 || !note(done, now)) {
+        if (done == 0) {
             return;
         }
+        boolean jumped = done > now + DISORDER || done < lastDone - BACKWARDS;
+        lastDone = done;
+        if (jumped) {
+            clockJumped(now);
+            return;
+        }
+        if (done < since) {
+            return;
+        }
+        warmAt = warmAt == 0 ? done + WARM_UP : warmAt;
+        recent[next] = done;
+        next = (next + 1) % RECENT;
         switch (counter) {
             case SourceCycles cycles -> cycles.sent(done);
             case ReceiverCycles cycles ->
                 parents.forEach(id -> cycles.handled(id, entered == 0 ? done : entered, done));
         }
-    }
-
-    /** The instance has handled a kanban that was sent to it at that time. */
-    void handled(long sent, long entered, long left, long now) {
-        if (note(left, now) && sent >= since && counter instanceof ReceiverCycles receiver) {
-            receiver.handled(sent, entered, left);
-        }
-    }
-
-    /** Notes when a kanban was done, and returns whether it counts. */
-    private boolean note(long done, long now) {
-        boolean jumped = done > now + DISORDER || done < lastDone - BACKWARDS;
-        lastDone = done;
-        if (jumped) {
-            clockJumped(now);
-            return false;
-        }
-        if (done < since) {
-            return false;
-        }
-        warmAt = warmAt == 0 ? done + WARM_UP : warmAt;
-        recent[next] = done;
-        next = (next + 1) % RECENT;
-        return true;
     }
 
     /** Drops the open seconds, whose times no longer fit together, and goes on from now. */

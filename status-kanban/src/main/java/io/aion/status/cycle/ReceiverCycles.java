@@ -61,16 +61,11 @@ final class ReceiverCycles implements CycleCounter {
     void handled(String id, long entered, long left) {
         Long sent = pending.remove(id);
         if (sent != null) {
-            handled(sent, entered, left);
+            overdue.clear();
+            count(sent, entered, left);
         } else if (left != lastLeft) {
             handledUnexpected(id, entered, left);
-            lastLeft = left;
         }
-    }
-
-    void handled(long sent, long entered, long left) {
-        overdue.clear();
-        count(sent, entered, left);
         lastLeft = left;
     }
 

@@ -10,7 +10,6 @@ import io.aion.status.board.Board;
 import io.aion.status.board.BoardState;
 import io.aion.status.board.Depths;
 import io.aion.status.board.Finished;
-import io.aion.status.board.FinishedBatch;
 import io.aion.status.board.SentAgain;
 import io.aion.status.cycle.CycleState;
 import io.aion.status.cycle.ProcessWaits;
@@ -87,35 +86,27 @@ public final class LiveBoard {
         board.handled(instance, id, flow, entered);
     }
 
-    /** Adds the next messages of the log. */
-    synchronized void read(List<LogEntry> messages) {
+    /** Adds the next entries of the log. */
+    synchronized void read(List<LogEntry> entries) {
         long now = now();
-        for (LogEntry message : messages) {
-            if (LogRecord.batch(message).orElse(null) instanceof FinishedBatch batch) {
-                board.finished(batch, now);
-            } else {
-                message.unpacked().forEach(entry -> read(entry, now));
+        for (LogEntry entry : entries) {
+            if (Names.isProgress(entry.routingKey())) {
+                LogRecord.progress(entry, clock).ifPresent(board::underway);
+                EmptiedNotice.read(entry).ifPresent(board::emptied);
             }
-        }
-    }
-
-    private void read(LogEntry entry, long now) {
-        if (Names.isProgress(entry.routingKey())) {
-            LogRecord.progress(entry, clock).ifPresent(board::underway);
-            EmptiedNotice.read(entry).ifPresent(board::emptied);
-        }
-        if (entry.named() && LogRecord.sentAgain(entry).orElse(null) instanceof SentAgain again) {
-            board.sentAgain(again);
-        }
-        LogRecord.byHand(entry, ByHand.DROPPED)
-                .ifPresent(instance ->
-                        board.dropped(instance, entry.trail().parents().getFirst()));
-        String receiver = DirectCopy.receiver(entry);
-        if (!receiver.isEmpty()) {
-            board.sentDirectly(receiver, entry.id());
-        }
-        for (Finished kanban : LogRecord.read(entry)) {
-            board.finished(kanban, now);
+            if (entry.named() && LogRecord.sentAgain(entry).orElse(null) instanceof SentAgain again) {
+                board.sentAgain(again);
+            }
+            LogRecord.byHand(entry, ByHand.DROPPED)
+                    .ifPresent(instance ->
+                            board.dropped(instance, entry.trail().parents().getFirst()));
+            String receiver = DirectCopy.receiver(entry);
+            if (!receiver.isEmpty()) {
+                board.sentDirectly(receiver, entry.id());
+            }
+            for (Finished kanban : LogRecord.read(entry)) {
+                board.finished(kanban, now);
+            }
         }
     }
 
@@ -132,7 +123,6 @@ public final class LiveBoard {
     }
 
     synchronized void tick(long now, long passed, boolean reading, Map<Instance, ProcessWaits> waits) {
-        board.expireBatches(now);
         board.cycles().tick(now, passed, reading, waits);
     }
 

@@ -6,11 +6,9 @@ import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.Trail;
 import io.aion.log.LogEntry;
 import io.aion.messaging.Progress;
-import io.aion.messaging.message.BatchSummary;
 import io.aion.messaging.message.ByHand;
 import io.aion.messaging.message.Micros;
 import io.aion.status.board.Finished;
-import io.aion.status.board.FinishedBatch;
 import io.aion.status.board.SentAgain;
 import io.aion.status.board.Underway;
 import io.aion.topology.FinishedKey;
@@ -23,9 +21,6 @@ import java.util.Optional;
 
 /** One message of the log stream as the board understands it. The body of a kanban is not looked at. */
 final class LogRecord {
-
-    /** The board keeps several batches of each instance unopened. */
-    private static final int LARGEST_BATCH = 128 << 10;
 
     private LogRecord() {}
 
@@ -65,36 +60,6 @@ final class LogRecord {
                 trail.sent(),
                 trail.entered(),
                 trail.left()));
-    }
-
-    /** Empty unless it is a batch or a receipt with a summary, and is not too large. */
-    static Optional<FinishedBatch> batch(LogEntry message) {
-        if (!(message.summary().orElse(null) instanceof BatchSummary summary)
-                || message.size() > LARGEST_BATCH
-                || !message.exchange().startsWith(Names.AFTER_PREFIX)) {
-            return Optional.empty();
-        }
-        boolean receipt = Names.isReceipt(message.routingKey());
-        Trail last = message.trail();
-        int row = summary.size() - 1;
-        return FinishedKey.read(receipt ? message.routingKey() : summary.routingKey())
-                .map(key -> new Finished(
-                        last.id(),
-                        last.flow(),
-                        last.parents(),
-                        Names.unescape(message.exchange().substring(Names.AFTER_PREFIX.length())),
-                        key.number(),
-                        receipt ? "" : key.connectionKey(),
-                        summary.sent(row),
-                        summary.entered(row),
-                        summary.left(row)))
-                .map(finished -> new FinishedBatch(summary, finished, () -> open(message)));
-    }
-
-    private static List<Finished> open(LogEntry message) {
-        return message.unpacked().stream()
-                .flatMap(entry -> read(entry).stream())
-                .toList();
     }
 
     /** Its way was the queue that its microservice named: nobody of AION's is waited for at its end. */

@@ -88,11 +88,6 @@ public final class LogWatch implements AutoCloseable {
         }
 
         @Override
-        public boolean takesBatchesWhole() {
-            return true;
-        }
-
-        @Override
         public void handle(List<LogEntry> entries) {
             board.read(entries);
             last = Position.of(entries.getLast());

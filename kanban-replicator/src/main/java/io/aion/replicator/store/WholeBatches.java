@@ -1,0 +1,52 @@
+package io.aion.replicator.store;
+
+import io.aion.log.LogEntry;
+import io.aion.messaging.message.TrailHeaders;
+import io.aion.topology.Names;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+import org.bson.BsonArray;
+import org.bson.BsonDocument;
+import org.bson.BsonValue;
+
+/** Reads the buckets in which release 33a86859 stored the batches and receipts of short cycles as they came. No later release writes them. */
+final class WholeBatches {
+
+    private WholeBatches() {}
+
+    /**
+     * Their kanban, oldest first.
+     *
+     * @throws IOException if a batch is damaged
+     */
+    static List<RawKanban> read(BsonArray batches) throws IOException {
+        List<RawKanban> content = new ArrayList<>();
+        for (BsonValue batch : batches) {
+            long readAt = batch.asDocument().getInt64("read").getValue();
+            for (LogEntry entry : message(batch.asDocument()).unpacked()) {
+                KanbanDocument.of(entry, readAt).forEach(kanban -> content.add(kanban.raw()));
+            }
+        }
+        content.sort(Comparator.comparingLong(RawKanban::at));
+        return content;
+    }
+
+    private static LogEntry message(BsonDocument stored) throws IOException {
+        String service = stored.getString(Fields.SERVICE).getValue();
+        var properties = TrailHeaders.write(
+                service,
+                stored.getInt32(Fields.NUMBER).getValue(),
+                stored.getInt64(Fields.SENT).getValue(),
+                "");
+        String routingKey = stored.getString("routingKey").getValue();
+        try (InputStream body = new GZIPInputStream(
+                new ByteArrayInputStream(stored.getBinary("gzip").getData()))) {
+            return new LogEntry(0, 0, properties, Names.after(service), routingKey, body.readAllBytes());
+        }
+    }
+}
