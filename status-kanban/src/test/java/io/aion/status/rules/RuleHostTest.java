@@ -14,8 +14,12 @@ import io.aion.topology.Names;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.DataAccessException;
@@ -112,6 +116,26 @@ class RuleHostTest extends HostedRules {
 
             assertThat(take(wires, rows, 1).getFirst().kanban().metadata())
                     .containsEntry("n", Map.of("sum", 55L, "last", 10L));
+        }
+    }
+
+    @Test
+    void anotherFailureIsNotBlamedOnRedis() throws Exception {
+        AtomicBoolean broken = new AtomicBoolean(true);
+        InstantSource time = () -> {
+            if (broken.get() && Thread.currentThread().getName().startsWith("rules-sum")) {
+                throw new IllegalStateException("no time");
+            }
+            return Instant.now();
+        };
+        try (Wires wires = new Wires("sum");
+                Running host = new Running(wires, TestRedis.get(), time.withZone(ZoneOffset.UTC))) {
+            host.follow("  sum: {readyMade: {window: {every: 1h, fields: {n: [sum]}}}}\n");
+
+            host.awaitTrouble("sum FAILED");
+            assertThat(host.host.troubles(List.of()).all().getFirst().text()).contains("no time");
+            broken.set(false);
+            host.awaitTrouble();
         }
     }
 

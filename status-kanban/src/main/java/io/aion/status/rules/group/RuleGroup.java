@@ -57,7 +57,7 @@ public final class RuleGroup implements AutoCloseable {
     /** The last one that has started. During a failure, its alarms are still the best answer. */
     private volatile @Nullable GroupRun run;
 
-    private volatile String failure = "";
+    private volatile @Nullable Failure failure;
     private volatile long lastTurn = Uptime.millis();
     private volatile boolean closed;
 
@@ -89,13 +89,13 @@ public final class RuleGroup implements AutoCloseable {
      */
     public Optional<Long> waiting(Instance instance, long held) {
         return member(instance)
-                .filter(_ -> failure.isEmpty())
+                .filter(_ -> failure == null)
                 .map(member -> Math.min(held, member.inbox.unhandled()) + member.outbox.unconfirmed());
     }
 
     /** Whether it has this instance, and that has had nothing to do for some seconds. */
     public boolean isIdle(Instance instance) {
-        return failure.isEmpty() && member(instance).filter(GroupMember::isIdle).isPresent();
+        return failure == null && member(instance).filter(GroupMember::isIdle).isPresent();
     }
 
     /** Of each instance that can't judge now. */
@@ -188,7 +188,7 @@ public final class RuleGroup implements AutoCloseable {
             fresh.start();
             started = true;
             run = fresh;
-            failure = "";
+            failure = null;
             while (!closed) {
                 lastTurn = Uptime.millis();
                 AckBatch.run(() -> {
@@ -208,14 +208,10 @@ public final class RuleGroup implements AutoCloseable {
                 }
             }
             fresh.finish(tasks);
-        } catch (DataAccessException e) {
-            failed(
-                    "Redis keeps its state and fails ("
-                            + e.getMostSpecificCause().getMessage()
-                            + "); check that Redis runs, and has memory and disk left",
-                    null);
-        } catch (RuntimeException | ExecutionException | VirtualMachineError e) {
-            failed("it has failed with " + e + "; AION's log says more", e);
+        } catch (RuntimeException | VirtualMachineError e) {
+            failed(e);
+        } catch (ExecutionException e) {
+            failed(Objects.requireNonNullElse(e.getCause(), e));
         }
         return started;
     }
@@ -241,16 +237,19 @@ public final class RuleGroup implements AutoCloseable {
         return journals;
     }
 
-    private void failed(String reason, @Nullable Throwable cause) {
-        if (failure.isEmpty() && !closed) {
-            LOG.atWarn().setCause(cause).log("{} will begin again from its last commit: {}", thread.getName(), reason);
+    private void failed(Throwable cause) {
+        Failure now = Failure.of(cause);
+        if (failure == null && !closed) {
+            LOG.atWarn()
+                    .setCause(cause instanceof DataAccessException ? null : cause)
+                    .log("{} will begin again from its last commit: {}", thread.getName(), now.text());
         }
-        failure = reason;
+        failure = now;
     }
 
     private Optional<RuleTrouble> trouble(Instance instance) {
-        if (!failure.isEmpty()) {
-            return Optional.of(RuleTrouble.of(instance, RuleTrouble.Cause.NO_STATE, failure));
+        if (failure instanceof Failure(RuleTrouble.Cause cause, String text)) {
+            return Optional.of(RuleTrouble.of(instance, cause, text));
         }
         long now = Uptime.millis();
         return member(instance)
@@ -272,7 +271,7 @@ public final class RuleGroup implements AutoCloseable {
         calls.add(task);
         wakeUp.release();
         try {
-            return Optional.of(task.get(failure.isEmpty() ? WAIT.toMillis() : 0, TimeUnit.MILLISECONDS));
+            return Optional.of(task.get(failure == null ? WAIT.toMillis() : 0, TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
@@ -280,6 +279,19 @@ public final class RuleGroup implements AutoCloseable {
         }
         calls.remove(task);
         return Optional.empty();
+    }
+
+    private record Failure(RuleTrouble.Cause cause, String text) {
+
+        static Failure of(Throwable thrown) {
+            return thrown instanceof DataAccessException redis
+                    ? new Failure(
+                            RuleTrouble.Cause.NO_STATE,
+                            "Redis keeps its state and fails ("
+                                    + redis.getMostSpecificCause().getMessage()
+                                    + "); check that Redis runs, and has memory and disk left")
+                    : new Failure(RuleTrouble.Cause.FAILED, "it has failed with " + thrown + "; AION's log says more");
+        }
     }
 
     private interface Call<T> {

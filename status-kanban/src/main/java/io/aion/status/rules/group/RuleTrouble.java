@@ -24,7 +24,9 @@ public record RuleTrouble(String service, int number, Cause cause, String text) 
         /** It can't read its queue, or RabbitMQ takes nothing. */
         NO_QUEUE,
         /** A microservice before it passes nothing on. */
-        UPSTREAM
+        UPSTREAM,
+        /** It has failed in any other way, such as a lack of memory. */
+        FAILED
     }
 
     /** The trouble of this instance. */
