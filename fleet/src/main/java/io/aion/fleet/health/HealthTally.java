@@ -4,7 +4,6 @@ import io.aion.spring.DeviceTrouble;
 import io.aion.spring.HealthFacts;
 import io.aion.spring.PipelineTrouble;
 import io.aion.spring.WorkerHealth;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -64,11 +63,7 @@ final class HealthTally {
         if (complete) {
             countParked(facts, now);
         }
-        List<DeviceTrouble> harms = new ArrayList<>(troubles);
-        harms.removeIf(one -> !one.worker().isEmpty() || !one.kind().harmsPipeline());
-        if (dead > 0 && now - givenUpAt < Troubles.LATELY_MS) {
-            harms.addFirst(givesUp);
-        }
+        List<DeviceTrouble> harms = Troubles.harms(troubles, givesUp, dead, now - givenUpAt);
         DeviceTrouble worst = harms.isEmpty() ? WELL : harms.getFirst();
         shownSince = worst.identity().equals(shown.identity()) ? shownSince : now;
         shown = worst;

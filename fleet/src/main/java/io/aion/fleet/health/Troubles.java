@@ -76,6 +76,20 @@ final class Troubles {
                 .toList();
     }
 
+    /**
+     * What makes this device's pipeline unwell, the worst first. Dead kanban are only a note, except for a while after they became more.
+     *
+     * @param givesUp names the microservice whose dead kanban last became more
+     */
+    static List<DeviceTrouble> harms(List<DeviceTrouble> all, DeviceTrouble givesUp, long dead, long givenUpAgoMs) {
+        List<DeviceTrouble> harms = new ArrayList<>(all);
+        harms.removeIf(one -> !one.worker().isEmpty() || !one.kind().harmsPipeline());
+        if (dead > 0 && givenUpAgoMs < LATELY_MS) {
+            harms.addFirst(givesUp);
+        }
+        return harms;
+    }
+
     /** The instance in the worst trouble of each microservice. */
     static Collection<Instance> worstInstances(HealthFacts facts) {
         Map<String, Instance> worst = new LinkedHashMap<>();
