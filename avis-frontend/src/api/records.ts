@@ -7,7 +7,7 @@ export type Instance = View<Api.InstanceView, "number" | "copy" | "reason" | "si
   mode: "always" | "on-demand" | "interval" | "startup";
   state: "running" | "starting" | "waiting" | "stopped" | "backing-off" | "draining" | "no-command" | "failed";
   /** It runs and handles nothing. `flow` is that of the kanban it holds; empty if that is not known. */
-  stuck: { since: string; flow: string; outage?: string } | null;
+  stuck: { since: string; flow: string } | null;
   lastExit: { code: number | null; at: string; how: string } | null;
 }>;
 

@@ -78,6 +78,7 @@ function answerOfDevice(facts: Facts, words: Words): Answer {
   }
   if (facts.services.length === 0) return answer("rest", words.nothingRuns, words.oneCommand);
   if (!facts.counted) return answer("stale", words.notCounted, words.managementSilent);
+  if (parked && facts.troubles.some(({ worker, code }) => !worker && code === "dead")) return answer("note", parked, words.allRun, "parked");
   if (parked) return answer("ok", words.allRun, parked, "parked");
   const waiting = facts.waiting > 0 ? count(facts.waiting) : null;
   return answer("ok", words.well, facts.rate === 0 ? words.resting(waiting) : words.flowing(words.format.rate(facts.rate).replace("/s", ""), waiting));

@@ -1,10 +1,11 @@
 import { describe, expect, it } from "vitest";
+import type { Instance } from "../api/records";
 import { en } from "../words/en";
 import { answerOf, gistOf, type Facts } from "./answer";
 import { graphOf } from "./graph";
 import { liveOf, type Live } from "./live";
 import { countsOf, edgeRates, gapOf, queueLevel } from "./rates";
-import { board, instance, line, service, trouble } from "./samples";
+import { board, line, service, trouble } from "./samples";
 import { stateOf, stateOfService } from "./state";
 
 const NOON = Date.parse("2026-01-31T12:00:00Z");
@@ -12,22 +13,34 @@ const ago = (seconds: number) => new Date(NOON - seconds * 1_000).toISOString();
 const exit = (seconds: number) => ({ code: 1, at: ago(seconds), how: "exited 1" });
 
 describe("the state of an instance", () => {
-  it.each([
-    ["runs", instance(), "running"],
-    ["sleeps until a kanban comes", instance({ state: "waiting", mode: "on-demand" }), "asleep"],
-    ["waits for its next run", instance({ state: "waiting", mode: "interval", nextTry: ago(-60) }), "waiting"],
-    ["failed for the first time", instance({ state: "backing-off", lastExit: exit(1), nextTry: ago(0) }), "retry"],
-    ["fails again and again", instance({ state: "backing-off", lastExit: exit(1), nextTry: ago(-7) }), "failed"],
-    ["has no program", instance({ state: "no-command", since: null }), "failed"],
-    ["was just tried again", instance({ restarts: 5, since: ago(1), lastExit: exit(9) }), "failed"],
-    ["has lived for a while since", instance({ restarts: 5, since: ago(30), lastExit: exit(38) }), "running"],
-    ["has crashed for the fourth time, minutes ago", instance({ restarts: 4, failures: 4, since: ago(200), lastExit: exit(201) }), "failed"],
-    ["is a job whose runs fail", instance({ state: "waiting", mode: "interval", failures: 3, nextTry: ago(-60) }), "failed"],
-  ])("%s", (_, of, kind) => expect(stateOf(of, NOON).kind).toBe(kind));
+  const outage = { stuck: { since: ago(9), flow: "" } };
+  it.each<[string, Partial<Instance>, string, string]>([
+    ["runs", {}, "", "running"],
+    ["sleeps until a kanban comes", { state: "waiting", mode: "on-demand" }, "", "asleep"],
+    ["waits for its next run", { state: "waiting", mode: "interval", nextTry: ago(-60) }, "", "waiting"],
+    ["has no program", { state: "no-command", since: null }, "", "failed"],
+    ["pauses after a failure", { state: "backing-off", lastExit: exit(1), nextTry: ago(-7) }, "", "retry"],
+    ["fails again and again", { state: "backing-off", lastExit: exit(1), nextTry: ago(-7) }, "down", "failed"],
+    ["was just tried again", { failures: 5, since: ago(1) }, "down", "failed"],
+    ["takes too long to start", { state: "starting" }, "down", "failed"],
+    ["has failed, but the device finds it well", { failures: 4 }, "", "running"],
+    ["is a job whose runs fail", { state: "waiting", mode: "interval", failures: 3 }, "crashing", "retry crashing"],
+    ["handles nothing", outage, "stuck", "retry stuck"],
+    ["waits for its counterpart", outage, "outage", "retry outage"],
+    ["is a rule that can't judge", outage, "cant-judge", "retry cant-judge"],
+    ["only has dead kanban", {}, "dead", "running"],
+  ])("%s", (_, of, code, shown) => {
+    const troubles = [trouble("down", "a", { worker: "press-1" }), trouble("down", "b"), ...(code ? [trouble(code, "a")] : [])];
+    const state = stateOfService(service("a", "", of), troubles);
+    expect(`${state.kind} ${state.trouble ?? ""}`.trim()).toBe(shown);
+  });
 
-  it("is that of the worst one for the service", () => {
-    const state = stateOfService(service("a", "", {}, { number: 2, state: "failed" }, { number: 3 }), NOON);
-    expect(state).toMatchObject({ kind: "failed", instances: 3, alike: 1 });
+  it("has a trouble only if the device names it, and the service has the worst state", () => {
+    const three = service("a", "", {}, { number: 2 }, { number: 3 });
+    const down = (affected: number) => [trouble("down", "a", { figures: { number: 2, affected, instances: 3 } })];
+    expect(three.instances.map((one) => stateOf(three, one, down(1)).kind)).toEqual(["running", "failed", "running"]);
+    expect(three.instances.map((one) => stateOf(three, one, down(3)).kind)).toEqual(["failed", "failed", "failed"]);
+    expect(stateOfService(three, down(1))).toMatchObject({ kind: "failed", instances: 3 });
   });
 });
 
@@ -104,7 +117,8 @@ describe("the sentence at the top", () => {
     ["a and 1 more are down, 1,920 kanban wait. Everything else is well.", [down, trouble("down", "b")], {}],
     ["1 of 2 a is down. b keeps ending, 1,920 kanban wait.", [{ ...down, ...half }, trouble("crashing", "b")], {}],
     ["a is down. 397 kanban were given up. 1 kanban found no next service.", [down], { dead: 397, unrouted: 1 }],
-    ["All services are well. 3 kanban are lost. 1 kanban was given up.", [trouble("dead", "a")], { lost: 3, dead: 1 }],
+    ["1 kanban was given up. All services are well.", [trouble("dead", "a")], { dead: 1 }],
+    ["All services are well. 3 kanban are lost.", [], { lost: 3 }],
     ["3 kanban are lost. See what to do.", [trouble("lost")], { lost: 3 }],
     ["1 of 2 b handles nothing, 1,920 kanban wait. a waits for its counterpart.", [trouble("stuck", "b", half), trouble("outage", "a")], {}],
     ["a can't judge. b falls behind, 1,920 kanban wait.", [trouble("cant-judge", "a"), trouble("behind", "b")], {}],

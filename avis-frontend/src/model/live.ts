@@ -1,4 +1,3 @@
-import type { DeviceTrouble } from "../api/health";
 import type { Board, Cycle, Service } from "../api/records";
 import type { Facts } from "./answer";
 import type { Graph } from "./graph";
@@ -51,9 +50,7 @@ export function liveOf(graph: Graph, services: readonly Service[], board: Board,
   const nodes = new Map<string, LiveNode>();
   for (const service of services) {
     const own = counts.get(service.name) ?? NO_COUNTS;
-    const state = stateOfService(service, at);
-    // Only the device knows that a start has taken too long.
-    if (state.kind === "starting" && find(troubles, "down", service.name)) state.kind = "failed";
+    const state = stateOfService(service, troubles);
     // The board has no line for what waits for a removed microservice of another device.
     const left = service.removed ? service.instances.reduce((sum, one) => sum + (one.waiting ?? 0), 0) : 0;
     const waiting = Math.max(left, own.waiting ?? former?.nodes.get(service.name)?.waiting ?? 0);
@@ -92,8 +89,6 @@ function factsOf(board: Board, nodes: ReadonlyMap<string, LiveNode>, troubles: F
     lost,
     dead: dead ?? 0,
     unrouted: unrouted ?? 0,
-    logLag: 1_000 * (find(troubles, "log-behind", "")?.figures?.seconds ?? 0),
+    logLag: 1_000 * (troubles?.find(({ worker, code }) => !worker && code === "log-behind")?.figures?.seconds ?? 0),
   };
 }
-
-const find = (troubles: readonly DeviceTrouble[] | null, code: string, subject: string) => troubles?.find((one) => !one.worker && one.code === code && one.subject === subject);

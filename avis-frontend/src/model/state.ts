@@ -1,3 +1,4 @@
+import type { DeviceTrouble } from "../api/health";
 import type { Instance, Service } from "../api/records";
 
 /** The states that have a mark of their own. `away` is a service of another device, of which this one knows nothing. */
@@ -18,15 +19,12 @@ export interface State {
   trouble?: Trouble | undefined;
 }
 
-/** From the third failure in a row on it is not a mishap any more. The pause is then 4 s: it begins with 1 s and doubles. */
-const AGAIN_AND_AGAIN = 4_000;
-/** A restarted instance has to live this long to count as running again, so that its box does not flicker with each try. */
-const PROBATION = 10_000;
+const OF_INSTANCES = new Set(["down", "crashing", "outage", "cant-judge"]);
 
 const time = (iso: string | null | undefined) => (iso ? Date.parse(iso) : null);
 
-/** The state of one instance at `now`, which is the time of the device. */
-export function stateOf(instance: Instance, now: number): State {
+/** What an instance does, without any judgement. */
+function observed(instance: Instance): State {
   const { state, mode, reason, failures, stuck } = instance;
   const since = time(instance.since);
   const next = time(instance.nextTry);
@@ -37,30 +35,41 @@ export function stateOf(instance: Instance, now: number): State {
     time: at === null ? null : of,
     reason,
   });
-  const crashing = (): State => ({ ...told(failures > 2 ? "failed" : "retry", null), trouble: "crashing" });
   switch (state) {
     case "failed":
     case "no-command":
       return told("failed", since ?? ended);
     case "backing-off":
-      if (next !== null && ended !== null && next - ended >= AGAIN_AND_AGAIN) return told("failed", next, "next");
-      // One that handles kanban between its failures has only short pauses.
-      return failures > 2 ? crashing() : told("retry", next, "next");
+      return told("retry", next, "next");
     case "draining":
       return since === null ? { ...told("retry"), trouble: "removed" } : told("draining");
     case "stopped":
       return told("ended");
     case "waiting":
       if (mode === "on-demand") return told("asleep");
-      if (mode === "interval" && failures > 0) return failures > 1 ? crashing() : told("retry", next, "next");
+      if (mode === "interval" && failures > 0) return told("retry", next, "next");
       return next === null ? told("waiting") : told("waiting", next, "next");
     case "starting":
-    case "running": {
-      const onProbation = instance.restarts > 0 && since !== null && ended !== null && ended <= since && now - since < PROBATION;
-      if (onProbation && since - ended >= AGAIN_AND_AGAIN) return told("failed", since);
-      if (stuck) return { ...told("retry", time(stuck.since)), trouble: stuck.outage?.startsWith("can't judge") ? "cant-judge" : stuck.outage ? "outage" : "stuck" };
-      return failures > 1 ? crashing() : told(state);
-    }
+    case "running":
+      return stuck ? { ...told("retry", time(stuck.since)), trouble: "stuck" } : told(state);
+  }
+}
+
+/** The state of one instance. The device judges, and its trouble names either all instances or the worst one. */
+export function stateOf(service: Service, instance: Instance, troubles: readonly DeviceTrouble[] | null): State {
+  const state = observed(instance);
+  const trouble = troubles?.find(({ worker, subject, code }) => !worker && subject === service.name && OF_INSTANCES.has(code));
+  const { number, affected = 1, instances = service.instances.length } = trouble?.figures ?? {};
+  if (affected < instances && number !== instance.number) return state;
+  switch (trouble?.code) {
+    case "down":
+      return { ...state, kind: "failed", trouble: undefined };
+    case "crashing":
+    case "outage":
+    case "cant-judge":
+      return { ...state, kind: "retry", trouble: trouble.code };
+    default:
+      return state;
   }
 }
 
@@ -70,16 +79,13 @@ const WEIGHT: StateKind[] = ["failed", "retry", "starting", "draining", "running
 export interface ServiceState extends State {
   /** Numbers and copies. */
   instances: number;
-  /** Those that are as `kind` says. */
-  alike: number;
 }
 
 /** The state of a service is the worst of its instances. */
-export function stateOfService(service: Service, now: number): ServiceState {
-  const states = service.instances.map((instance) => stateOf(instance, now));
+export function stateOfService(service: Service, troubles: readonly DeviceTrouble[] | null): ServiceState {
+  const states = service.instances.map((instance) => stateOf(service, instance, troubles));
   const [worst] = [...states].sort((one, other) => WEIGHT.indexOf(one.kind) - WEIGHT.indexOf(other.kind));
-  if (!worst) return { kind: "waiting", at: null, time: null, reason: "", instances: 0, alike: 0 };
-  return { ...worst, instances: states.length, alike: states.filter(({ kind, trouble }) => kind === worst.kind && trouble === worst.trouble).length };
+  return { ...(worst ?? { kind: "waiting", at: null, time: null, reason: "" }), instances: states.length };
 }
 
 export const inTrouble = (kind: StateKind) => kind === "failed" || kind === "retry";

@@ -37,7 +37,7 @@ const STEP = 1.25;
 const BUNDLE = 4;
 /** Above the first row, and below the last one for what waits there. */
 const AROUND = 96;
-const NOT_KNOWN: ServiceState = { kind: "waiting", at: null, time: null, reason: "", instances: 0, alike: 0 };
+const NOT_KNOWN: ServiceState = { kind: "waiting", at: null, time: null, reason: "", instances: 0 };
 
 /** A row of more cards is as long as any line. */
 const MOST = 60;

@@ -169,7 +169,7 @@ function Instances({ service, live, node }: { service: Service; live: Live; node
     <table className="instances">
       <tbody>
         {service.instances.map((instance) => {
-          const state = stateOf(instance, live.at);
+          const state = stateOf(service, instance, live.facts.troubles);
           const line = node.counts.lines.find(({ number }) => number === instance.number);
           return (
             <tr key={`${instance.number}.${instance.copy}`} className={inTrouble(state.kind) ? state.kind : undefined}>
