@@ -102,6 +102,8 @@ function say({ code, subject, text, reason, figures }: DeviceTrouble, alike: rea
       return answer("bad", plain, words.seeWhatToDo, "health");
     case "blocked":
       return answer("bad", words.takesNothing, sentence(reason.replace(/^[^:]*: /, "")));
+    case "full":
+      return answer("bad", plain, sentence(visible(reason)), "health");
     case "down":
       return ofService("bad", partly ? words.partlyDown(subject, affected, instances, waiting) : words.down(subject, more, waiting));
     case "cant-judge":

@@ -10,6 +10,7 @@ export const LEVELS: Record<WorkerTrouble, "bad" | "warn" | "away"> = {
   lost: "bad",
   blocked: "bad",
   "read-only": "bad",
+  full: "bad",
   down: "bad",
   "cant-judge": "bad",
   crashing: "warn",

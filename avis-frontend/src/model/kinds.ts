@@ -10,7 +10,7 @@ export type Mark = "added" | "removed" | "changed" | "same";
 export type Effect = "restarts" | "restartsPods" | "restartsAll" | "moves" | "ends" | "endsNumbers" | "pauses";
 
 /** What is wrong with a worker: by its own report, by its connection, or with its part of services.yml. */
-export type WorkerTrouble = "gives-up" | "lost" | "blocked" | "read-only" | "down" | "cant-judge" | "crashing" | "stuck" | "outage" | "disk" | "behind" | "unknown" | "away" | "refused" | "held" | "removed";
+export type WorkerTrouble = "gives-up" | "lost" | "blocked" | "read-only" | "full" | "down" | "cant-judge" | "crashing" | "stuck" | "outage" | "disk" | "behind" | "unknown" | "away" | "refused" | "held" | "removed";
 
 /** What a roll-out is judged by. */
 export type Figure = "givenUp" | "rate" | "time" | "restarts" | "errors";

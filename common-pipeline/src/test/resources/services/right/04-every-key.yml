@@ -55,6 +55,7 @@ microservices:
     cycle: 2.5ms
     onTime: 99.9%
     renamedFrom: probe
+    whenFull: dropOldest
     personalData: {keep: 12h, folders: [frames, day/raw/], metadata: [person.id]}
   watch:
     scale: 2

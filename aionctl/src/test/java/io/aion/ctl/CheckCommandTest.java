@@ -50,6 +50,21 @@ class CheckCommandTest extends CommandTest {
     }
 
     @Test
+    void itNamesTheProgramsBesideAnAlarm() throws IOException {
+        Files.writeString(Path.of(file()), """
+                microservices:
+                  plc: {always: yes, nextService: {default: [{name: filter}, {name: history}, {name: cloud}]}}
+                  filter: {nextService: {default: [{name: hot}]}}
+                  hot: {readyMade: {alarm: {when: bar > 180, text: Hot}}, nextService: {default: [{name: horn}]}}
+                  horn: {}
+                  history: {}
+                  cloud: {whenFull: dropOldest}
+                """);
+
+        assertThat(run("check", file()).out()).contains("its room on disk ends: history. If", "'whenFull: dropOldest'");
+    }
+
+    @Test
     void itFindsAWrongExpression() throws IOException {
         Files.writeString(Path.of(file()), "microservices:\n  a:\n    readyMade: {compute: {where: bar > > 1}}\n");
 

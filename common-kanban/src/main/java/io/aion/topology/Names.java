@@ -2,6 +2,7 @@ package io.aion.topology;
 
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,9 @@ public final class Names {
     /** The queue in which new kanban wait for their routes while an edge is moved. */
     public static final String HELD = BEFORE_PREFIX + "routes";
 
+    /** {@link #escape} never makes this, so no device has it in its name. */
+    private static final String INTAKE_MARK = "%next";
+
     private static final String DEFAULT_SUFFIX = ".default";
     /** This makes a key of three words. The key of a kanban has two, so no connection key can collide with it. */
     private static final String RECEIPT_PREFIX = "kanban.receipt.";
@@ -49,6 +53,8 @@ public final class Names {
 
     /** Ends the name of a {@link #secondQueue}. */
     public static final String SECOND_SUFFIX = ".next";
+    /** Begins the name of a {@link #spill}. */
+    public static final String SPILL_PREFIX = "spill.";
     /** Ends the name of a queue for kanban of high priority. */
     public static final String URGENT_SUFFIX = ".high";
 
@@ -86,6 +92,32 @@ public final class Names {
      */
     public static String secondQueue(String service, int number) {
         return beforeQueue(service, number) + SECOND_SUFFIX;
+    }
+
+    /** Queue of the packed kanban that wait on disk while the reader of this queue is stalled. */
+    public static String spill(String queue) {
+        return SPILL_PREFIX + queue;
+    }
+
+    /** The queue whose {@link #spill} this is; empty for any other. */
+    public static Optional<String> spilled(String spill) {
+        return spill.startsWith(SPILL_PREFIX) ? Optional.of(spill.substring(SPILL_PREFIX.length())) : Optional.empty();
+    }
+
+    /**
+     * Queue that takes new kanban while this one has a {@link #spill}. A release without spills takes it for a {@link #secondQueue}, or for
+     * the queue of a removed device, and so unbinds it. A queue that it does not know would stay bound, and stop the senders when full.
+     */
+    public static String intake(String queue) {
+        int end = (queue + ".").indexOf('.', DEVICE_PREFIX.length());
+        return queue.startsWith(DEVICE_PREFIX)
+                ? queue.substring(0, end) + INTAKE_MARK + queue.substring(end)
+                : queue + SECOND_SUFFIX;
+    }
+
+    /** Whether this is the {@link #intake} of a queue for another device. */
+    public static boolean isDeviceIntake(String queue) {
+        return queue.startsWith(DEVICE_PREFIX) && queue.contains(INTAKE_MARK);
     }
 
     /** Queue of kanban on their way to an instance on another device. */

@@ -25,4 +25,6 @@ public record StuckQueue(
 
     /** How the outage of a rule begins. Its cause and the cure follow. */
     public static final String CANT_JUDGE = "can't judge: ";
+    /** The cause of a rule that waits for room. Only the service broker knows which queue that is. */
+    public static final String NEXT_FULL = "the queue of a next microservice is full";
 }

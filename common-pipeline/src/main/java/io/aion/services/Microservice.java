@@ -43,6 +43,7 @@ import java.util.stream.Stream;
  * @param cycle the cycle that it must keep; empty where AION measures none
  * @param traced output of a client that names its own queues is routed through AION
  * @param renamedFrom name this microservice had before; empty where it was not renamed
+ * @param dropsOldest {@code whenFull: dropOldest}: when its room on disk ends, AION drops kanban instead of letting senders wait
  * @param personalData what of it is about people; empty where the file does not say
  * @param readyMade the ready-made microservice that it is; with a {@code command}, only the settings of one
  * @param line line of its name in the file, from 1
@@ -79,6 +80,7 @@ public record Microservice(
         Optional<Cycle> cycle,
         boolean traced,
         String renamedFrom,
+        boolean dropsOldest,
         Optional<PersonalData> personalData,
         Optional<ReadyMade> readyMade,
         int line) {

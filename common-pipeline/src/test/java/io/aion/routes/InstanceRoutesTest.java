@@ -140,6 +140,7 @@ class InstanceRoutesTest {
                 Optional.empty(),
                 false,
                 "",
+                false,
                 Optional.empty(),
                 Optional.empty(),
                 1);

@@ -56,6 +56,7 @@ class ModelTest {
                         Optional.empty(),
                         false,
                         "",
+                        false,
                         Optional.empty(),
                         Optional.empty(),
                         2));
@@ -109,6 +110,7 @@ class ModelTest {
                         Optional.of(new Cycle(2_500, 99.9)),
                         false,
                         "probe",
+                        true,
                         Optional.of(new PersonalData(
                                 Optional.of(Duration.ofHours(12)), List.of("frames", "day/raw"), List.of("person.id"))),
                         Optional.empty(),

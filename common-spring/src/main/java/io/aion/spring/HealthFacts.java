@@ -3,6 +3,7 @@ package io.aion.spring;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +23,7 @@ public record HealthFacts(
 
     /** Before any service has answered. */
     public static final HealthFacts NONE = new HealthFacts(
-            new Broker(List.of(), "", "", null, List.of()),
+            new Broker(List.of(), "", "", null, List.of(), Room.ENOUGH),
             new Board(List.of(), List.of(), 0, 0, 0, null, null, true),
             new Log(0, ""),
             new Disk(null, null),
@@ -41,7 +42,34 @@ public record HealthFacts(
             String blocked,
             String fileError,
             @Nullable StoppedRollout rollout,
-            List<Worker> workers) {}
+            List<Worker> workers,
+            Room room) {
+
+        /** An older service broker says nothing of room. */
+        public Broker {
+            room = Objects.requireNonNullElse(room, Room.ENOUGH);
+        }
+    }
+
+    /**
+     * Room for kanban on RabbitMQ.
+     *
+     * @param full each stalled receiver whose room has ended, with the alarms that this blinds
+     * @param lowDisk says that RabbitMQ is about to block its senders; else empty
+     */
+    public record Room(List<Spilled> spills, Map<String, List<String>> full, String lowDisk) {
+        /** Nothing to report. */
+        public static final Room ENOUGH = new Room(List.of(), Map.of(), "");
+    }
+
+    /** The kanban that wait on disk for a microservice or for {@code device NAME}, as in {@link SpillFile.Spill}. */
+    public record Spilled(
+            String receiver,
+            Instant since,
+            long kanban,
+            @Nullable Double hoursLeft,
+            SpillFile.@Nullable Dropped dropped,
+            @Nullable Instant ended) {}
 
     /**
      * An instance. Cause, reason and cure are those of {@code aionctl explain}.

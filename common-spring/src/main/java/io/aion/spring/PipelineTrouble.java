@@ -10,6 +10,10 @@ public enum PipelineTrouble {
     LOST("bad", "kanban were lost", "Find the flows that end early in the log, and send their kanban again."),
     READ_ONLY("bad", "its disk is read-only", "Read 'dmesg', and check or replace the disk."),
     BLOCKED("bad", "takes no kanban", "Check RabbitMQ, and make room on its disk or in its memory."),
+    FULL(
+            "bad",
+            "has a full queue, so its senders wait",
+            "Bring %s back, or make room on the disk. With 'whenFull: dropOldest' on a microservice, AION drops kanban instead."),
     DOWN("bad", "is down", "See: aionctl explain %s"),
     CANT_JUDGE("bad", "can't judge", "See: aionctl explain %s"),
     CRASHING("warn", "keeps ending", "See: aionctl explain %s"),
@@ -18,6 +22,9 @@ public enum PipelineTrouble {
     DISK("warn", "its disk stays full", "'aionctl sweep plan' shows which files stay."),
     BEHIND("warn", "falls behind", "Make %s faster, or send it fewer kanban."),
     UNKNOWN("warn", "does not answer", "Check that %s runs, and read its log."),
+    DROPS("note", "has no room, so AION drops its oldest kanban", "Bring %s back, or make room on the disk."),
+    DISK_LOW("note", "its disk is nearly full", "Make room on that disk now."),
+    SPILL("note", "has kanban that wait on disk", "Bring %s back before the room ends."),
     AWAY("note", "is away", "Check its power and its network."),
     NO_PART("note", "does not run its part of services.yml", "See: aionctl get devices"),
     REFUSED_FILE("note", "services.yml was refused", "Correct it. The last valid file stays in effect."),
@@ -32,6 +39,7 @@ public enum PipelineTrouble {
     RESTARTED("event", "was restarted", ""),
     REPAIRED("event", "was repaired", ""),
     RESTORED("event", "was restored from a backup", ""),
+    DROPPED("event", "did not get all its kanban", ""),
     OTHER("note", "needs attention", ""),
     NONE("ok", "well", "");
 

@@ -3,6 +3,7 @@ package io.aion.broker;
 import io.aion.broker.api.ShownInstances;
 import io.aion.broker.explain.CauseSource;
 import io.aion.broker.explain.Explainer;
+import io.aion.broker.explain.QueueTroubles;
 import io.aion.broker.explain.RabbitFacts;
 import io.aion.broker.instances.Limits;
 import io.aion.broker.leadership.Leadership;
@@ -12,6 +13,7 @@ import io.aion.broker.named.OwnRabbit;
 import io.aion.broker.rabbit.NamedQueuesOwner;
 import io.aion.broker.rabbit.NamedSettings;
 import io.aion.broker.rabbit.QueueState;
+import io.aion.broker.rabbit.SpillReport;
 import io.aion.broker.rabbit.TopologyOwner;
 import io.aion.broker.rabbit.TopologyStatus;
 import io.aion.broker.reconciler.InstanceReconciler;
@@ -39,6 +41,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -207,8 +210,12 @@ class InstanceConfiguration {
     }
 
     @Bean(initMethod = "start")
-    StuckQueuePoller stuckQueuePoller(ServiceBrokerProperties properties, InstanceReconciler reconciler) {
-        return new StuckQueuePoller(properties.kanbanUrl(), reconciler::stuck);
+    StuckQueuePoller stuckQueuePoller(
+            ServiceBrokerProperties properties, InstanceReconciler reconciler, TopologyOwner topology) {
+        return new StuckQueuePoller(properties.kanbanUrl(), stuck -> {
+            reconciler.stuck(stuck);
+            topology.stuck(stuck);
+        });
     }
 
     @Bean
@@ -219,17 +226,26 @@ class InstanceConfiguration {
 
     @Bean
     Explainer explainer(
-            AionHome home, ShownInstances instances, TopologyOwner topology, CauseSource place, Clock clock) {
+            AionHome home,
+            ShownInstances instances,
+            TopologyOwner topology,
+            DesiredFile file,
+            CauseSource place,
+            Clock clock) {
         return new Explainer(
                 instances::facts,
                 queue -> {
                     TopologyStatus status = topology.status();
+                    List<String> full = topology.spills().full().stream()
+                            .map(SpillReport.FullQueue::queue)
+                            .toList();
                     return new RabbitFacts(
                             status.reachable(),
                             status.trouble(),
                             topology.isNew(queue),
                             status.refused(),
-                            status.alarm());
+                            status.alarm(),
+                            QueueTroubles.fullAfter(file.current(), queue, full));
                 },
                 place,
                 () -> ReadOnlyDisk.problem(home.root()),

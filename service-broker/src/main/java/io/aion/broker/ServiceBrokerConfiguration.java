@@ -146,9 +146,10 @@ public class ServiceBrokerConfiguration {
                 address,
                 new TopologySettings(
                         aion.rabbitmq().managementUrl(),
-                        home.root().resolve("rabbitmq-password"),
+                        home,
                         properties.amqpAddr(),
                         properties.limits(),
+                        properties.spillLimit().toBytes(),
                         properties.resync(),
                         properties.drainQuiet(),
                         properties.newQueuePause(),

@@ -30,6 +30,8 @@ import org.springframework.util.unit.DataSize;
  *     gives all workers a change at once, without a verdict. 1 min: a restart has settled, and a halved rate shows
  * @param queueLimit bytes that may wait for one instance, or for another device. 64 MB: minutes of kanban at any rate
  *     that a device can carry
+ * @param spillLimit most bytes that wait on disk, packed, for all stalled receivers together; 0 turns that off. The free disk limits
+ *     them too. 16 GB: half of a small device's disk
  * @param parkedLimit bytes that may lie in {@code dead}, and in {@code unrouted}. 64 MB: thousands of kanban, more
  *     than a person looks through
  * @param logLimit size of the log stream. 1 GB: about two million small kanban, which can wait there while the log store is away
@@ -72,6 +74,7 @@ public record ServiceBrokerProperties(
         @DefaultValue("20") int revisions,
         @DefaultValue("1m") Duration rolloutStep,
         @DefaultValue("64MB") DataSize queueLimit,
+        @DefaultValue("16GB") DataSize spillLimit,
         @DefaultValue("64MB") DataSize parkedLimit,
         @DefaultValue("1GB") DataSize logLimit,
         @DefaultValue("7d") Duration logAge,
@@ -105,6 +108,9 @@ public record ServiceBrokerProperties(
         }
         if (rolloutStep.isNegative()) {
             throw new IllegalArgumentException("aion.service-broker.rollout-step must be 0 or more");
+        }
+        if (spillLimit.isNegative()) {
+            throw new IllegalArgumentException("aion.service-broker.spill-limit must be 0 or more");
         }
         positive("request-timeout", !requestTimeout.isNegative() && !requestTimeout.isZero());
         positive("hint-for", !hintFor.isNegative() && !hintFor.isZero());

@@ -6,6 +6,7 @@ import io.aion.spring.AionHome;
 import io.aion.spring.AionProperties;
 import io.aion.spring.MeterSource;
 import io.aion.spring.ServicesView;
+import io.aion.spring.SpillFile;
 import io.aion.status.api.BoardController;
 import io.aion.status.api.BoardFactsController;
 import io.aion.status.api.BoardFeed;
@@ -105,6 +106,7 @@ class BoardConfiguration {
             LiveBoard live,
             AionProperties aion,
             BrokerAddress address,
+            AionHome home,
             StatusKanbanProperties properties) {
         StatusKanbanProperties.Board board = properties.board();
         return new DepthWatch(
@@ -112,6 +114,7 @@ class BoardConfiguration {
                 live,
                 aion.rabbitmq().managementUrl(),
                 address,
+                new SpillFile(home),
                 board.depthsEvery(),
                 board.countsEvery(),
                 board.maxQueues());

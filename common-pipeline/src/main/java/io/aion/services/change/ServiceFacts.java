@@ -130,6 +130,7 @@ final class ServiceFacts {
             facts.put("onTime", Value.of(cycle.goalText()));
         });
         facts.put("traced", bool(service.traced()));
+        facts.put("whenFull", Value.of(service.dropsOldest() ? "dropOldest" : "wait"));
         service.personalData().ifPresent(data -> {
             facts.put(
                     "personalData.keep",

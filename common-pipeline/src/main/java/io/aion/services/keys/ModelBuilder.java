@@ -120,6 +120,7 @@ public final class ModelBuilder {
                         .map(length -> Cycle.read(length, goal.isEmpty() ? Cycle.DEFAULT_GOAL : goal)),
                 bool(fields, "traced"),
                 text(fields, "renamedFrom", ""),
+                text(fields, "whenFull", "").equals("dropOldest"),
                 personalData(fields),
                 readyMade,
                 field.keyAt().line());

@@ -403,6 +403,13 @@ public final class ServicesKeys {
                             "oldName",
                             "formerly"),
                     Key.of(
+                            "whenFull",
+                            new Choice(List.of("wait", "dropOldest")),
+                            "wait",
+                            "what happens when it is stalled and its room on disk has ended: its senders wait, or AION"
+                                    + " drops the oldest kanban on disk",
+                            "overflow"),
+                    Key.of(
                             "personalData",
                             PERSONAL_DATA,
                             "none",

@@ -100,6 +100,16 @@ public final class Queues {
         }
     }
 
+    /** Counts a queue as not empty while it has a spill. Kanban move between its parts, which are counted at different moments. */
+    public static void countSpills(Map<String, QueueCount> counts) {
+        for (String name : List.copyOf(counts.keySet())) {
+            Names.spilled(name).ifPresent(queue -> {
+                counts.remove(Names.intake(queue));
+                counts.put(queue, new QueueCount(1, 0, false));
+            });
+        }
+    }
+
     /** The queue for which this one stands in, or itself. */
     private static String first(String name) {
         return name.endsWith(Names.SECOND_SUFFIX)

@@ -61,6 +61,7 @@ final class QueueDrainWatch {
             trouble = String.valueOf(e.getMessage());
             return;
         }
+        Queues.countSpills(counts);
         boolean all = Queues.isUnknown(places.nextSetBit(0));
         Predicate<String> wanted = name -> all || places.get(known.number(name));
         List<String> doubtful = counts.entrySet().stream()

@@ -1,6 +1,8 @@
 package io.aion.broker.api;
 
 import io.aion.broker.explain.Explainer;
+import io.aion.broker.explain.QueueTroubles;
+import io.aion.broker.rabbit.SpillReport;
 import io.aion.broker.rabbit.TopologyOwner;
 import io.aion.fleet.desired.Applied;
 import io.aion.fleet.desired.DesiredFile;
@@ -12,7 +14,9 @@ import io.aion.spring.WorkerHealth;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -57,7 +61,28 @@ public final class BrokerFactsController {
                 rollout.state().equals("stopped") && rollout.endedAt() instanceof Instant at
                         ? new HealthFacts.StoppedRollout(rollout.summary(), at)
                         : null,
-                workers.workers().stream().map(BrokerFactsController::worker).toList());
+                workers.workers().stream().map(BrokerFactsController::worker).toList(),
+                room(topology.spills()));
+    }
+
+    private HealthFacts.Room room(SpillReport report) {
+        Map<String, List<String>> full = new TreeMap<>();
+        report.full().stream()
+                .filter(SpillReport.FullQueue::lasts)
+                .forEach(one -> full.put(
+                        QueueTroubles.receiver(one.queue()), QueueTroubles.blindAlarms(file.current(), one.queue())));
+        return new HealthFacts.Room(
+                report.spills().stream()
+                        .map(one -> new HealthFacts.Spilled(
+                                QueueTroubles.receiver(one.target()),
+                                one.since(),
+                                one.kanban(),
+                                one.hoursLeft(),
+                                one.dropped(),
+                                one.ended()))
+                        .toList(),
+                full,
+                report.room().warning());
     }
 
     private static HealthFacts.Worker worker(WorkerStatus one) {

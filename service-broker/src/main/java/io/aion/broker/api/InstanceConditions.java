@@ -75,6 +75,7 @@ final class InstanceConditions {
                 explainer.causes(facts, wait.ofPlace, now).stream().findFirst();
         String reason = status.state() instanceof InstanceState.NotHandling(Stuck stuck)
                         && !stuck.outage().isEmpty()
+                        && !stuck.outage().contains(StuckQueue.NEXT_FULL)
                 ? stuck.outage().replace(StuckQueue.CANT_JUDGE, "")
                 : cause.map(one -> one.what().replace(facts.id() + ": ", ""))
                         .orElse(status.state().reason(now));

@@ -11,6 +11,7 @@ import io.aion.topology.Names;
 import io.aion.topology.Numbers;
 import java.io.IOException;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -24,6 +25,9 @@ import org.slf4j.LoggerFactory;
 public final class Drain {
 
     private static final Logger log = LoggerFactory.getLogger(Drain.class);
+
+    /** aionctl waits 10 s for an answer, and asks again while kanban move. */
+    private static final Duration TURN = Duration.ofSeconds(2);
 
     private final TopologyView topology;
     private final KanbanMover mover;
@@ -76,12 +80,27 @@ public final class Drain {
     }
 
     private Drained drain(String queue, Destination to) throws IOException, InterruptedException {
-        Moved moved = mover.move(queue, to, false);
+        Moved moved = move(queue, to);
         String place = to.exchange().equals(Names.DEAD) ? Names.DEAD : to.exchange() + " " + to.key();
         if (moved.count() > 0) {
             log.info("drained {} kanban of {} to {}", moved.count(), queue, place);
         }
         return new Drained(queue, place, moved.count(), moved.trouble());
+    }
+
+    /** A spill fills the queue again each time it is empty. */
+    private Moved move(String queue, Destination to) throws IOException, InterruptedException {
+        long end = System.nanoTime() + TURN.toNanos();
+        int count = 0;
+        do {
+            boolean spilled = topology.hasSpilled(queue);
+            Moved moved = mover.move(queue, to, false);
+            count += moved.count();
+            if (!spilled || !moved.trouble().isEmpty()) {
+                return new Moved(count, moved.trouble());
+            }
+        } while (System.nanoTime() - end < 0);
+        return new Moved(count, "more kanban for " + queue + " wait on disk; run the command again");
     }
 
     private List<QueueState> queues(String service) {

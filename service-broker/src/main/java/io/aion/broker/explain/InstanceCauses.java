@@ -7,6 +7,7 @@ import io.aion.broker.instances.InstanceStatus;
 import io.aion.broker.instances.Launchable;
 import io.aion.broker.instances.Mode;
 import io.aion.broker.instances.Stuck;
+import io.aion.topology.StuckQueue;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +33,8 @@ public final class InstanceCauses {
                         crashing.failures(),
                         facts.status().mode() == Mode.ALWAYS));
             case InstanceState.NotHandling(Stuck stuck)
-            when facts.isRule() -> List.of(full(facts, rabbit).orElseGet(() -> stuckRule(stuck, told)));
+            when facts.isRule() ->
+                List.of(full(facts, rabbit).orElseGet(() -> stuckRule(facts.id(), stuck, told, rabbit)));
             case InstanceState.Starting starting
             when facts.isRule() ->
                 List.of(
@@ -41,7 +43,7 @@ public final class InstanceCauses {
                                 told,
                                 "Wait a moment. If nothing changes, check that status-kanban runs. Its log says what it waits for."));
             case InstanceState.NotHandling(Stuck stuck) ->
-                List.of(full(facts, rabbit).orElseGet(() -> stuck(facts.id(), stuck, told)));
+                List.of(full(facts, rabbit).orElseGet(() -> stuck(facts.id(), stuck, told, rabbit)));
             case InstanceState.Starting starting ->
                 List.of(new Cause(CauseCode.STARTING, told, "Wait a moment, then ask again."));
             case InstanceState.Stopping stopping ->
@@ -83,19 +85,35 @@ public final class InstanceCauses {
         };
     }
 
-    private static Cause stuckRule(Stuck stuck, String told) {
+    private static Cause stuckRule(InstanceId id, Stuck stuck, String told, RabbitFacts rabbit) {
+        if (!rabbit.fullAfter().isEmpty()
+                && (stuck.outage().isEmpty() || stuck.outage().contains(StuckQueue.NEXT_FULL))) {
+            return nextFull(stuck.outage().isEmpty() ? CauseCode.STUCK : CauseCode.RULE_CANT_JUDGE, id, rabbit);
+        }
         return stuck.outage().isEmpty()
                 ? new Cause(
                         CauseCode.STUCK,
                         told,
-                        "A rule waits while the queue of a next service is full. Find that one with: aionctl get queues")
+                        "A rule waits while the queue of a next service is full. 'aionctl get services' shows where kanban wait.")
                 : new Cause(
                         CauseCode.RULE_CANT_JUDGE,
                         told,
                         "Remove that cause. The rule then continues by itself. Until then, its outputs and alarms may be missing.");
     }
 
-    private static Cause stuck(InstanceId id, Stuck stuck, String told) {
+    private static Cause nextFull(CauseCode code, InstanceId id, RabbitFacts rabbit) {
+        String first = rabbit.fullAfter().getFirst();
+        return new Cause(
+                code,
+                id + ": it waits, because the queue of " + String.join(" and of ", rabbit.fullAfter()) + " is full",
+                "It continues by itself when that queue has room. See: aionctl "
+                        + (first.contains(" ") ? "get devices" : "explain " + first));
+    }
+
+    private static Cause stuck(InstanceId id, Stuck stuck, String told, RabbitFacts rabbit) {
+        if (stuck.outage().isEmpty() && !rabbit.fullAfter().isEmpty()) {
+            return nextFull(CauseCode.STUCK, id, rabbit);
+        }
         String which = id.service() + " -n " + id.number();
         if (!stuck.outage().isEmpty()) {
             return new Cause(

@@ -10,9 +10,17 @@ import java.util.List;
  * @param queueIsNew whether the instance's queue is there and gets no kanban yet
  * @param refused what RabbitMQ did not take, with the reasons
  * @param alarm why it takes no kanban from anybody; empty while it does
+ * @param fullAfter the receivers behind the instance whose queues are full
  */
-public record RabbitFacts(boolean reachable, String trouble, boolean queueIsNew, List<String> refused, String alarm) {
+public record RabbitFacts(
+        boolean reachable,
+        String trouble,
+        boolean queueIsNew,
+        List<String> refused,
+        String alarm,
+        List<String> fullAfter) {
     public RabbitFacts {
         refused = List.copyOf(refused);
+        fullAfter = List.copyOf(fullAfter);
     }
 }

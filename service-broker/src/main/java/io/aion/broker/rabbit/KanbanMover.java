@@ -216,7 +216,7 @@ public final class KanbanMover {
      * As it was, but for what RabbitMQ would act on again: further keys (CC), the sender's user, an end of its own (it would
      * leave {@code dead} by itself), and the counts it keeps itself.
      */
-    private static AMQP.BasicProperties properties(AMQP.BasicProperties properties, Destination to) {
+    static AMQP.BasicProperties properties(AMQP.BasicProperties properties, Destination to) {
         Map<String, Object> headers =
                 new HashMap<>(properties.getHeaders() == null ? Map.of() : properties.getHeaders());
         headers.keySet()

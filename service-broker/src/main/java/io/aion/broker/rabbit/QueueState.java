@@ -2,9 +2,12 @@ package io.aion.broker.rabbit;
 
 import io.aion.broker.topology.ObservedTopology;
 import io.aion.broker.topology.Ownership;
+import io.aion.spring.SpillFile.Spill;
+import io.aion.topology.Names;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,8 +23,8 @@ import java.util.Set;
  */
 public record QueueState(String name, long messages, int consumers, Optional<Instant> emptySince, boolean draining) {
 
-    /** All of AION's queues by name. */
-    static Map<String, QueueState> of(ObservedTopology observed, Collection<String> draining) {
+    /** All of AION's queues by name. A spill counts for the queue that gets its kanban, and its own queues are left out. */
+    static Map<String, QueueState> of(ObservedTopology observed, Collection<String> draining, List<Spill> spills) {
         Set<String> drains = Set.copyOf(draining);
         Map<String, QueueState> states = new LinkedHashMap<>();
         observed.queues().forEach((name, queue) -> {
@@ -32,6 +35,18 @@ public record QueueState(String name, long messages, int consumers, Optional<Ins
                                 name, queue.messages(), queue.consumers(), queue.emptySince(), drains.contains(name)));
             }
         });
+        for (Spill spill : spills) {
+            if (spill.ended() == null) {
+                states.remove(Names.intake(spill.queue()));
+                states.computeIfPresent(spill.target(), (_, queue) -> queue.with(spill.kanban()));
+            }
+        }
         return states;
+    }
+
+    private QueueState with(long spilled) {
+        return spilled == 0 || messages < 0
+                ? this
+                : new QueueState(name, messages + spilled, consumers, Optional.empty(), draining);
     }
 }

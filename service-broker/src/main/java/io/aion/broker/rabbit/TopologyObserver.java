@@ -7,6 +7,7 @@ import io.aion.broker.topology.ObservedTopology.ObservedQueue;
 import io.aion.broker.topology.Policy;
 import io.aion.broker.topology.Queue;
 import io.aion.broker.topology.QueueKind;
+import io.aion.broker.topology.QueueLoad;
 import io.aion.time.SteadyClock;
 import java.io.IOException;
 import java.time.Instant;
@@ -29,6 +30,8 @@ final class TopologyObserver {
     private final Map<String, Instant> idleSince = new HashMap<>();
     private final Map<String, Instant> seenSince = new HashMap<>();
 
+    private Map<String, QueueLoad> loads = Map.of();
+
     TopologyObserver(ManagementApi api, String virtualHost, SteadyClock clock) {
         this.api = api;
         this.host = ManagementApi.segment(virtualHost);
@@ -40,8 +43,14 @@ final class TopologyObserver {
         return new ObservedTopology(exchanges(), queues(bindings), bindings, policies());
     }
 
+    /** By queue, at the last {@link #observe}. */
+    Map<String, QueueLoad> loads() {
+        return loads;
+    }
+
     /** RabbitMQ was away: what comes back may have been killed, and a queue is as new as when it was declared. */
     void forget() {
+        loads = Map.of();
         emptySince.clear();
         idleSince.clear();
         seenSince.clear();
@@ -77,13 +86,21 @@ final class TopologyObserver {
                 .map(Binding::destination)
                 .collect(Collectors.toSet());
         Instant now = clock.now();
-        for (JsonNode node : api.get(
-                "/queues/" + host + "?columns=name,type,durable,auto_delete,exclusive,arguments,messages,consumers")) {
+        Map<String, QueueLoad> newest = new HashMap<>();
+        for (JsonNode node : api.get("/queues/" + host + "?columns=name,type,durable,auto_delete,exclusive,arguments,"
+                + "messages,consumers,message_bytes_ready,message_stats.ack")) {
             String name = text(node, "name");
             long messages = node.path("messages").asLong(-1);
             Optional<Instant> empty = since(emptySince, name, messages == 0, now);
             Optional<Instant> idle = since(idleSince, name, messages == 0 && !bound.contains(name), now);
             Instant seen = since(seenSince, name, true, now).orElse(now);
+            QueueLoad load = new QueueLoad(
+                    Math.max(0, messages),
+                    node.path("message_bytes_ready").asLong(0),
+                    node.path("consumers").asInt(0),
+                    node.path("message_stats").path("ack").asLong(0),
+                    now);
+            newest.put(name, load.after(loads.getOrDefault(name, QueueLoad.NONE)));
             queues.put(
                     name,
                     new ObservedQueue(
@@ -94,6 +111,7 @@ final class TopologyObserver {
                             idle,
                             seen));
         }
+        loads = newest;
         emptySince.keySet().retainAll(queues.keySet());
         idleSince.keySet().retainAll(queues.keySet());
         seenSince.keySet().retainAll(queues.keySet());

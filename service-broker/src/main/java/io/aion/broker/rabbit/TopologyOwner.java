@@ -4,6 +4,8 @@ import com.rabbitmq.client.Channel;
 import io.aion.broker.topology.HoldPlan;
 import io.aion.broker.topology.ObservedTopology;
 import io.aion.broker.topology.PlanDelays;
+import io.aion.broker.topology.SpillPlan;
+import io.aion.broker.topology.SpillRoom;
 import io.aion.broker.topology.Topology;
 import io.aion.broker.topology.TopologyAction.Plan;
 import io.aion.broker.topology.TopologyPlan;
@@ -13,11 +15,13 @@ import io.aion.services.ServicesFile;
 import io.aion.services.change.MovedEdges;
 import io.aion.time.SteadyClock;
 import io.aion.topology.Names.Instance;
+import io.aion.topology.StuckQueue;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
@@ -28,6 +32,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.amqp.AmqpException;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The only one who changes AION's virtual host. One thread looks, plans and acts: at each change of the file, and at each
@@ -56,6 +61,8 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
     private final OwnerThread thread;
     private final TopologyState state;
     private final SourceHold hold;
+    private final CachingConnectionFactory pumping;
+    private final SpillOwner spills;
     private volatile Optional<WaitingFile> waiting = Optional.empty();
     private volatile Instant next = Instant.MAX;
     private volatile Runnable changed = () -> {};
@@ -76,13 +83,21 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
                 server, new MicroserviceUser(api, parts, settings.passwordFile(), settings.amqpAddr()), place);
         this.report = new TopologyReport(state, virtualHost, place, settings, clock);
         this.observer = new TopologyObserver(api, parts.virtualHost(), steady);
-        this.connections = new CachingConnectionFactory(address.connections());
-        connections.setConnectionNameStrategy(factory -> "aion service-broker topology");
-        connections.setConnectionTimeout((int) settings.requestTimeout().toMillis());
+        this.connections = connections(address, "topology", settings);
+        this.pumping = connections(address, "spills", settings);
         this.mover = new KanbanMover(connections, settings.requestTimeout(), settings.resync());
         this.executor = new TopologyExecutor(new RabbitTemplate(connections), api, mover, parts.virtualHost());
         this.hold = new SourceHold(executor, mover, steady, settings.newQueuePause(), this::mayAct);
+        KanbanMover pumps = new KanbanMover(pumping, settings.requestTimeout(), settings.resync());
+        this.spills = new SpillOwner(executor, mover, pumps, settings, steady, clock, this::mayAct);
         this.thread = new OwnerThread("topology", this::timedLook, this::pause);
+    }
+
+    private static CachingConnectionFactory connections(BrokerAddress address, String use, TopologySettings settings) {
+        CachingConnectionFactory factory = new CachingConnectionFactory(address.connections());
+        factory.setConnectionNameStrategy(_ -> "aion service-broker " + use);
+        factory.setConnectionTimeout((int) settings.requestTimeout().toMillis());
+        return factory;
     }
 
     /**
@@ -119,6 +134,21 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
         if (state.awake(numbers)) {
             thread.wake();
         }
+    }
+
+    /** These instances are stuck or report an outage, and no others. Returns at once. */
+    public void stuck(List<StuckQueue> queues) {
+        spills.stuck(queues);
+    }
+
+    /** Spills and full queues at the last look. */
+    public SpillReport spills() {
+        return spills.report();
+    }
+
+    @Override
+    public boolean hasSpilled(String queue) {
+        return spills.holdsKanban(queue);
     }
 
     /** This service broker may have begun or ceased to act. Returns at once. */
@@ -188,6 +218,7 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
     /** Looks and acts no more, from when this returns. */
     public void stop() {
         thread.stop(settings.requestTimeout());
+        spills.stop();
     }
 
     /** Stops looking and acting. What is on RabbitMQ stays: kanban flow on. */
@@ -203,7 +234,10 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
         try {
             boolean _ = Thread.ofVirtual()
                     .name("close-topology")
-                    .start(connections::destroy)
+                    .start(() -> {
+                        connections.destroy();
+                        pumping.destroy();
+                    })
                     .join(DISCONNECT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -243,9 +277,10 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
         }
         try {
             virtualHost.prepare();
-            report.alarm(server.alarm());
+            JsonNode nodes = server.nodes();
+            report.alarm(ServerAlarm.of(nodes));
             if (wanted != null) {
-                more = reconcile(wanted);
+                more = reconcile(wanted, nodes);
             }
         } catch (IOException | AmqpException e) {
             away(e);
@@ -263,6 +298,8 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
         virtualHost.forget();
         observer.forget();
         hold.forget();
+        spills.stop();
+        pumping.resetConnection();
         connections.resetConnection();
         state.forget();
     }
@@ -272,15 +309,16 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
     }
 
     /** Returns whether the last round still did something. */
-    private boolean reconcile(Topology wanted) throws IOException, InterruptedException {
+    private boolean reconcile(Topology wanted, JsonNode nodes) throws IOException, InterruptedException {
         for (int round = 0; round < ROUNDS && wanted == state.desired() && mayAct(); round++) {
             ObservedTopology observed = observer.observe();
             if (executor.deleteHalfMade(observed)) {
                 continue;
             }
             HoldPlan held = new HoldPlan(observed);
+            SpillPlan spilled = new SpillPlan(wanted, observed, steady.now().minus(settings.newQueuePause()));
             Plan whole = TopologyPlan.plan(
-                    wanted,
+                    spilled.around(),
                     held.forRoutes(wanted),
                     steady.now(),
                     new PlanDelays(settings.drainQuiet(), settings.newQueuePause()));
@@ -297,8 +335,17 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
                 log.info("topology: {} changes: {}", outcome.done(), PlanSummary.of(plan.actions()));
             }
             boolean releases = moveEdges(held, plan, wanted);
+            if (state.fileOf(wanted).orElse(null) instanceof ServicesFile file) {
+                SpillRoom room =
+                        VirtualHostSetup.room(nodes, settings.home().root().toFile());
+                boolean blocked = !ServerAlarm.of(nodes).isEmpty();
+                releases |= spills.look(
+                        new SpillOwner.Look(spilled, file, observer.loads(), room, blocked),
+                        outcome.done() == 0 && !releases && !plan.changesRoutes());
+            }
             // What was sent before its hint was bound is found by looking.
-            if (report.seen(plan.withPending(hold.pending()), outcome, observed, wanted) || outcome.done() > 0) {
+            if (report.seen(plan.withPending(hold.pending()), outcome, observed, wanted, spills().spills())
+                    || outcome.done() > 0) {
                 changed.run();
             }
             // RabbitMQ 3.10 never tells the reader of a queue that is made anew in the same moment: that waits a

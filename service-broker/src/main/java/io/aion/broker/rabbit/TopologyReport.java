@@ -4,6 +4,7 @@ import io.aion.broker.topology.ObservedTopology;
 import io.aion.broker.topology.Topology;
 import io.aion.broker.topology.TopologyAction.Plan;
 import io.aion.messaging.connection.BrokerConnection;
+import io.aion.spring.SpillFile;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,10 +43,15 @@ final class TopologyReport {
     }
 
     /** RabbitMQ answered. Returns whether things stand differently than before. */
-    boolean seen(Plan plan, TopologyExecutor.Outcome outcome, ObservedTopology observed, Topology wanted) {
+    boolean seen(
+            Plan plan,
+            TopologyExecutor.Outcome outcome,
+            ObservedTopology observed,
+            Topology wanted,
+            List<SpillFile.Spill> spills) {
         List<String> refused = new ArrayList<>(plan.refused());
         refused.addAll(outcome.faults());
-        Map<String, QueueState> seen = QueueState.of(observed, plan.draining());
+        Map<String, QueueState> seen = QueueState.of(observed, plan.draining(), spills);
         state.seen(seen);
         complaints.say(refused);
         TopologyStatus before = state.status();

@@ -15,6 +15,9 @@ public interface TopologyView {
     /** One queue, if it exists. */
     Optional<QueueState> queue(String name);
 
+    /** Whether more kanban for that queue may wait on disk now. They come into it as it empties. */
+    boolean hasSpilled(String queue);
+
     /**
      * The address microservices use: the same virtual host, a user of their own that may publish and consume but not
      * configure. Absent until that user has been made.

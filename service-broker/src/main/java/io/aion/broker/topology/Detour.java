@@ -56,7 +56,7 @@ record Detour(Topology topology, Set<String> replaced, List<Move> moves) {
     }
 
     /** The queue that is read, of one that is there and that nobody is to read. */
-    private static Optional<String> home(Topology desired, Queue there) {
+    static Optional<String> home(Topology desired, Queue there) {
         if (!Ownership.receives(there.name())
                 || !Ownership.owns(there)
                 || desired.queues().containsKey(there.name())) {

@@ -99,6 +99,13 @@ public final class Ownership {
         return queue.startsWith(Names.BEFORE_PREFIX) && unitOf(queue).isPresent();
     }
 
+    /** Whether an instance or send-anything reads a queue of this name. */
+    public static boolean isRead(String queue) {
+        return Names.instanceOf(queue).number() > 0
+                ? receives(queue)
+                : (DEVICE_QUEUE.matcher(queue).matches() || leavesByName(queue)) && !Names.isDeviceIntake(queue);
+    }
+
     /** Whether kanban wait in this queue that named another device themselves. */
     public static boolean leavesByName(String queue) {
         return NAMED_DEVICE_QUEUE.matcher(queue).matches();

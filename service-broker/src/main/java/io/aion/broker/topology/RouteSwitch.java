@@ -28,14 +28,18 @@ import java.util.stream.Stream;
  * @param opens whether the key has had no binding, so that its kanban took the alternate exchange of the source
  * @param closes whether that is so afterwards
  */
-record RouteSwitch(
+public record RouteSwitch(
         Exchange source, String key, List<Binding> adds, List<Binding> removes, boolean opens, boolean closes) {
 
     private static final String GATE = Names.SWITCH_PREFIX + "gate";
-    private static final String OLD = Names.SWITCH_PREFIX + "old";
+    /** The exchange through which kanban go until the {@link #TURN}. */
+    public static final String OLD = Names.SWITCH_PREFIX + "old";
+
     private static final String NEW = Names.SWITCH_PREFIX + "new";
     private static final Binding GATE_TO_OLD = Binding.exchange(GATE, "", OLD);
 
+    /** The step from the old targets to the new ones. */
+    public static final TopologyAction TURN = new Unbind(GATE_TO_OLD);
     /** In the order of their declaration. One switch after the other uses them. */
     static final List<Exchange> EXCHANGES = List.of(
             new Exchange(NEW, Exchange.FANOUT, ""),
@@ -69,6 +73,20 @@ record RouteSwitch(
             }
         });
         return switches.stream().filter(one -> one.isNeeded(moves)).toList();
+    }
+
+    /**
+     * Leads all these bindings of one queue through the gate, so that one {@link #TURN} gives all of them another queue. Key by key, a
+     * sender's later kanban could overtake its earlier one. {@link #interrupted} does the rest.
+     */
+    static TopologyAction prepare(List<Binding> bindings, String from, String to) {
+        List<TopologyAction> steps = new ArrayList<>();
+        EXCHANGES.forEach(one -> steps.add(new TopologyAction.DeclareExchange(one)));
+        Stream.of(Binding.queue(OLD, "", from), Binding.queue(NEW, "", to), GATE_TO_OLD)
+                .forEach(one -> steps.add(new Bind(one)));
+        bindings.forEach(one -> steps.add(new Bind(Binding.exchange(one.source(), one.key(), GATE))));
+        bindings.forEach(one -> steps.add(new Unbind(one)));
+        return new TopologyAction.Switch(List.of(steps, List.of()));
     }
 
     /** Ends a switch that was interrupted. Its key keeps the targets that it has at this moment. */
@@ -110,7 +128,7 @@ record RouteSwitch(
         detour.add(new Bind(entry));
         removes.forEach(one -> detour.add(new Unbind(one)));
 
-        List<TopologyAction> turn = new ArrayList<>(List.of(new Unbind(GATE_TO_OLD)));
+        List<TopologyAction> turn = new ArrayList<>(List.of(TURN));
         adds.forEach(one -> turn.add(new Bind(one)));
         turn.add(new Unbind(entry));
         return new TopologyAction.Switch(List.of(detour, turn, removal(inner, EXCHANGES)));

@@ -30,7 +30,7 @@ class InstanceConditionsTest {
 
     private final InstanceConditions conditions = new InstanceConditions(new Explainer(
             List::of,
-            _ -> new RabbitFacts(true, "", false, List.of(), ""),
+            _ -> new RabbitFacts(true, "", false, List.of(), "", List.of()),
             _ -> List.of(NO_IMAGE),
             () -> "",
             Clock.systemUTC()));

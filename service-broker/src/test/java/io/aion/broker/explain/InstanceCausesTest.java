@@ -30,7 +30,7 @@ class InstanceCausesTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     private static final InstanceId ID = InstanceId.first("camera", 1);
     private static final String QUEUE = "before.camera.001";
-    private static final RabbitFacts RABBIT = new RabbitFacts(true, "", false, List.of(), "");
+    private static final RabbitFacts RABBIT = new RabbitFacts(true, "", false, List.of(), "", List.of());
     private static final Launchable READY = new Launchable.Ready("v1");
     private static final Backlog EMPTY = new Backlog.Known(0, 0, 0);
 
@@ -59,13 +59,13 @@ class InstanceCausesTest {
     void whatIsWrongWithItsQueueOrRabbitMq() {
         InstanceFacts missing = facts(Mode.ON_DEMAND, READY, new Backlog.Missing());
         assertCause(missing, CauseCode.QUEUE_MISSING, "its queue before.camera.001 does not exist yet");
-        assertCause(missing, new RabbitFacts(true, "", true, List.of(), ""), CauseCode.QUEUE_TOO_NEW, QUEUE);
+        assertCause(missing, new RabbitFacts(true, "", true, List.of(), "", List.of()), CauseCode.QUEUE_TOO_NEW, QUEUE);
         assertCause(
                 missing,
-                new RabbitFacts(true, "", false, List.of("queue before.camera.001: not of type quorum"), ""),
+                new RabbitFacts(true, "", false, List.of("queue before.camera.001: not of type quorum"), "", List.of()),
                 CauseCode.QUEUE_MISSING,
                 "RabbitMQ refuses its queue before.camera.001: queue before.camera.001: not of type quorum");
-        RabbitFacts away = new RabbitFacts(false, "connection refused", false, List.of(), "");
+        RabbitFacts away = new RabbitFacts(false, "connection refused", false, List.of(), "", List.of());
         assertCause(missing, away, CauseCode.BROKER_UNREACHABLE, "connection refused");
         assertCause(
                 facts(Mode.ON_DEMAND, READY, new Backlog.Unknown()),
@@ -81,8 +81,8 @@ class InstanceCausesTest {
 
     @Test
     void aFullDiskIsTheCauseWhetherItRunsOrWaits() {
-        RabbitFacts full =
-                new RabbitFacts(true, "", false, List.of(), "RabbitMQ takes no kanban: its disk has 1 MB free");
+        RabbitFacts full = new RabbitFacts(
+                true, "", false, List.of(), "RabbitMQ takes no kanban: its disk has 1 MB free", List.of());
         assertCause(facts(Mode.ON_DEMAND, READY, EMPTY), full, CauseCode.BROKER_FULL, "its disk has 1 MB free");
         assertCause(
                 facts(Mode.ALWAYS, READY, EMPTY, run(Optional.empty(), false)),
@@ -96,10 +96,15 @@ class InstanceCausesTest {
     @Test
     void aStoppedRabbitMqIsTheCauseAlsoWhileItRuns() {
         RabbitFacts away = new RabbitFacts(
-                false, "connection refused", false, List.of(), "RabbitMQ takes no kanban: it does not answer");
+                false,
+                "connection refused",
+                false,
+                List.of(),
+                "RabbitMQ takes no kanban: it does not answer",
+                List.of());
         InstanceFacts runs = facts(Mode.ALWAYS, READY, EMPTY, run(Optional.empty(), false));
         assertCause(runs, away, CauseCode.BROKER_UNREACHABLE, "it does not answer: connection refused");
-        RabbitFacts onlyManagement = new RabbitFacts(false, "connection refused", false, List.of(), "");
+        RabbitFacts onlyManagement = new RabbitFacts(false, "connection refused", false, List.of(), "", List.of());
         assertThat(InstanceCauses.of(runs, onlyManagement, NOW)).isEmpty();
     }
 

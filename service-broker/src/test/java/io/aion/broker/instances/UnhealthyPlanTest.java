@@ -8,6 +8,7 @@ import io.aion.broker.explain.CauseCode;
 import io.aion.broker.explain.InstanceCauses;
 import io.aion.broker.explain.InstanceFacts;
 import io.aion.broker.explain.RabbitFacts;
+import io.aion.topology.StuckQueue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -199,7 +200,14 @@ class UnhealthyPlanTest extends PlannedInstance {
 
         stuck.put(KEY, new Stuck(now.minusSeconds(20), Duration.ofSeconds(10), 3, 1, "", "", "Redis fails"));
         plan();
-        assertThat(cause().code()).isEqualTo(CauseCode.RULE_CANT_JUDGE);
+        assertThat(cause("history").code()).isEqualTo(CauseCode.RULE_CANT_JUDGE);
+        assertThat(cause("history").what()).doesNotContain("history");
+
+        String full = StuckQueue.CANT_JUDGE + StuckQueue.NEXT_FULL;
+        stuck.put(KEY, new Stuck(now.minusSeconds(20), Duration.ofSeconds(10), 3, 1, "", "", full));
+        plan();
+        assertThat(cause("history").what()).endsWith("it waits, because the queue of history is full");
+        assertThat(cause("history").todo()).endsWith("aionctl explain history");
     }
 
     private static WantedNumber job() {
@@ -234,10 +242,10 @@ class UnhealthyPlanTest extends PlannedInstance {
         plan();
     }
 
-    private Cause cause() {
+    private Cause cause(String... fullAfter) {
         InstanceFacts facts = new InstanceFacts(
                 outcome.statuses().getFirst(), Optional.of(wanted.launch()), wanted.queue(), backlog, false);
-        return InstanceCauses.of(facts, new RabbitFacts(true, "", false, List.of(), ""), now)
+        return InstanceCauses.of(facts, new RabbitFacts(true, "", false, List.of(), "", List.of(fullAfter)), now)
                 .getFirst();
     }
 }

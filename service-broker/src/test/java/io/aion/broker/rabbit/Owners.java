@@ -2,6 +2,7 @@ package io.aion.broker.rabbit;
 
 import io.aion.broker.topology.Files;
 import io.aion.messaging.BrokerAddress;
+import io.aion.spring.AionHome;
 import io.aion.testing.TestVirtualHost;
 import java.net.URI;
 import java.nio.file.Path;
@@ -23,11 +24,16 @@ public final class Owners {
     }
 
     static TopologySettings settings(TestVirtualHost host, Path home, Duration newQueuePause) {
+        return settings(host, home, newQueuePause, 0);
+    }
+
+    static TopologySettings settings(TestVirtualHost host, Path home, Duration newQueuePause, long spillBytes) {
         return new TopologySettings(
                 URI.create(host.management()),
-                home.resolve("rabbitmq-password"),
+                new AionHome(home),
                 "",
                 Files.LIMITS,
+                spillBytes,
                 Duration.ofMillis(300),
                 Duration.ofSeconds(1),
                 newQueuePause,

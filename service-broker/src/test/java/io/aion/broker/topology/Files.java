@@ -131,6 +131,7 @@ public final class Files {
                 Optional.empty(),
                 service.traced(),
                 from,
+                service.dropsOldest(),
                 service.personalData(),
                 service.readyMade(),
                 service.line());
@@ -188,6 +189,7 @@ public final class Files {
                 Optional.empty(),
                 false,
                 "",
+                false,
                 Optional.empty(),
                 Optional.empty(),
                 1);

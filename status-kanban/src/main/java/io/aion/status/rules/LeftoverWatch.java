@@ -3,6 +3,7 @@ package io.aion.status.rules;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.spring.RevisionHistory;
+import io.aion.spring.SpillFile;
 import io.aion.status.rules.group.EmptyQueues;
 import io.aion.status.rules.plan.Leftovers;
 import io.aion.topology.Names;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -37,6 +39,7 @@ final class LeftoverWatch {
     private final Map<String, Long> expected = new HashMap<>();
 
     private volatile Map<String, String> detours = Map.of();
+    private volatile Map<String, String> spilled = Map.of();
     private boolean begun;
 
     /** @param queues connects at its first call */
@@ -80,9 +83,27 @@ final class LeftoverWatch {
         return leaving;
     }
 
-    /** As {@link Leftovers#detours}, for any thread. */
+    /** As {@link Leftovers#detours}, with the queues of spills. For any thread. */
     Map<String, String> detours() {
-        return detours;
+        if (spilled.isEmpty()) {
+            return detours;
+        }
+        Map<String, String> all = new HashMap<>(detours);
+        all.putAll(spilled);
+        return all;
+    }
+
+    /** A spill feeds its queue only when that is nearly empty, so an empty queue does not show that all kanban have come. */
+    void spills(List<SpillFile.Spill> open) {
+        Map<String, String> queues = new HashMap<>();
+        for (SpillFile.Spill spill : open) {
+            if (Names.deviceOf(spill.queue()).isEmpty()) {
+                String service = Names.instanceOf(spill.target()).service();
+                queues.put(Names.intake(spill.queue()), service);
+                queues.put(Names.spill(spill.queue()), service);
+            }
+        }
+        spilled = queues;
     }
 
     /** Returns whether {@link #leaving} has changed. */

@@ -9,6 +9,7 @@ import io.aion.rules.RuleState;
 import io.aion.services.ServicesFile;
 import io.aion.spring.AionHome;
 import io.aion.spring.ServicesView;
+import io.aion.spring.SpillFile;
 import io.aion.spring.erase.Erased;
 import io.aion.spring.erase.Wanted;
 import io.aion.status.rules.group.GroupContext;
@@ -203,6 +204,7 @@ public final class RuleHost implements AutoCloseable {
     }
 
     private void lookAtLeftovers() {
+        leftovers.spills(new SpillFile(settings.home()).read().open());
         expectHold();
         if (leftovers.look(instance -> groups.values().stream().anyMatch(group -> group.isIdle(instance)))) {
             regroup(grouped);

@@ -6,6 +6,7 @@ import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.connection.QueueDepths;
 import io.aion.spring.ManagementQueues;
 import io.aion.spring.ManagementQueues.Queue;
+import io.aion.spring.SpillFile;
 import io.aion.status.board.Depths;
 import io.aion.topology.Names;
 import io.aion.topology.Names.Instance;
@@ -38,12 +39,14 @@ public final class DepthWatch implements AutoCloseable {
     private final LogWatch log;
     private final LiveBoard board;
     private final ManagementQueues management;
+    private final SpillFile spillFile;
     private final Duration every;
     private final Duration countsEvery;
     private final int maxQueues;
     private final ScheduledExecutorService ticks;
     private final QueueDepths asking = new QueueDepths();
     private Map<String, Queue> counts = Map.of();
+    private List<SpillFile.Spill> spills = List.of();
     private boolean counted;
     private boolean reported;
     private long countedAt;
@@ -61,12 +64,14 @@ public final class DepthWatch implements AutoCloseable {
             LiveBoard board,
             URI management,
             BrokerAddress address,
+            SpillFile spillFile,
             Duration every,
             Duration countsEvery,
             int maxQueues) {
         this.log = log;
         this.board = board;
         this.management = new ManagementQueues(management, address);
+        this.spillFile = spillFile;
         this.every = every;
         this.countsEvery = countsEvery;
         this.maxQueues = maxQueues;
@@ -109,7 +114,11 @@ public final class DepthWatch implements AutoCloseable {
             // would look newly given up.
             newest.replaceAll((name, queue) ->
                     queue.counted() || !PARKED.contains(name) ? queue : counts.getOrDefault(name, queue));
-            if (newest.keySet().stream().anyMatch(DepthWatch::isDetour)) {
+            SpillFile.State noted = spillFile.read();
+            spills = noted.open();
+            spills.forEach(spill -> newest.remove(Names.intake(spill.queue())));
+            // The log has the kanban that a sender still repeats, and the queue does not.
+            if (noted.sendersWait() || newest.keySet().stream().anyMatch(DepthWatch::isDetour)) {
                 board.detoured();
             }
             counts = newest;
@@ -136,8 +145,12 @@ public final class DepthWatch implements AutoCloseable {
             Instance instance = Names.instanceOf(name);
             if (instance.number() > 0) {
                 long held = queue.unacknowledged();
-                waiting.put(instance, ready.getOrDefault(instance, queue.ready()) + held);
-                counted.put(instance, new Depths.Count(queue.ready() + held, held, queue.left()));
+                long spilled = spills.stream()
+                        .filter(spill -> spill.target().equals(name))
+                        .mapToLong(SpillFile.Spill::kanban)
+                        .sum();
+                waiting.put(instance, ready.getOrDefault(instance, queue.ready()) + held + spilled);
+                counted.put(instance, new Depths.Count(queue.ready() + held + spilled, held, queue.left()));
             }
         });
         return new Depths(waiting, counted, held(Names.DEAD), held(Names.UNROUTED));

@@ -59,6 +59,7 @@ final class Chains {
                 Optional.empty(),
                 false,
                 "",
+                false,
                 Optional.empty(),
                 Optional.empty(),
                 1);

@@ -7,6 +7,8 @@ import com.sun.net.httpserver.HttpServer;
 import io.aion.log.LogReaderFactory;
 import io.aion.messaging.BrokerAddress;
 import io.aion.services.parser.ServicesParser;
+import io.aion.spring.AionHome;
+import io.aion.spring.SpillFile;
 import io.aion.status.board.Board;
 import io.aion.status.board.Finished;
 import io.aion.status.gateway.Wires;
@@ -17,13 +19,16 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Real queues, and counts of the management that are older than they are. */
 @OnRabbitMq
@@ -40,11 +45,16 @@ class DepthWatchTest {
     private final HttpServer management =
             HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final AtomicInteger asked = new AtomicInteger();
+
+    @TempDir
+    private static Path home;
+
     private final DepthWatch depths = new DepthWatch(
             log,
             board,
             URI.create("http://u:p@127.0.0.1:" + management.getAddress().getPort()),
             address,
+            new SpillFile(new AionHome(home)),
             Duration.ofMillis(50),
             Duration.ofMillis(100),
             200);
@@ -72,7 +82,8 @@ class DepthWatchTest {
     }
 
     @AfterEach
-    void stop() {
+    void stop() throws IOException {
+        note(SpillFile.State.NONE);
         depths.close();
         log.close();
         management.stop(0);
@@ -112,6 +123,39 @@ class DepthWatchTest {
         depths.start();
 
         await().atMost(SOON).until(() -> board.look().totals().waiting() == 245);
+    }
+
+    @Test
+    void kanbanInASpillWaitAndAreNotLost() throws IOException {
+        String queue = Names.beforeQueue("b", 1);
+        SpillFile.Spill spill = new SpillFile.Spill(queue, queue, CLOCK.instant(), 500, 20, null, null, null);
+        note(new SpillFile.State(List.of(spill), false));
+        counts = "[" + counted(queue, 3) + "," + counted(Names.intake(queue), 20) + "]";
+        depths.start();
+        await().atMost(SOON).until(() -> board.look().totals().waiting() == 523);
+        finish("k2", "b", "k1");
+        IntStream.range(0, 524).forEach(n -> finish("n" + n, "a", "k0"));
+
+        await().atMost(SOON).until(() -> board.look().totals().lost() == 1);
+    }
+
+    @Test
+    void nothingIsLostWhileSendersWait() throws IOException {
+        note(new SpillFile.State(List.of(), true));
+        counts = "[" + counted(Names.beforeQueue("b", 1), 0) + "]";
+        depths.start();
+        awaitCounts();
+        finish("k2", "b", "k1");
+        finish("k3", "a", "k0");
+        awaitCounts();
+        assertThat(board.look().totals().lost()).isZero();
+
+        note(SpillFile.State.NONE);
+        await().atMost(SOON).until(() -> board.look().totals().lost() == 1);
+    }
+
+    private static void note(SpillFile.State state) throws IOException {
+        new SpillFile(new AionHome(home)).write(state);
     }
 
     private static String counted(String queue, int ready) {

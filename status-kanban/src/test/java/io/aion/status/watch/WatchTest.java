@@ -14,6 +14,8 @@ import io.aion.messaging.message.Receipt;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
+import io.aion.spring.AionHome;
+import io.aion.spring.SpillFile;
 import io.aion.status.board.Board;
 import io.aion.status.board.BoardState;
 import io.aion.status.gateway.Wires;
@@ -21,6 +23,7 @@ import io.aion.testing.OnRabbitMq;
 import io.aion.topology.Names;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The board on a real log stream and real queues. */
 @OnRabbitMq
@@ -47,11 +51,16 @@ class WatchTest {
     private final BrokerAddress address = new BrokerAddress(wires.host().amqp());
     private final LogWatch log = new LogWatch(
             LogReaderFactory.separate(address), board, Duration.ofSeconds(60), Duration.ofMillis(100), CLOCK);
+
+    @TempDir
+    private static Path home;
+
     private final DepthWatch depths = new DepthWatch(
             log,
             board,
             URI.create(wires.host().management()),
             address,
+            new SpillFile(new AionHome(home)),
             Duration.ofMillis(200),
             Duration.ofSeconds(1),
             200);

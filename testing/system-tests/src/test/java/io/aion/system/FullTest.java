@@ -38,7 +38,10 @@ class FullTest {
 
     @BeforeAll
     void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws Exception {
-        device = new Device(folder, "--aion.service-broker.queue-limit=" + LIMIT_BYTES + "B");
+        device = new Device(
+                folder,
+                "--aion.service-broker.queue-limit=" + LIMIT_BYTES + "B",
+                "--aion.service-broker.spill-limit=0");
         device.apply(Chain.services(PER_SECOND, FILLING, "side"));
         chain = new Chain(device);
         chain.awaitHandled(FLOWING);

@@ -5,6 +5,7 @@ import io.aion.ctl.ExitCode;
 import io.aion.ctl.command.InputFile;
 import io.aion.ctl.command.RootCommand;
 import io.aion.ctl.output.Table;
+import io.aion.routes.Backpressure;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import java.util.Collection;
@@ -49,6 +50,13 @@ public final class CheckCommand implements Callable<Integer> {
                 "whether these workers have joined, or are nodes of a cluster",
                 file.read().nodes());
         unknown("whether the programs of these are installed", programs);
+        List<String> beside = new Backpressure(all).besideAlarms();
+        if (!beside.isEmpty()) {
+            env.out()
+                    .println("alarms stop if one of these is away until its room on disk ends: "
+                            + Table.printable(String.join(", ", beside))
+                            + ". If the alarms matter more than its kanban, give it 'whenFull: dropOldest'");
+        }
         return ExitCode.OK.code();
     }
 

@@ -2,6 +2,7 @@ package io.aion.status.rules.group;
 
 import io.aion.catalog.Trait;
 import io.aion.status.rules.plan.RuleDefinition;
+import io.aion.topology.StuckQueue;
 import java.util.Optional;
 
 /** How one instance fares with its kanban. The group's thread writes it, and any thread may ask. Times are milliseconds. */
@@ -59,7 +60,8 @@ final class RuleHealth {
         if (outbox.next.waited() > PATIENCE) {
             return trouble(
                     RuleTrouble.Cause.NEXT_FULL,
-                    "the queue of a next microservice is full; find it with: aionctl get queues");
+                    StuckQueue.NEXT_FULL + "; see: aionctl explain "
+                            + definition.instance().service());
         }
         if (refusedInARow >= (hasJudged || !definition.has(Trait.RAISES_ALARMS) ? IN_A_ROW : 1)) {
             return trouble(RuleTrouble.Cause.GIVES_UP, "it gives up each kanban (aionctl dead list): " + reason);

@@ -1,0 +1,49 @@
+package io.aion.fleet.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.spring.HealthFacts.Room;
+import io.aion.spring.HealthFacts.Spilled;
+import io.aion.spring.SpillFile.Dropped;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class RoomTroublesTest {
+    private static final Instant EIGHT = Instant.parse("2026-03-02T08:12:00Z");
+    private static final Instant NINE = Instant.parse("2026-03-02T09:00:00Z");
+
+    @Test
+    void theSpillsOfAReceiverAreOneTroubleThatSaysHowLongTheRoomLasts() {
+        List<Spilled> spills = List.of(
+                new Spilled("history", NINE, 200, 31.4, null, null),
+                new Spilled("history", EIGHT, 1_000, 31.4, null, null));
+
+        assertThat(said(new Room(spills, Map.of(), "")))
+                .containsExactly("spill " + EIGHT + ": 1200 kanban wait on disk; the room lasts for about 31 hours");
+    }
+
+    @Test
+    void aFullQueueNamesTheBlindAlarms() {
+        assertThat(said(new Room(List.of(), Map.of("history", List.of("hot", "silent")), "")))
+                .containsExactly("full : its room on disk has ended. These alarms are blind: hot, silent");
+    }
+
+    @Test
+    void droppedKanbanAreReportedWhileItLastsAndAtItsEnd() {
+        Dropped dropped = new Dropped(512, EIGHT, NINE);
+        String text = "AION has dropped 512 kanban that were sent from " + EIGHT + " to " + NINE;
+
+        assertThat(said(new Room(List.of(new Spilled("history", EIGHT, 9, 0.0, dropped, null)), Map.of(), "")))
+                .containsExactly("spill " + EIGHT + ": 9 kanban wait on disk; the room has ended", "drops : " + text);
+        assertThat(said(new Room(List.of(new Spilled("history", EIGHT, 0, null, dropped, NINE)), Map.of(), "")))
+                .containsExactly("dropped " + NINE + ": " + text);
+    }
+
+    private static List<String> said(Room room) {
+        return RoomTroubles.of(room).stream()
+                .map(one -> one.code() + " " + one.since() + ": " + one.reason())
+                .toList();
+    }
+}

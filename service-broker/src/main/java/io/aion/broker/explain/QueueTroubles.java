@@ -1,0 +1,36 @@
+package io.aion.broker.explain;
+
+import io.aion.broker.topology.Ownership;
+import io.aion.routes.Backpressure;
+import io.aion.services.ServicesFile;
+import io.aion.topology.Names;
+import java.util.List;
+
+/** A full queue in the words of {@code services.yml}. */
+public final class QueueTroubles {
+    private QueueTroubles() {}
+
+    /** The microservice that reads a queue, or {@code device NAME}. */
+    public static String receiver(String queue) {
+        String device = Names.deviceOf(queue);
+        return device.isEmpty() ? Names.instanceOf(queue).service() : "device " + device;
+    }
+
+    /** The receivers of those full queues for which the reader of this queue waits. */
+    public static List<String> fullAfter(ServicesFile file, String queue, List<String> full) {
+        return full.stream()
+                .filter(one -> new Backpressure(file)
+                        .senders(Names.deviceOf(one), Ownership.serviceOf(one).orElse(""))
+                        .contains(receiver(queue)))
+                .map(QueueTroubles::receiver)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The alarms that get no kanban while this queue is full. */
+    public static List<String> blindAlarms(ServicesFile file, String queue) {
+        return new Backpressure(file)
+                .blindAlarms(Names.deviceOf(queue), Ownership.serviceOf(queue).orElse(""));
+    }
+}

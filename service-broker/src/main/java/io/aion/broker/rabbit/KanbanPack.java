@@ -1,0 +1,62 @@
+package io.aion.broker.rabbit;
+
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.Delivery;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/**
+ * Many kanban in one message, because a quorum queue needs memory for each message. The body is gzip of their number, and then
+ * of each one's AMQP content header and body, each behind its length. Packs stay on disk over upgrades: keep reading this format.
+ */
+final class KanbanPack {
+    static final AMQP.BasicProperties PROPERTIES = new AMQP.BasicProperties.Builder()
+            .contentType("application/vnd.aion.pack+gzip")
+            .deliveryMode(2)
+            .build();
+
+    private KanbanPack() {}
+
+    static byte[] write(List<Delivery> kanban) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(new GZIPOutputStream(bytes)))) {
+            out.writeInt(kanban.size());
+            for (Delivery one : kanban) {
+                byte[] header =
+                        one.getProperties().toFrame(0, one.getBody().length).getPayload();
+                for (byte[] part : List.of(header, one.getBody())) {
+                    out.writeInt(part.length);
+                    out.write(part);
+                }
+            }
+        }
+        return bytes.toByteArray();
+    }
+
+    /** The kanban, without their envelopes. */
+    static List<Delivery> read(byte[] pack) throws IOException {
+        List<Delivery> kanban = new ArrayList<>();
+        try (DataInputStream in =
+                new DataInputStream(new BufferedInputStream(new GZIPInputStream(new ByteArrayInputStream(pack))))) {
+            for (int left = in.readInt(); left > 0; left--) {
+                DataInputStream header = new DataInputStream(new ByteArrayInputStream(in.readNBytes(in.readInt())));
+                header.skipNBytes(Short.BYTES); // The class id, which the constructor does not read.
+                kanban.add(new Delivery(null, new AMQP.BasicProperties(header), in.readNBytes(in.readInt())));
+            }
+            // Only at its end does gzip check the sum.
+            if (in.read() >= 0) {
+                throw new IOException("a pack has more than its kanban");
+            }
+        }
+        return kanban;
+    }
+}

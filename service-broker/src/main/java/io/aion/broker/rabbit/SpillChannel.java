@@ -1,0 +1,185 @@
+package io.aion.broker.rabbit;
+
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.DefaultConsumer;
+import com.rabbitmq.client.Delivery;
+import com.rabbitmq.client.Envelope;
+import com.rabbitmq.client.GetResponse;
+import io.aion.broker.topology.SpillPlan.Spill;
+import io.aion.messaging.connection.QueueDepths;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** The calls to RabbitMQ for one spill. What was taken and not acknowledged goes back, in order, when the channel ends. For one thread. */
+final class SpillChannel {
+    /** Kanban in a pack. Receivers remember far more ids, so they drop a pack that comes twice after a kill. */
+    static final int MOST = 256;
+    /** Only one channel may serve a spill. An earlier one has given its pack back this long after it has left the intake. */
+    private static final Duration HANDED_OVER = Duration.ofSeconds(1);
+
+    private static final Duration REFUSED = Duration.ofMillis(200);
+
+    private final Channel channel;
+    private final Spill spill;
+    private final long packBytes;
+    private final Duration confirm;
+    private final TakenMessages taken = new TakenMessages();
+    /** The oldest kanban of the intake. */
+    private final List<Delivery> held = new ArrayList<>();
+
+    private String consumer = "";
+    private volatile boolean returned;
+    private volatile boolean cancelled;
+
+    SpillChannel(Channel channel, Spill spill, long packBytes, Duration confirm) {
+        this.channel = channel;
+        this.spill = spill;
+        this.packBytes = packBytes;
+        this.confirm = confirm;
+    }
+
+    void subscribe() throws IOException, InterruptedException {
+        channel.confirmSelect();
+        channel.addReturnListener(_ -> returned = true);
+        channel.basicQos(2 * MOST);
+        if (channel.consumerCount(spill.intake()) == 0) {
+            consumer = channel.basicConsume(spill.intake(), false, (_, one) -> taken.add(one), _ -> cancelled = true);
+            Thread.sleep(HANDED_OVER);
+        }
+        if (consumer.isEmpty() || channel.consumerCount(spill.intake()) != 1) {
+            throw new IOException("another consumer reads " + spill.intake());
+        }
+    }
+
+    /** Closing the channel removes the consumer only a moment later. */
+    void unsubscribe() throws IOException {
+        channel.basicCancel(consumer);
+    }
+
+    /** Takes new kanban, unless it holds enough for a pack. Returns their bytes. */
+    long take(Duration wait) throws IOException, InterruptedException {
+        if (cancelled || !channel.isOpen()) {
+            throw new IOException("RabbitMQ has ended the subscription to " + spill.intake());
+        }
+        if (holdsPack()) {
+            Thread.sleep(wait);
+            return 0;
+        }
+        List<Delivery> came = taken.next(wait);
+        held.addAll(came);
+        return bytes(came);
+    }
+
+    boolean holdsPack() {
+        return held.size() >= MOST || bytes(held) >= packBytes;
+    }
+
+    boolean holdsNothing() {
+        return held.isEmpty() && taken.isEmpty();
+    }
+
+    /** The oldest kanban that it holds, as many as go into a pack. */
+    List<Delivery> oldest() {
+        int count = 0;
+        for (long bytes = 0; count < Math.min(MOST, held.size()) && bytes < packBytes; count++) {
+            bytes += held.get(count).getBody().length;
+        }
+        return List.copyOf(held.subList(0, count));
+    }
+
+    /** Takes the {@link #oldest} out of the intake. */
+    void acknowledge(List<Delivery> oldest) throws IOException {
+        channel.basicAck(oldest.getLast().getEnvelope().getDeliveryTag(), true);
+        held.subList(0, oldest.size()).clear();
+    }
+
+    /** The oldest pack. Acknowledge it before any other kanban. Unlike a count, an empty answer is reliable. */
+    Optional<GetResponse> firstPack() throws IOException {
+        return Optional.ofNullable(channel.basicGet(spill.packs(), false));
+    }
+
+    void acknowledge(GetResponse pack) throws IOException {
+        channel.basicAck(pack.getEnvelope().getDeliveryTag(), false);
+    }
+
+    /** Returns when the pack is on disk. */
+    void store(byte[] pack) throws IOException, InterruptedException {
+        channel.basicPublish("", spill.packs(), true, KanbanPack.PROPERTIES, pack);
+        if (!confirmed(spill.packs())) {
+            throw new IOException(spill.packs() + " refuses kanban: does a policy of yours limit it?");
+        }
+    }
+
+    /** Returns when the queue has them all. */
+    void send(List<Delivery> kanban, String queue) throws IOException, InterruptedException {
+        if (publish(kanban, queue)) {
+            return;
+        }
+        // The queue has a lower limit than AION's, or another sender has filled it.
+        for (Delivery one : kanban) {
+            while (!publish(List.of(one), queue)) {
+                Thread.sleep(REFUSED);
+            }
+        }
+    }
+
+    /** Whether at most so many kanban wait in a queue. */
+    boolean hasAtMost(String queue, long kanban) throws IOException {
+        return QueueDepths.ask(channel, queue)
+                .filter(depth -> depth.ready() <= kanban)
+                .isPresent();
+    }
+
+    /**
+     * Returns when each kanban that RabbitMQ has routed to the intake is counted there, or has arrived here. A subscription goes through the
+     * queue's log behind those kanban, and the client reports its end behind their deliveries.
+     */
+    void awaitRouted() throws IOException, InterruptedException {
+        CountDownLatch ended = new CountDownLatch(1);
+        channel.basicCancel(channel.basicConsume(spill.intake(), false, new DefaultConsumer(channel) {
+            @Override
+            public void handleDelivery(String tag, Envelope envelope, AMQP.BasicProperties properties, byte[] body) {
+                taken.add(new Delivery(envelope, properties, body));
+            }
+
+            @Override
+            public void handleCancelOk(String tag) {
+                ended.countDown();
+            }
+        }));
+        if (!ended.await(confirm.toMillis(), TimeUnit.MILLISECONDS)) {
+            throw new IOException(spill.intake() + " does not answer");
+        }
+    }
+
+    static long bytes(List<Delivery> kanban) {
+        return kanban.stream().mapToLong(one -> one.getBody().length).sum();
+    }
+
+    private boolean publish(List<Delivery> kanban, String queue) throws IOException, InterruptedException {
+        KanbanMover.Destination to = new KanbanMover.ToQueue(queue);
+        for (Delivery one : kanban) {
+            channel.basicPublish("", queue, true, KanbanMover.properties(one.getProperties(), to), one.getBody());
+        }
+        return confirmed(queue);
+    }
+
+    private boolean confirmed(String queue) throws IOException, InterruptedException {
+        try {
+            boolean all = channel.waitForConfirms(confirm.toMillis());
+            if (returned) {
+                throw new IOException(queue + " does not exist");
+            }
+            return all;
+        } catch (TimeoutException e) {
+            throw new IOException(queue + " did not confirm within " + confirm.toSeconds() + " s", e);
+        }
+    }
+}

@@ -1,0 +1,297 @@
+package io.aion.broker.rabbit;
+
+import com.rabbitmq.client.Channel;
+import io.aion.broker.rabbit.SpillPump.Figures;
+import io.aion.broker.rabbit.SpillPump.Orders;
+import io.aion.broker.rabbit.SpillPump.Surplus;
+import io.aion.broker.topology.Ownership;
+import io.aion.broker.topology.QueueLoad;
+import io.aion.broker.topology.RouteSwitch;
+import io.aion.broker.topology.SpillPlan;
+import io.aion.broker.topology.SpillPlan.Spill;
+import io.aion.broker.topology.SpillRoom;
+import io.aion.broker.topology.TopologyAction;
+import io.aion.services.Microservice;
+import io.aion.services.ServicesFile;
+import io.aion.spring.SpillFile;
+import io.aion.time.SteadyClock;
+import io.aion.topology.Names;
+import io.aion.topology.StuckQueue;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Begins a {@linkplain SpillPlan spill} for each stalled receiver, steers its pump, and ends it. For the topology's thread. */
+final class SpillOwner {
+    private static final Logger log = LoggerFactory.getLogger(SpillOwner.class);
+    /** Refuses every kanban. It is exclusive, so it goes with a service broker that is killed. */
+    private static final Map<String, Object> BRAKE =
+            Map.of("x-queue-type", "classic", "x-max-length", 0, "x-overflow", "reject-publish", "x-expires", 10_000);
+    /** Each busy sender has had a refusal after this time. Clients pause for 50 ms, for 500 ms and then for 5 s. */
+    private static final Duration BRAKING = Duration.ofMillis(150);
+
+    private static final Duration CATCH_UP = Duration.ofSeconds(2);
+    private static final Duration ROUTING = Duration.ofMillis(50);
+    /** Each try holds up the senders for a moment. */
+    private static final Duration NEXT_RETURN = Duration.ofSeconds(20);
+
+    private final TopologyExecutor executor;
+    private final KanbanMover mover;
+    private final KanbanMover pumping;
+    private final TopologySettings settings;
+    private final SteadyClock steady;
+    private final Clock clock;
+    private final BooleanSupplier mayAct;
+    private final SpillReport report;
+    private final OnceLogged complaints = new OnceLogged(SpillOwner.class, "spill");
+    private final Map<String, SpillPump> pumps = new ConcurrentHashMap<>();
+    private volatile Set<String> stuck = Set.of();
+    private Instant nextReturn = Instant.MIN;
+
+    /**
+     * What one look has found.
+     *
+     * @param loads by queue
+     * @param blocked whether RabbitMQ takes nothing from anybody
+     */
+    record Look(SpillPlan plan, ServicesFile file, Map<String, QueueLoad> loads, SpillRoom room, boolean blocked) {
+        QueueLoad load(String queue) {
+            return loads.getOrDefault(queue, QueueLoad.NONE);
+        }
+
+        Optional<Microservice> receiver(String queue) {
+            return file.microservice(Names.instanceOf(queue).service());
+        }
+
+        boolean dropsOldest(String queue) {
+            return receiver(queue).filter(Microservice::dropsOldest).isPresent();
+        }
+    }
+
+    /** @param pumping has a connection of its own: RabbitMQ blocks one that publishes while the disk is full */
+    SpillOwner(
+            TopologyExecutor executor,
+            KanbanMover mover,
+            KanbanMover pumping,
+            TopologySettings settings,
+            SteadyClock steady,
+            Clock clock,
+            BooleanSupplier mayAct) {
+        this.executor = executor;
+        this.mover = mover;
+        this.pumping = pumping;
+        this.settings = settings;
+        this.steady = steady;
+        this.clock = clock;
+        this.mayAct = mayAct;
+        report = new SpillReport(settings, clock);
+    }
+
+    /** For any thread. */
+    void stuck(List<StuckQueue> queues) {
+        stuck = queues.stream()
+                .map(one -> Names.beforeQueue(one.service(), one.number()))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    SpillReport report() {
+        return report;
+    }
+
+    /** Whether kanban for this queue may wait outside it now. For any thread. */
+    boolean holdsKanban(String queue) {
+        return pumps.get(queue) instanceof SpillPump pump && !pump.keepsUp();
+    }
+
+    /**
+     * Takes the next step. Returns whether it has changed the topology.
+     *
+     * @param settled whether the topology still is as the look has found it
+     */
+    boolean look(Look look, boolean settled) throws IOException, InterruptedException {
+        List<Spill> spills = look.plan().spills();
+        long taken =
+                spills.stream().mapToLong(one -> look.load(one.packs()).bytes()).sum();
+        long left = look.room().left(taken, settings.spillBytes());
+        for (String queue : pumps.keySet()) {
+            if (spills.stream().noneMatch(one -> one.queue().equals(queue))) {
+                stop(queue);
+            }
+        }
+        spills.stream().filter(look.plan()::isReady).forEach(one -> steer(one, look, left));
+        report(look, left);
+        if (!settled) {
+            return false;
+        }
+        for (Spill spill : spills) {
+            if (step(spill, look, left)) {
+                return true;
+            }
+        }
+        for (String queue : look.loads().keySet()) {
+            if (needsSpill(queue, look, left) && execute(look.plan().begin(queue))) {
+                log.warn("nobody works off {}: its further kanban wait on disk", queue);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Another service broker may act now. */
+    void stop() {
+        pumps.keySet().forEach(this::stop);
+        report.forget();
+    }
+
+    private void stop(String queue) {
+        if (pumps.remove(queue) instanceof SpillPump pump) {
+            pump.stop();
+        }
+    }
+
+    private void steer(Spill spill, Look look, long left) {
+        SpillPump pump = pumps.computeIfAbsent(spill.queue(), queue -> {
+            Optional<SpillFile.Spill> known = report.known(queue);
+            long packed = Math.max(
+                    look.load(spill.packs()).kanban(),
+                    known.map(SpillFile.Spill::packed).orElse(0L));
+            Figures figures =
+                    new Figures(packed, known.map(SpillFile.Spill::dropped).orElse(null), 0, 1);
+            SpillPump fresh = new SpillPump(spill, figures, pumping, settings, clock);
+            fresh.start();
+            return fresh;
+        });
+        Surplus whenFull = look.dropsOldest(spill.target()) ? Surplus.DROP_OLDEST : Surplus.HOLD;
+        pump.order(new Orders(
+                look.plan().mayFeed(spill) ? spill.target() : "",
+                !isStalled(spill.target(), look) ? Surplus.HOLD : left > 0 ? Surplus.PACK : whenFull));
+    }
+
+    private boolean step(Spill spill, Look look, long left) throws IOException, InterruptedException {
+        SpillPlan plan = look.plan();
+        if (!(pumps.get(spill.queue()) instanceof SpillPump pump)
+                || !plan.complete(spill).isEmpty()) {
+            return execute(plan.complete(spill));
+        }
+        if (needsSpill(spill.target(), look, left)) {
+            return !plan.isDiverted(spill) && execute(plan.divert(spill));
+        }
+        if (!pump.keepsUp() || !plan.mayFeed(spill)) {
+            return false;
+        }
+        if (plan.isDiverted(spill)) {
+            return look.load(spill.intake()).kanban() < SpillChannel.MOST && giveBack(plan.prepareReturn(spill), pump);
+        }
+        List<TopologyAction> removal = plan.remove(spill, steady.now().minus(settings.drainQuiet()));
+        if (removal.isEmpty()) {
+            return false;
+        }
+        stop(spill.queue());
+        // In this order: without its packs, nobody would know the intake.
+        boolean begun = execute(removal.subList(0, 1));
+        if (begun && execute(removal.subList(1, 2))) {
+            log.info("{} has all kanban that waited on disk", spill.target());
+        }
+        return begun;
+    }
+
+    /**
+     * Leads the senders back to the receiver's queue. A kanban on the direct way would overtake those in the intake. So for a moment
+     * each kanban is also routed to a queue that refuses it: its sender then waits and repeats it, as for a full queue. The pump passes on
+     * all that was confirmed, and then the way turns. The next plan completes the switch, or takes it back.
+     */
+    private boolean giveBack(List<TopologyAction> prepare, SpillPump pump) throws IOException, InterruptedException {
+        if (prepare.isEmpty() || steady.now().isBefore(nextReturn)) {
+            return false;
+        }
+        nextReturn = steady.now().plus(NEXT_RETURN);
+        if (!execute(prepare)) {
+            return true;
+        }
+        Channel channel = mover.channel();
+        try {
+            String brake = channel.queueDeclare("", false, true, false, BRAKE).getQueue();
+            try {
+                channel.queueBind(brake, RouteSwitch.OLD, "");
+                Thread.sleep(BRAKING);
+                if (pump.catchUp(CATCH_UP) && execute(List.of(RouteSwitch.TURN))) {
+                    nextReturn = Instant.MIN;
+                    Thread.sleep(ROUTING);
+                }
+            } finally {
+                channel.queueDelete(brake);
+            }
+        } finally {
+            channel.abort();
+        }
+        return true;
+    }
+
+    private boolean needsSpill(String queue, Look look, long left) {
+        return look.load(queue).isHalfFull(settings.limits().queueBytes())
+                && isStalled(queue, look)
+                && (left > 0 || look.dropsOldest(queue))
+                // Connected rules keep their order by counting what they send to each other's queues.
+                && look.receiver(queue).filter(Microservice::isRule).isEmpty();
+    }
+
+    /** Only the board knows how long a handler may take. It does not watch the queues of other devices. */
+    private boolean isStalled(String queue, Look look) {
+        return isStill(queue, look)
+                && (look.load(queue).consumers() == 0
+                        || stuck.contains(queue)
+                        || !Names.deviceOf(queue).isEmpty());
+    }
+
+    private boolean isStill(String queue, Look look) {
+        return look.load(queue).isStill(steady.now().minus(settings.drainQuiet())) && Ownership.isRead(queue);
+    }
+
+    private void report(Look look, long left) {
+        List<SpillReport.FullQueue> full = new ArrayList<>();
+        boolean sendersWait = look.blocked();
+        for (String queue : look.loads().keySet()) {
+            if (look.load(queue).kanban() > 0
+                    && Ownership.isRead(queue)
+                    && look.load(look.plan().entrance(queue))
+                            .isFull(settings.limits().queueBytes())) {
+                boolean lasts = isStalled(queue, look) && left == 0 && !look.dropsOldest(queue);
+                full.add(new SpillReport.FullQueue(queue, lasts));
+                sendersWait |= isStill(queue, look);
+            }
+        }
+        double perHour = look.plan().spills().stream()
+                .filter(one -> isStalled(one.target(), look))
+                .mapToDouble(one -> pumps.get(one.queue()) instanceof SpillPump pump ? pump.bytesPerHour() : 0)
+                .sum();
+        List<SpillFile.Spill> spills = new ArrayList<>();
+        for (Spill one : look.plan().spills()) {
+            spills.add(report.of(
+                    one,
+                    Optional.ofNullable(pumps.get(one.queue())).map(SpillPump::figures),
+                    look.load(one.intake()).kanban(),
+                    perHour > 0 && isStalled(one.target(), look) ? left / perHour : null));
+        }
+        report.seen(spills, full, sendersWait, look.room());
+    }
+
+    private boolean execute(List<TopologyAction> actions) throws IOException, InterruptedException {
+        if (actions.isEmpty()) {
+            return false;
+        }
+        TopologyExecutor.Outcome outcome = executor.execute(actions, mayAct);
+        complaints.say(outcome.faults());
+        return outcome.done() == actions.size();
+    }
+}

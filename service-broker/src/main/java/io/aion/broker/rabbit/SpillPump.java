@@ -1,0 +1,256 @@
+package io.aion.broker.rabbit;
+
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Delivery;
+import com.rabbitmq.client.GetResponse;
+import io.aion.broker.topology.SpillPlan.Spill;
+import io.aion.log.EmptiedNotice;
+import io.aion.messaging.connection.BrokerConnection;
+import io.aion.messaging.message.TrailHeaders;
+import io.aion.spring.SpillFile.Dropped;
+import io.aion.topology.Names;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The thread of one spill. It packs what comes into the intake, and feeds the receiver's queue whenever that is nearly empty: first the
+ * packs, then the intake. It acknowledges a kanban only after RabbitMQ has confirmed its copy.
+ */
+final class SpillPump {
+    /** Before compression. A pump has about four times this on the heap. */
+    private static final long PACK_BYTES = 512 << 10;
+
+    private static final Duration BUSY = Duration.ofMillis(5);
+    private static final Duration IDLE = Duration.ofMillis(100);
+    private static final Duration LATELY = Duration.ofSeconds(1);
+    private static final Duration RETRY = Duration.ofSeconds(1);
+
+    /** What it does with kanban that the receiver can't take yet. */
+    enum Surplus {
+        PACK,
+        /** It packs them, and drops the oldest pack. */
+        DROP_OLDEST,
+        /** It packs only as many as it has fed. The rest fill the intake, and then their senders wait. */
+        HOLD
+    }
+
+    /** @param target the queue that it may feed; empty for none */
+    record Orders(String target, Surplus surplus) {}
+
+    private final Spill spill;
+    private final KanbanMover mover;
+    private final long packBytes;
+    private final Duration confirm;
+    private final Clock clock;
+    private final OnceLogged complaints;
+    private final Thread thread;
+    private final long began = System.nanoTime();
+
+    private volatile Orders orders = new Orders("", Surplus.HOLD);
+    private volatile boolean stopped;
+    private volatile @Nullable CountDownLatch catchUp;
+    private volatile Figures figures;
+    private volatile boolean mayHavePacks = true;
+    private volatile long emptyAt = began - LATELY.toNanos();
+
+    /** It feeds when at most so many wait. The queue then holds at most two packs, and never refuses a kanban. */
+    private long nearlyEmpty;
+
+    private long credit;
+    private long fedAt;
+    private long askAt = began;
+
+    /**
+     * @param packed kanban in packs. After a kill, it lacks the last seconds until the spill is empty
+     * @param takenBytes taken from the intake since the start
+     * @param shrink what the last pack kept of its bytes
+     */
+    record Figures(long packed, @Nullable Dropped dropped, long takenBytes, double shrink) {}
+
+    SpillPump(Spill spill, Figures figures, KanbanMover mover, TopologySettings settings, Clock clock) {
+        this.spill = spill;
+        this.figures = figures;
+        this.mover = mover;
+        this.clock = clock;
+        packBytes = Math.clamp(settings.limits().queueBytes() / 8, 1, PACK_BYTES);
+        confirm = settings.requestTimeout();
+        complaints = new OnceLogged(SpillPump.class, spill.packs());
+        thread = Thread.ofVirtual().name(spill.packs()).unstarted(this::run);
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    void order(Orders next) {
+        orders = next;
+    }
+
+    Figures figures() {
+        return figures;
+    }
+
+    /** How fast its packs grow while the receiver takes nothing. */
+    double bytesPerHour() {
+        return figures.takenBytes() * figures.shrink() * TimeUnit.HOURS.toNanos(1) / (System.nanoTime() - began);
+    }
+
+    /** Whether it has no pack, and has lately passed on all that came. */
+    boolean keepsUp() {
+        return !mayHavePacks && System.nanoTime() - emptyAt < LATELY.toNanos();
+    }
+
+    /** Waits until the receiver's queue has all that was routed to the intake before this call. Returns false after the limit. */
+    boolean catchUp(Duration limit) throws InterruptedException {
+        CountDownLatch done = new CountDownLatch(1);
+        catchUp = done;
+        try {
+            return done.await(limit.toMillis(), TimeUnit.MILLISECONDS);
+        } finally {
+            catchUp = null;
+        }
+    }
+
+    /** Lets it finish its step, so that no pack is fed twice. */
+    void stop() {
+        stopped = true;
+        try {
+            boolean _ = thread.join(RETRY);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        thread.interrupt();
+    }
+
+    private void run() {
+        try {
+            while (!stopped) {
+                try {
+                    serve(mover.channel());
+                } catch (IOException | RuntimeException | OutOfMemoryError e) {
+                    complaints.say(stopped ? List.of() : List.of(BrokerConnection.describe(e) + "; trying again"));
+                    Thread.sleep(RETRY);
+                }
+            }
+        } catch (InterruptedException e) {
+            // It was stopped.
+        }
+    }
+
+    private void serve(Channel channel) throws IOException, InterruptedException {
+        try {
+            SpillChannel queues = new SpillChannel(channel, spill, packBytes, confirm);
+            queues.subscribe();
+            CountDownLatch begun = null;
+            for (boolean worked = true; !stopped; ) {
+                CountDownLatch asked = catchUp;
+                if (asked != null && asked != begun) {
+                    queues.awaitRouted();
+                    begun = asked;
+                }
+                count(0, queues.take(worked ? Duration.ZERO : pause()));
+                Orders now = orders;
+                worked = feed(queues, now.target()) || pack(queues, now.surplus(), channel);
+                if (!mayHavePacks && queues.holdsNothing()) {
+                    emptyAt = System.nanoTime();
+                    if (asked != null && queues.hasAtMost(spill.intake(), 0) && queues.holdsNothing()) {
+                        asked.countDown();
+                    }
+                }
+            }
+            queues.unsubscribe();
+        } finally {
+            // What this channel had not acknowledged comes back.
+            mayHavePacks = true;
+            channel.abort();
+        }
+    }
+
+    private Duration pause() {
+        return System.nanoTime() - fedAt < LATELY.toNanos() ? BUSY : IDLE;
+    }
+
+    private boolean feed(SpillChannel queues, String target) throws IOException, InterruptedException {
+        if (target.isEmpty() || System.nanoTime() - askAt < 0 || (!mayHavePacks && queues.holdsNothing())) {
+            return false;
+        }
+        if (!queues.hasAtMost(target, nearlyEmpty)) {
+            askAt = System.nanoTime() + pause().toNanos();
+            return false;
+        }
+        Optional<GetResponse> pack = mayHavePacks ? firstPack(queues) : Optional.empty();
+        List<Delivery> kanban = pack.isPresent() ? KanbanPack.read(pack.get().getBody()) : queues.oldest();
+        if (kanban.isEmpty()) {
+            return false;
+        }
+        queues.send(kanban, target);
+        if (pack.isPresent()) {
+            queues.acknowledge(pack.get());
+            count(-kanban.size(), 0);
+            credit += kanban.size();
+        } else {
+            queues.acknowledge(kanban);
+        }
+        nearlyEmpty = Math.min(SpillChannel.MOST, packBytes * kanban.size() / (SpillChannel.bytes(kanban) + 1));
+        fedAt = System.nanoTime();
+        complaints.say(List.of());
+        return true;
+    }
+
+    private boolean pack(SpillChannel queues, Surplus surplus, Channel channel)
+            throws IOException, InterruptedException {
+        if (!queues.holdsPack() || (surplus == Surplus.HOLD && credit <= 0)) {
+            return false;
+        }
+        List<Delivery> kanban = queues.oldest();
+        byte[] pack = KanbanPack.write(kanban);
+        mayHavePacks = true;
+        queues.store(pack);
+        queues.acknowledge(kanban);
+        credit = surplus == Surplus.HOLD ? credit - kanban.size() : 0;
+        double shrink = pack.length / (SpillChannel.bytes(kanban) + 1.0);
+        figures = new Figures(figures.packed() + kanban.size(), figures.dropped(), figures.takenBytes(), shrink);
+        if (surplus == Surplus.DROP_OLDEST && firstPack(queues).orElse(null) instanceof GetResponse oldest) {
+            List<Delivery> gone = KanbanPack.read(oldest.getBody());
+            // The board would call them lost.
+            EmptiedNotice.publish(channel, Names.instanceOf(orders.target()).service(), clock);
+            queues.acknowledge(oldest);
+            Dropped dropped = new Dropped(gone.size(), sent(gone.getFirst()), sent(gone.getLast()));
+            figures = new Figures(
+                    Math.max(0, figures.packed() - gone.size()),
+                    figures.dropped() instanceof Dropped earlier ? earlier.and(dropped) : dropped,
+                    figures.takenBytes(),
+                    shrink);
+        }
+        return true;
+    }
+
+    private Optional<GetResponse> firstPack(SpillChannel queues) throws IOException {
+        Optional<GetResponse> pack = queues.firstPack();
+        if (pack.isEmpty()) {
+            mayHavePacks = false;
+            credit = 0;
+            count(-figures.packed(), 0);
+        }
+        return pack;
+    }
+
+    private void count(long packed, long takenBytes) {
+        Figures old = figures;
+        figures = new Figures(
+                Math.max(0, old.packed() + packed), old.dropped(), old.takenBytes() + takenBytes, old.shrink());
+    }
+
+    private Instant sent(Delivery kanban) {
+        return Instant.EPOCH.plus(
+                TrailHeaders.read(kanban.getProperties(), clock).sent(), ChronoUnit.MICROS);
+    }
+}

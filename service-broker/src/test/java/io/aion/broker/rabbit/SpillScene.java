@@ -1,0 +1,222 @@
+package io.aion.broker.rabbit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import io.aion.messaging.BrokerAddress;
+import io.aion.messaging.SenderSettings;
+import io.aion.messaging.message.Target;
+import io.aion.messaging.sending.KanbanSender;
+import io.aion.services.ServicesFile;
+import io.aion.services.parser.ServicesParser;
+import io.aion.spring.AionHome;
+import io.aion.spring.SpillFile;
+import io.aion.testing.TestVirtualHost;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+
+/** A service broker's topology, and a microservice {@code sensor} that sends numbered kanban with AION's own client. */
+final class SpillScene implements AutoCloseable {
+    /** A queue has room for 250. */
+    private static final int BYTES = 4_000;
+
+    private final TestVirtualHost host;
+    private final Path home;
+    private final long spillBytes;
+    private final KanbanSender sender;
+    private final AtomicInteger sent = new AtomicInteger();
+    private final List<Connection> connections = new ArrayList<>();
+    private volatile CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
+    private volatile int until;
+    private final Thread sending;
+    private ServicesFile file = ServicesFile.empty();
+    private TopologyOwner owner;
+
+    SpillScene(TestVirtualHost host, Path home, long spillBytes, String services) {
+        this.host = host;
+        this.home = home;
+        this.spillBytes = spillBytes;
+        owner = open();
+        apply(services);
+        sender = KanbanSender.open(
+                new BrokerAddress(host.amqp()),
+                SenderSettings.DEFAULT
+                        .withPauses(Duration.ofMillis(50), Duration.ofMillis(500))
+                        .withCloseWait(Duration.ofMillis(100)),
+                Clock.systemUTC());
+        sending = Thread.ofPlatform().daemon().start(this::send);
+    }
+
+    TopologyOwner owner() {
+        return owner;
+    }
+
+    void apply(String services) {
+        file = ServicesParser.parse(services.getBytes(StandardCharsets.UTF_8), "services.yml")
+                .file()
+                .orElseThrow()
+                .following(file);
+        owner.desire(file);
+        soon("the file is in place", () -> owner.status().inPlace());
+    }
+
+    void restartServiceBroker() {
+        owner.close();
+        owner = open();
+        owner.desire(file);
+    }
+
+    /** Returns at once. */
+    void sendUntil(int count) {
+        until = count;
+    }
+
+    /** Returns when RabbitMQ has confirmed the last one. */
+    void sendAll(int count) throws Exception {
+        sendUntil(count);
+        soon("the sender does not wait", () -> sent.get() >= count);
+        last.get(2, TimeUnit.MINUTES);
+    }
+
+    int sent() {
+        return sent.get();
+    }
+
+    boolean hasSpill() {
+        return host.api().get("/queues/" + host.name()).findValuesAsString("name").stream()
+                .anyMatch(name -> name.startsWith("spill.") || name.contains("next"));
+    }
+
+    /** Whether the routes of the sensor lead to an intake. */
+    boolean isDiverted() {
+        List<String> ends = host.api()
+                .get("/bindings/" + host.name())
+                .valueStream()
+                .filter(one -> one.path("source").asString().startsWith("route."))
+                .map(one -> one.path("destination").asString())
+                .toList();
+        return ends.stream().anyMatch(name -> name.contains("next"));
+    }
+
+    long waiting(String queue) {
+        return owner.queue(queue).map(QueueState::messages).orElse(-1L);
+    }
+
+    SpillFile.State noted() {
+        return new SpillFile(new AionHome(home)).read();
+    }
+
+    List<Double> hoursLeft() {
+        return owner.spills().spills().stream()
+                .map(SpillFile.Spill::hoursLeft)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /** Reads a queue from now on, as a client does that drops what it has seen. */
+    Reader read(String queue) throws IOException {
+        Connection connection = host.connect();
+        connections.add(connection);
+        Channel channel = connection.createChannel();
+        channel.basicQos(64);
+        Reader reader = new Reader();
+        channel.basicConsume(
+                queue,
+                false,
+                (_, kanban) -> {
+                    reader.got(Integer.parseInt(kanban.getProperties().getMessageId()));
+                    channel.basicAck(kanban.getEnvelope().getDeliveryTag(), false);
+                },
+                _ -> {});
+        return reader;
+    }
+
+    /** Takes kanban and acknowledges none. */
+    void hold(String queue) throws IOException {
+        Connection connection = host.connect();
+        connections.add(connection);
+        Channel channel = connection.createChannel();
+        channel.basicQos(1);
+        channel.basicConsume(queue, false, (_, _) -> {}, _ -> {});
+    }
+
+    static final class Reader {
+        private final Set<Integer> numbers = new LinkedHashSet<>();
+
+        private synchronized void got(int number) {
+            numbers.add(number);
+        }
+
+        synchronized List<Integer> numbers() {
+            return List.copyOf(numbers);
+        }
+
+        void getsInOrder(int count) {
+            soon("all have arrived", () -> numbers().size() >= count);
+            assertThat(numbers()).isEqualTo(IntStream.range(0, count).boxed().toList());
+        }
+    }
+
+    static void soon(String what, Callable<Boolean> condition) {
+        await(what).atMost(Duration.ofMinutes(2)).until(condition);
+    }
+
+    @Override
+    public void close() {
+        sending.interrupt();
+        owner.close();
+        connections.forEach(Connection::abort);
+        sender.close();
+        host.close();
+    }
+
+    private TopologyOwner open() {
+        return TopologyOwner.open(
+                new BrokerAddress(host.amqp()),
+                Owners.settings(host, home, Duration.ZERO, spillBytes),
+                () -> 1,
+                Clock.systemUTC());
+    }
+
+    /** Under two keys by turns, with bodies that can't be compressed. */
+    private void send() {
+        byte[] body = new byte[BYTES];
+        try {
+            while (!Thread.interrupted()) {
+                int number = sent.get();
+                if (number < until) {
+                    new Random(number).nextBytes(body);
+                    last = sender.forward(
+                            new Target("after.sensor", number % 2 == 0 ? "default.1" : "odd.1"),
+                            new AMQP.BasicProperties.Builder()
+                                    .messageId(Integer.toString(number))
+                                    .deliveryMode(2)
+                                    .build(),
+                            body.clone());
+                    sent.incrementAndGet();
+                }
+                LockSupport.parkNanos(Duration.ofMillis(3).toNanos());
+            }
+        } catch (InterruptedException e) {
+            // The test has ended.
+        }
+    }
+}

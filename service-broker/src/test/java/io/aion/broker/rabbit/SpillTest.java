@@ -1,0 +1,182 @@
+package io.aion.broker.rabbit;
+
+import static io.aion.broker.rabbit.SpillScene.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.broker.dead.Drain;
+import io.aion.broker.rabbit.SpillReport.FullQueue;
+import io.aion.broker.topology.Files;
+import io.aion.services.Microservice;
+import io.aion.spring.SpillFile.Dropped;
+import io.aion.testing.OnRabbitMq;
+import io.aion.testing.TestBroker;
+import io.aion.topology.StuckQueue;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** A queue has room for 250 kanban. Each test waits several times for RabbitMQ's counts, which come every 5 s. */
+@OnRabbitMq
+@Execution(ExecutionMode.CONCURRENT)
+class SpillTest {
+    private static final String STORE = "before.store.001";
+    private static final long PLENTY = 1 << 30;
+
+    @TempDir
+    private Path home;
+
+    private static String services(String target, String more) {
+        return """
+                devices: {hall: {addr: 192.0.2.1}}
+                microservices:
+                  sensor: {always: yes, nextService: {default: [%1$s], odd: [%1$s]}}
+                  %2$s
+                """.formatted(target, more);
+    }
+
+    private static SpillScene scene(Path home, long room, String target, String more) {
+        return new SpillScene(TestBroker.get().newVirtualHost(), home, room, services(target, more));
+    }
+
+    /** Sends less than the queue takes, and waits until the rest would go to the spill. */
+    private static void beginSpill(SpillScene scene) throws Exception {
+        scene.sendAll(150);
+        soon("a spill exists", scene::hasSpill);
+        soon("it takes new kanban", scene::isDiverted);
+    }
+
+    @Test
+    void anAbsentReceiverHoldsNobodyUpAndThenGetsAllInOrderWhileMoreCome() throws Exception {
+        try (SpillScene scene =
+                scene(home, PLENTY, "{name: store}, {name: alarm}", "store: {always: yes}\n  alarm: {always: yes}")) {
+            SpillScene.Reader alarm = scene.read("before.alarm.001");
+            beginSpill(scene);
+            scene.sendAll(1_000);
+            alarm.getsInOrder(1_000);
+            soon("all count as waiting", () -> scene.waiting(STORE) == 1_000);
+
+            scene.restartServiceBroker();
+            scene.sendUntil(Integer.MAX_VALUE);
+            SpillScene.Reader store = scene.read(STORE);
+            soon("senders reach the queue again", () -> !scene.isDiverted());
+            int all = scene.sent() + 200;
+            scene.sendAll(all);
+
+            store.getsInOrder(all);
+            alarm.getsInOrder(all);
+            soon("nothing is left of the spill", () -> !scene.hasSpill());
+        }
+    }
+
+    @Test
+    @Tag("more")
+    void aReceiverThatHoldsAKanbanGetsRoomOnlyIfTheBoardCallsItStuck() throws Exception {
+        try (SpillScene scene = scene(home, PLENTY, "{name: store}", "store: {always: yes}")) {
+            scene.hold(STORE);
+            scene.sendUntil(600);
+            soon("its queue is full", () -> !scene.owner().spills().full().isEmpty());
+            soon("it has stood still long enough", () -> scene.noted().sendersWait());
+            assertThat(scene.hasSpill()).isFalse();
+            assertThat(scene.sent()).isLessThan(600);
+
+            scene.owner().stuck(List.of(new StuckQueue("store", 1, 0, 0, 0, 0, "", "", "no database")));
+            scene.sendAll(600);
+        }
+    }
+
+    @Test
+    @Tag("more")
+    void kanbanForAnotherDeviceSurviveAKillOfRabbitMq() throws Exception {
+        try (TestBroker broker = TestBroker.own();
+                SpillScene scene = new SpillScene(
+                        broker.newVirtualHost(), home, PLENTY, services("{name: store, device: hall}", ""))) {
+            beginSpill(scene);
+            scene.sendUntil(1_500);
+            soon("packs are being written", () -> scene.sent() > 700);
+            broker.kill();
+            broker.restart();
+            scene.sendAll(1_500);
+
+            scene.read("device.hall.store.001").getsInOrder(1_500);
+            soon("nothing is left of the spill", () -> !scene.hasSpill());
+        }
+    }
+
+    @Test
+    @Tag("more")
+    void aRenamedReceiverGetsThemInOrder() throws Exception {
+        try (SpillScene scene = scene(home, PLENTY, "{name: store}", "store: {always: yes}")) {
+            beginSpill(scene);
+            scene.sendAll(600);
+            scene.sendUntil(1_000);
+            scene.apply(services("{name: history}", "history: {always: yes, renamedFrom: store}"));
+            scene.sendAll(1_000);
+
+            scene.read("before.history.001").getsInOrder(1_000);
+            soon("nothing is left of the spill", () -> !scene.hasSpill());
+        }
+    }
+
+    @Test
+    @Tag("more")
+    void drainTakesThoseOfARemovedReceiver() throws Exception {
+        try (SpillScene scene = scene(home, PLENTY, "{name: store}", "store: {always: yes}\n  other: {always: yes}")) {
+            beginSpill(scene);
+            scene.sendAll(800);
+            scene.apply(services("{name: other}", "other: {always: yes}"));
+            SpillScene.Reader other = scene.read("before.other.001");
+            Drain drain = new Drain(scene.owner(), scene.owner().mover(), Clock.systemUTC());
+            soon("it can be drained", () -> drain.knows("store"));
+
+            Microservice to = Files.always("other", 1, Map.of());
+            soon(
+                    "drain has no more to do",
+                    () -> drain.toService("store", to).stream()
+                            .allMatch(one -> one.trouble().isEmpty()));
+
+            other.getsInOrder(800);
+            soon("nothing is left", () -> !scene.hasSpill() && !drain.knows("store"));
+        }
+    }
+
+    @Test
+    @Tag("more")
+    void whenTheRoomEndsSendersWait() throws Exception {
+        try (SpillScene scene = scene(home, 1, "{name: store}", "store: {always: yes}")) {
+            beginSpill(scene);
+            scene.sendAll(200);
+            soon("the room has ended", () -> scene.hoursLeft().equals(List.of(0.0)));
+            scene.sendUntil(1_500);
+
+            soon("AION knows it", () -> scene.owner().spills().full().contains(new FullQueue(STORE, true)));
+            assertThat(scene.sent()).isLessThan(1_500);
+            SpillScene.Reader store = scene.read(STORE);
+            soon("all have arrived", () -> store.numbers().size() == 1_500);
+        }
+    }
+
+    @Test
+    @Tag("more")
+    void orTheOldestOnDiskAreDroppedAndCounted() throws Exception {
+        try (SpillScene scene = scene(home, 1, "{name: store}", "store: {always: yes, whenFull: dropOldest}")) {
+            beginSpill(scene);
+            scene.sendAll(200);
+            soon("the room has ended", () -> scene.hoursLeft().equals(List.of(0.0)));
+            scene.sendAll(1_500);
+
+            SpillScene.Reader store = scene.read(STORE);
+            soon("the spill has ended", () -> scene.noted().spills().stream().anyMatch(one -> one.ended() != null));
+            Dropped dropped =
+                    Objects.requireNonNull(scene.noted().spills().getFirst().dropped());
+            assertThat(dropped.kanban()).isGreaterThan(300);
+            assertThat(store.numbers()).isSorted().endsWith(1_499).hasSize(1_500 - (int) dropped.kanban());
+        }
+    }
+}
