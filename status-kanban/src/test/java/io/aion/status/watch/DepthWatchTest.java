@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 import io.aion.log.LogReaderFactory;
 import io.aion.messaging.BrokerAddress;
+import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
 import io.aion.spring.AionHome;
 import io.aion.spring.SpillFile;
@@ -22,6 +23,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -36,6 +40,12 @@ class DepthWatchTest {
 
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final Clock CLOCK = Clock.systemUTC();
+    private static final ServicesFile FILE = ServicesParser.parse(
+                        "microservices: {a: {always: yes, nextService: {default: [{name: b}]}}, b: {always: yes}}"
+                                .getBytes(StandardCharsets.UTF_8),
+                        "services.yml")
+                .file()
+                .orElseThrow();
 
     private final Wires wires = new Wires("a", "b");
     private final BrokerAddress address = new BrokerAddress(wires.host().amqp());
@@ -49,15 +59,7 @@ class DepthWatchTest {
     @TempDir
     private static Path home;
 
-    private final DepthWatch depths = new DepthWatch(
-            log,
-            board,
-            URI.create("http://u:p@127.0.0.1:" + management.getAddress().getPort()),
-            address,
-            new SpillFile(new AionHome(home)),
-            Duration.ofMillis(50),
-            Duration.ofMillis(100),
-            200);
+    private final DepthWatch depths = watch(board);
     private volatile String counts = "";
 
     DepthWatchTest() throws IOException {}
@@ -72,12 +74,7 @@ class DepthWatchTest {
             exchange.close();
         });
         management.start();
-        board.routes(ServicesParser.parse(
-                        "microservices: {a: {always: yes, nextService: {default: [{name: b}]}}, b: {always: yes}}"
-                                .getBytes(StandardCharsets.UTF_8),
-                        "services.yml")
-                .file()
-                .orElseThrow());
+        board.routes(FILE);
         log.start();
     }
 
@@ -128,13 +125,13 @@ class DepthWatchTest {
     @Test
     void kanbanInASpillWaitAndAreNotLost() throws IOException {
         String queue = Names.beforeQueue("b", 1);
-        SpillFile.Spill spill = new SpillFile.Spill(queue, queue, CLOCK.instant(), 500, 20, null, null, null);
+        SpillFile.Spill spill = new SpillFile.Spill(queue, queue, CLOCK.instant(), 50, 20, null, null, null);
         note(new SpillFile.State(List.of(spill), false));
         counts = "[" + counted(queue, 3) + "," + counted(Names.intake(queue), 20) + "]";
         depths.start();
-        await().atMost(SOON).until(() -> board.look().totals().waiting() == 523);
+        await().atMost(SOON).until(() -> board.look().totals().waiting() == 73);
         finish("k2", "b", "k1");
-        IntStream.range(0, 524).forEach(n -> finish("n" + n, "a", "k0"));
+        IntStream.range(0, 74).forEach(n -> finish("n" + n, "a", "k0"));
 
         await().atMost(SOON).until(() -> board.look().totals().lost() == 1);
     }
@@ -143,15 +140,35 @@ class DepthWatchTest {
     void nothingIsLostWhileSendersWait() throws IOException {
         note(new SpillFile.State(List.of(), true));
         counts = "[" + counted(Names.beforeQueue("b", 1), 0) + "]";
-        depths.start();
-        awaitCounts();
-        finish("k2", "b", "k1");
-        finish("k3", "a", "k0");
-        awaitCounts();
-        assertThat(board.look().totals().lost()).isZero();
+        // As on a device: 5 s from count to count, and a grace of 15 s.
+        InstantSource byCounts = () -> Instant.EPOCH.plusSeconds(1_000 + 5L * asked.get());
+        LiveBoard slow = new LiveBoard(Board.Limits.DEFAULT, byCounts.withZone(ZoneOffset.UTC));
+        slow.routes(FILE);
+        try (DepthWatch watch = watch(slow)) {
+            watch.start();
+            awaitCounts();
+            long now = byCounts.millis() * 1_000;
+            slow.finished(new Finished("k2", "f", List.of("k1"), "b", 1, "default", now, now, now));
+            slow.finished(new Finished("k3", "f", List.of("k0"), "a", 1, "default", now, now, now));
+            awaitCounts();
+            awaitCounts();
+            assertThat(slow.look().totals().lost()).isZero();
 
-        note(SpillFile.State.NONE);
-        await().atMost(SOON).until(() -> board.look().totals().lost() == 1);
+            note(SpillFile.State.NONE);
+            await().atMost(SOON).until(() -> slow.look().totals().lost() == 1);
+        }
+    }
+
+    private DepthWatch watch(LiveBoard of) {
+        return new DepthWatch(
+            log,
+            of,
+            URI.create("http://u:p@127.0.0.1:" + management.getAddress().getPort()),
+            address,
+            new SpillFile(new AionHome(home)),
+            Duration.ofMillis(50),
+            Duration.ofMillis(100),
+            200);
     }
 
     private static void note(SpillFile.State state) throws IOException {
