@@ -46,12 +46,14 @@ export interface FlowAcrossDevices { complete: boolean; flow: string; hops: unkn
 export interface HealthDeviceHealth { callFailure: string; troubles: DeviceTrouble[]; writes: DiskWrites | null }
 export interface HealthFactsAvis { errorLines: Record<string, number>; pageProblems: Record<string, string> }
 export interface HealthFactsBoard { cycles: HealthFactsMissedCycle[]; lost: number; lostAgoMs: number | null; parked: number; redisWorks: boolean; traffic: HealthFactsTraffic[]; uncountedMs: number | null; waiting: number }
-export interface HealthFactsBroker { blocked: string; fileError: string; instances: HealthFactsInstance[]; rollout: HealthFactsStoppedRollout | null; workers: HealthFactsWorker[] }
+export interface HealthFactsBroker { blocked: string; fileError: string; instances: HealthFactsInstance[]; rollout: HealthFactsStoppedRollout | null; room: HealthFactsRoom; workers: HealthFactsWorker[] }
 export interface HealthFactsDisk { hoursUntilFull: number | null; staysAtPercent: number | null }
 export interface HealthFactsInstance { cause: string; condition: "RUNNING" | "RESTING" | "STARTING" | "OBSTRUCTED" | "BACKING_OFF" | "FAILED" | "NOT_HANDLING" | "OUTAGE" | "CANT_JUDGE"; cure: string; failures: number; forMs: number; number: number; reason: string; restarts: number; service: string; state: string }
 export interface HealthFactsLog { message: string; seconds: number }
 export interface HealthFactsMissedCycle { cause: string; goal: number; onTime: number; service: string }
 export interface HealthFactsParked { count: number; reason: string }
+export interface HealthFactsRoom { full: Record<string, string[]>; lowDisk: string; spills: HealthFactsSpilled[] }
+export interface HealthFactsSpilled { dropped: SpillFileDropped | null; ended: string | null; hoursLeft: number | null; kanban: number; receiver: string; since: string }
 export interface HealthFactsStoppedRollout { at: string; summary: string }
 export interface HealthFactsTraffic { growing: boolean; in: number; inRate: number; number: number; out: number; outRate: number; service: string; waiting: number; workMicros: number }
 export interface HealthFactsWorker { ageMs: number; name: string; state: string; troubles: DeviceTrouble[]; why: string }
@@ -113,6 +115,7 @@ export interface SignInCode { code: string }
 export interface SignInToken { token: string }
 export interface SnapshotSummary { at: number; blank: boolean; idle: boolean }
 export interface Span { from: string; service: string; to: string }
+export interface SpillFileDropped { from: string; kanban: number; to: string }
 export interface StateEntry { due: number; evictable: boolean; value: Record<string, unknown> }
 export interface StuckQueue { flow: string; held: number; idleMs: number; kanban: string; limitMs: number; number: number; outage: string; service: string; waiting: number }
 export interface SweepKept { path: string }

@@ -71,6 +71,29 @@ class WaitingKanbanIndexTest {
         }
     }
 
+    @Test
+    void aKanbanInASpillWaitsAlthoughItsQueueIsEmpty() {
+        TargetQueues ways = new TargetQueues(0);
+        ways.file(file("a"), 0);
+        Queues queues = new Queues(new Delays(10, 10), ways);
+        WaitingKanbanIndex waiting = new WaitingKanbanIndex(queues, path -> {});
+        String queue = Names.beforeQueue("a", 1);
+        long path = PathHash.of("Data/camera_1/1");
+        waiting.add("k", path, queues.number(queue), 0, 0);
+
+        for (int now = 100; now < 1_000; now += 20) {
+            Map<String, QueueCount> counts = new HashMap<>(Map.of(queue, QueueCount.NOTHING));
+            if (now < 500) {
+                counts.put(Names.spill(queue), new QueueCount(1, 0, false));
+                assertThat(waiting.where(path)).isNotInstanceOf(WaitingKanbanIndex.Where.Nowhere.class);
+            }
+            Queues.countSpills(counts);
+            queues.counted(now, counts, _ -> true, _ -> true);
+            waiting.settle(now);
+        }
+        assertThat(waiting.where(path)).isInstanceOf(WaitingKanbanIndex.Where.Nowhere.class);
+    }
+
     private static ServicesFile file(String... services) {
         String text = "microservices: {" + String.join(": {}, ", services) + ": {}}";
         return ServicesParser.parse(text.getBytes(StandardCharsets.UTF_8), "services.yml")

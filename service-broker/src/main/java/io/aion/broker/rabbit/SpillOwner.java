@@ -111,7 +111,7 @@ final class SpillOwner {
 
     /** Whether kanban for this queue may wait outside it now. For any thread. */
     boolean holdsKanban(String queue) {
-        return pumps.get(queue) instanceof SpillPump pump && !pump.keepsUp();
+        return pumps.get(queue) instanceof SpillPump pump && !pump.isEmpty();
     }
 
     /**
@@ -194,7 +194,7 @@ final class SpillOwner {
             return look.load(spill.intake()).kanban() < SpillChannel.MOST && giveBack(plan.prepareReturn(spill), pump);
         }
         List<TopologyAction> removal = plan.remove(spill, steady.now().minus(settings.drainQuiet()));
-        if (removal.isEmpty()) {
+        if (removal.isEmpty() || !pump.isEmpty()) {
             return false;
         }
         stop(spill.queue());

@@ -60,6 +60,7 @@ final class SpillPump {
     private volatile Figures figures;
     private volatile boolean mayHavePacks = true;
     private volatile long emptyAt = began - LATELY.toNanos();
+    private volatile long closeAt = emptyAt;
 
     /** It feeds when at most so many wait. The queue then holds at most two packs, and never refuses a kanban. */
     private long nearlyEmpty;
@@ -104,8 +105,13 @@ final class SpillPump {
     }
 
     /** Whether it has no pack, and has lately passed on all that came. */
-    boolean keepsUp() {
+    boolean isEmpty() {
         return !mayHavePacks && System.nanoTime() - emptyAt < LATELY.toNanos();
+    }
+
+    /** Whether it has no pack, and was lately less than one behind. Under a sender that never pauses, it is never empty. */
+    boolean keepsUp() {
+        return isEmpty() || (!mayHavePacks && System.nanoTime() - closeAt < LATELY.toNanos());
     }
 
     /** Waits until the receiver's queue has all that was routed to the intake before this call. Returns false after the limit. */
@@ -197,6 +203,9 @@ final class SpillPump {
             count(-kanban.size(), 0);
             credit += kanban.size();
         } else {
+            if (!queues.holdsPack()) {
+                closeAt = System.nanoTime();
+            }
             queues.acknowledge(kanban);
         }
         nearlyEmpty = Math.min(SpillChannel.MOST, packBytes * kanban.size() / (SpillChannel.bytes(kanban) + 1));
@@ -249,8 +258,9 @@ final class SpillPump {
                 Math.max(0, old.packed() + packed), old.dropped(), old.takenBytes() + takenBytes, old.shrink());
     }
 
+    /** A plain AMQP message does not say when it was sent. */
     private Instant sent(Delivery kanban) {
-        return Instant.EPOCH.plus(
-                TrailHeaders.read(kanban.getProperties(), clock).sent(), ChronoUnit.MICROS);
+        long micros = TrailHeaders.read(kanban.getProperties(), clock).sent();
+        return micros == 0 ? clock.instant() : Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
     }
 }

@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 
 /** A service broker's topology, and a microservice {@code sensor} that sends numbered kanban with AION's own client. */
@@ -45,7 +46,7 @@ final class SpillScene implements AutoCloseable {
     private final AtomicInteger sent = new AtomicInteger();
     private final List<Connection> connections = new ArrayList<>();
     private volatile CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
-    private volatile int until;
+    private volatile IntSupplier until = () -> 0;
     private final Thread sending;
     private ServicesFile file = ServicesFile.empty();
     private TopologyOwner owner;
@@ -86,7 +87,13 @@ final class SpillScene implements AutoCloseable {
 
     /** Returns at once. */
     void sendUntil(int count) {
-        until = count;
+        until = () -> count;
+    }
+
+    /** Goes on sending, at a pace that this reader can catch up with on any machine. Then some kanban are always under way. */
+    void sendAheadOf(Reader reader) {
+        int before = sent();
+        until = () -> Math.max(before + reader.count() / 4, reader.count() + 8);
     }
 
     /** Returns when RabbitMQ has confirmed the last one. */
@@ -165,12 +172,16 @@ final class SpillScene implements AutoCloseable {
             numbers.add(number);
         }
 
+        synchronized int count() {
+            return numbers.size();
+        }
+
         synchronized List<Integer> numbers() {
             return List.copyOf(numbers);
         }
 
         void getsInOrder(int count) {
-            soon("all have arrived", () -> numbers().size() >= count);
+            soon("all have arrived", () -> count() >= count);
             assertThat(numbers()).isEqualTo(IntStream.range(0, count).boxed().toList());
         }
     }
@@ -202,7 +213,7 @@ final class SpillScene implements AutoCloseable {
         try {
             while (!Thread.interrupted()) {
                 int number = sent.get();
-                if (number < until) {
+                if (number < until.getAsInt()) {
                     new Random(number).nextBytes(body);
                     last = sender.forward(
                             new Target("after.sensor", number % 2 == 0 ? "default.1" : "odd.1"),

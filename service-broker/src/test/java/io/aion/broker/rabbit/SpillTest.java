@@ -63,8 +63,8 @@ class SpillTest {
             soon("all count as waiting", () -> scene.waiting(STORE) == 1_000);
 
             scene.restartServiceBroker();
-            scene.sendUntil(Integer.MAX_VALUE);
             SpillScene.Reader store = scene.read(STORE);
+            scene.sendAheadOf(store);
             soon("senders reach the queue again", () -> !scene.isDiverted());
             int all = scene.sent() + 200;
             scene.sendAll(all);
@@ -158,7 +158,7 @@ class SpillTest {
             soon("AION knows it", () -> scene.owner().spills().full().contains(new FullQueue(STORE, true)));
             assertThat(scene.sent()).isLessThan(1_500);
             SpillScene.Reader store = scene.read(STORE);
-            soon("all have arrived", () -> store.numbers().size() == 1_500);
+            soon("all have arrived", () -> store.count() == 1_500);
         }
     }
 

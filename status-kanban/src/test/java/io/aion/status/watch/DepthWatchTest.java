@@ -41,11 +41,11 @@ class DepthWatchTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final Clock CLOCK = Clock.systemUTC();
     private static final ServicesFile FILE = ServicesParser.parse(
-                        "microservices: {a: {always: yes, nextService: {default: [{name: b}]}}, b: {always: yes}}"
-                                .getBytes(StandardCharsets.UTF_8),
-                        "services.yml")
-                .file()
-                .orElseThrow();
+                    "microservices: {a: {always: yes, nextService: {default: [{name: b}]}}, b: {always: yes}}"
+                            .getBytes(StandardCharsets.UTF_8),
+                    "services.yml")
+            .file()
+            .orElseThrow();
 
     private final Wires wires = new Wires("a", "b");
     private final BrokerAddress address = new BrokerAddress(wires.host().amqp());
@@ -161,14 +161,14 @@ class DepthWatchTest {
 
     private DepthWatch watch(LiveBoard of) {
         return new DepthWatch(
-            log,
-            of,
-            URI.create("http://u:p@127.0.0.1:" + management.getAddress().getPort()),
-            address,
-            new SpillFile(new AionHome(home)),
-            Duration.ofMillis(50),
-            Duration.ofMillis(100),
-            200);
+                log,
+                of,
+                URI.create("http://u:p@127.0.0.1:" + management.getAddress().getPort()),
+                address,
+                new SpillFile(new AionHome(home)),
+                Duration.ofMillis(50),
+                Duration.ofMillis(100),
+                200);
     }
 
     private static void note(SpillFile.State state) throws IOException {
