@@ -1,13 +1,12 @@
 # shellcheck shell=bash
-# The Java in a package: a JDK without what only developers need. Sourced by scripts/package.
+# The Java in a package. Sourced by scripts/package.
 
-# java.se is all of Java's own interface: AION needs most of it, and which part a microservice needs nobody knows. Beside it:
-# what libraries reach for (jdk.unsupported, jdk.management, jdk.net, jdk.jfr), jar files as folders (jdk.zipfs), names from DNS
-# (jdk.naming.dns), keys in hardware (jdk.crypto.cryptoki), a small HTTP server (jdk.httpserver), texts in Shift_JIS, EUC and
-# others (jdk.charsets), Kerberos and Unix logins (jdk.security.*), and jcmd, to look into a microservice that hangs.
-# Left out: compiler and tools, and jdk.localedata, which is 10 MB of names of months and currencies.
-modules=java.se,jdk.unsupported,jdk.management,jdk.net,jdk.jfr,jdk.zipfs,jdk.naming.dns,jdk.crypto.cryptoki,jdk.httpserver
-modules=$modules,jdk.charsets,jdk.security.auth,jdk.security.jgss,jdk.jcmd
+# all_modules: microservices run on this Java too, and a missing module can change a result without an error. Without jdk.localedata
+# the German "12,5" is read as 125. Only jlink and jpackage stay out, because a JDK without *.jmod files can't link them.
+all_modules() {
+  if [ -n "$jmods" ]; then basename -s .jmod "$jmods"/*.jmod; else "$jdk/bin/java" --list-modules; fi |
+    cut -d@ -f1 | grep -vx 'jdk\.\(jlink\|jpackage\)' | paste -sd,
+}
 
 # find_jmods: sets `jmods` where jlink can't take the running JDK for its own source: for another processor.
 find_jmods() {
@@ -45,7 +44,7 @@ fetch_jmods() { # URL
 
 make_java() { # FOLDER
   # Not compressed: it starts faster, and what is around it is compressed better.
-  "$jdk/bin/jlink" ${jmods:+--module-path "$jmods"} --add-modules "$modules" --strip-java-debug-attributes --no-man-pages \
+  "$jdk/bin/jlink" ${jmods:+--module-path "$jmods"} --add-modules "$(all_modules)" --strip-java-debug-attributes --no-man-pages \
     --no-header-files --exclude-files '**.debuginfo' --compress zip-0 --output "$1"
   # Only that very Java can make its archives: for another processor it is done where the package is installed.
   [ "$processor" != "$own" ] || "$project/package/share-classes" "$1"

@@ -20,6 +20,9 @@ an_archive_runs_without_jdk_and_clone() {
   has "$(tail -n 1 "$own/out")" '"lost":0'
   lacks "$(tail -n 1 "$own/out")" '"kanban":0,'
   same "$("${bare[@]}" --version)" "$(cat "${root}VERSION")"
+  # Microservices run on this Java: its locale data, compiler and debugger.
+  echo 'void main() throws Exception { IO.print(java.text.NumberFormat.getInstance(Locale.GERMANY).parse("12,5")); }' >"$own/Comma.java"
+  same "$("${root}java/bin/java" -agentlib:jdwp=transport=dt_socket,server=y,suspend=n,quiet=y,address=127.0.0.1:0 "$own/Comma.java")" 12.5
   refused "${bare[@]}" get services --url http://127.0.0.1:1
   (cd "$own/unpacked" && "${bare[@]}" new service mine --lang python) 2>"$own/err" || bad "$(cat "$own/err")"
   ls "$own"/unpacked/mine/lib/aion_kanban-*.whl >/dev/null || bad "the new microservice has no client"
