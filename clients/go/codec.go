@@ -44,7 +44,7 @@ func decode(contentType string, body []byte) (k Kanban, foreign bool, err error)
 	case "application/x-protobuf", "application/protobuf":
 		return Kanban{}, false, bad("the body is protobuf (%s), which this client can't read; send JSON", media)
 	case "":
-		if bytes.HasPrefix(bytes.TrimLeft(body, " \t\r\n"), []byte("{")) {
+		if looksLikeJSON(body) {
 			k, foreign, err := decodeJSON(body)
 			if err == nil || utf8.Valid(body) && json.Valid(body) {
 				return k, foreign, err
@@ -60,7 +60,18 @@ func decode(contentType string, body []byte) (k Kanban, foreign bool, err error)
 	} else {
 		metadata["bodyBase64"] = base64.StdEncoding.EncodeToString(body)
 	}
+	if looksLikeJSON(body) { // libraries label any string as text, also one with JSON
+		if k, _, err := decodeJSON(body); err == nil {
+			for name, value := range k.Metadata {
+				metadata[name] = value
+			}
+		}
+	}
 	return Kanban{FileList: []string{}, Metadata: metadata}, true, nil
+}
+
+func looksLikeJSON(body []byte) bool {
+	return bytes.HasPrefix(bytes.TrimLeft(body, " \t\r\n"), []byte("{"))
 }
 
 func decodeJSON(body []byte) (k Kanban, foreign bool, err error) {
@@ -73,31 +84,71 @@ func decodeJSON(body []byte) (k Kanban, foreign bool, err error) {
 	}
 	k = Kanban{FileList: []string{}, Metadata: map[string]any{}}
 	object, isObject := value.(map[string]any)
-	switch known, wrong := k.set(object); {
-	case wrong != "":
-		return Kanban{}, false, bad("the field %s", wrong)
-	case known > 0 || isObject && len(object) == 0:
-		if _, err = asMetadata(k.Metadata, new(int)); err != nil {
-			return Kanban{}, false, err
+	others, wrong := k.set(object)
+	if wrong == nil {
+		wrong = checkNames(k)
+	}
+	if isObject && len(others) == 0 {
+		if wrong != nil {
+			return Kanban{}, false, wrong
 		}
-		return k, false, checkNames(k)
+		if onlyTimes(object) {
+			k.Metadata = object
+		}
+		_, err = asMetadata(k.Metadata, new(int))
+		return k, false, err
 	}
 	if value, err = asMetadata(value, new(int)); err != nil {
 		return Kanban{}, false, err
 	}
-	if isObject {
-		k.Metadata = object
-	} else {
-		k.Metadata["body"] = value
+	if !isObject {
+		object = map[string]any{"body": value}
+	} else if wrong == nil && len(others) < len(object) { // else a member only shares its name with a field
+		k.keepMembers(object, others)
+		return k, false, nil
 	}
-	return k, true, nil
+	return Kanban{FileList: []string{}, Metadata: object}, true, nil
 }
 
-// set sets the fields that are there; how many, and what is wrong with one of them.
-func (k *Kanban) set(object map[string]any) (known int, wrong string) {
+func onlyTimes(object map[string]any) bool {
+	for name := range object {
+		if name != "startAt" && name != "finishAt" {
+			return false
+		}
+	}
+	return true
+}
+
+// keepMembers adds the members of a body to the metadata. Unless the body has all fields, those that it has may be the
+// sender's own values under the same names, so they are added too.
+func (k *Kanban) keepMembers(object map[string]any, others []string) {
+	added := map[string]any{}
+	for _, name := range others {
+		added[name] = object[name]
+	}
+	if len(object)-len(others) < kanbanFields {
+		added = object
+		delete(added, "metadata")
+	}
+	hidden := false
+	for name, value := range k.Metadata {
+		if _, twice := added[name]; twice {
+			hidden = true
+		} else {
+			added[name] = value
+		}
+	}
+	if hidden { // the inner value of that name would be lost
+		added["metadata"] = k.Metadata
+	}
+	k.Metadata = added
+}
+
+// set sets the fields that are there. It returns the names of the other members, and what is wrong with one of the fields.
+func (k *Kanban) set(object map[string]any) (others []string, wrong error) {
 	for name, value := range object {
 		ok, what := true, "a text"
-		switch known++; name {
+		switch name {
 		case "startAt":
 			ok = set(&k.StartAt, value)
 		case "finishAt":
@@ -117,13 +168,13 @@ func (k *Kanban) set(object map[string]any) (known int, wrong string) {
 		case "metadata":
 			ok, what = set(&k.Metadata, value), "an object"
 		default:
-			known--
+			others = append(others, name)
 		}
 		if !ok {
-			return known, name + " must be " + what
+			wrong = bad("the field %s must be %s", name, what)
 		}
 	}
-	return known, ""
+	return others, wrong
 }
 
 // set leaves the field as it is where the value is null.

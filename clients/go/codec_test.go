@@ -87,7 +87,8 @@ func TestReadingGoesByTheContentType(t *testing.T) {
 		metadata          map[string]any
 		foreign           bool
 	}{
-		{"application/json", `{"metadata":null,"fileList":null,"processNumber":null,"unknown":1}`, map[string]any{}, false},
+		{"application/json", `{"metadata":null,"fileList":null,"processNumber":null}`, map[string]any{}, false},
+		{"application/json", `{"id":7,"startAt":"06:00","metadata":{"a":1}}`, map[string]any{"id": 7.0, "startAt": "06:00", "a": 1.0}, false},
 		{"application/json", `{}`, map[string]any{}, false},
 		{"application/json", `{"StartAt":"other case"}`, map[string]any{"StartAt": "other case"}, true},
 		{"application/json", `{"a":[1,2.5,9007199254740993]}`, map[string]any{"a": []any{1.0, 2.5, int64(9007199254740993)}}, true},

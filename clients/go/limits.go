@@ -13,8 +13,9 @@ const (
 	maxReadBytes  = 8 << 20
 	maxReadValues = 200_000
 
-	// The nine fields of a kanban, and it itself, are no values of its metadata.
-	beside = 9 + 1
+	kanbanFields = 9
+	// The fields of a kanban, and it itself, are no values of its metadata.
+	beside = kanbanFields + 1
 
 	maxDepth = 100    // what protobuf's own parsers accept
 	maxFiles = 10_000 // keeps what is built of a body within ten times its size

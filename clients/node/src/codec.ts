@@ -28,15 +28,19 @@ export function decode(contentType: string | undefined, body: Buffer): Decoded {
   if (type === 'application/x-protobuf' || type === 'application/protobuf') {
     throw new KanbanRefused(`the body is ${type}, which the client for Node.js does not read; send it as ${JSON_TYPE}`);
   }
-  if (type === '' && /^[ \t\r\n]*\{/.test(body.toString('latin1', 0, 1024))) {
+  let fields: JsonObject = {};
+  if (/^[ \t\r\n]*\{/.test(body.toString('latin1', 0, 1024))) {
     try {
-      return readJson(body);
+      const read = readJson(body);
+      if (type === '') return read;
+      // Libraries label any string as text, also one with JSON.
+      fields = read.kanban.metadata;
     } catch (error) {
-      // Nobody said that it is JSON: then it is a text. What is JSON and breaks a limit is refused all the same.
-      if (!(error instanceof NotJson)) throw error;
+      // Nobody said that it is JSON: then it is a text. JSON without a type that breaks a limit is refused all the same.
+      if (!(error instanceof (type === '' ? NotJson : KanbanRefused))) throw error;
     }
   }
-  return foreign({ ...(type === '' ? {} : { contentType: type }), ...presented(body) });
+  return foreign({ ...(type === '' ? {} : { contentType: type }), ...presented(body), ...fields });
 }
 
 /** The JSON form, all fields written; throws KanbanRefused where it breaks a limit. @param digits of the kanban it was made from */
@@ -71,18 +75,30 @@ function readJson(body: Buffer): Decoded {
     return foreign({ body: value });
   }
   const object = value as JsonObject;
-  let known = 0;
-  const others: { [name: string]: Json | undefined } = {};
-  for (const [name, one] of Object.entries(object)) {
-    if (FIELDS.has(name)) known++;
-    // Own members only, and none is assigned to: a member may be called __proto__.
-    else Object.defineProperty(others, name, { value: one, enumerable: true });
+  const names = Object.keys(object);
+  if (names.every((name) => FIELDS.has(name))) {
+    const kanban = toKanban(object);
+    check.object(kanban.metadata, 2);
+    const onlyTimes = names.every((name) => name === 'startAt' || name === 'finishAt');
+    return { kanban: onlyTimes ? keepMembers(kanban, object) : kanban, foreign: false };
   }
-  check.object(others, 1);
-  if (known === 0 && Object.keys(others).length > 0) return foreign(object);
-  const kanban = toKanban(object);
-  check.object(kanban.metadata, 2);
-  return { kanban, foreign: false };
+  check.object(object, 1);
+  try {
+    if (names.some((name) => FIELDS.has(name))) return { kanban: keepMembers(toKanban(object), object), foreign: false };
+  } catch (error) {
+    // A member only shares its name with a field.
+    if (!(error instanceof KanbanRefused)) throw error;
+  }
+  return foreign(object);
+}
+
+/** Unless the body has all fields, those that it has may be the sender's own values under the same names. */
+function keepMembers(kanban: Kanban, members: JsonObject): Kanban {
+  const whole = [...FIELDS].every((name) => Object.hasOwn(members, name));
+  const added = Object.entries(members).filter(([name]) => (whole ? !FIELDS.has(name) : name !== 'metadata'));
+  // The inner value of that name would be lost.
+  if (added.some(([name]) => Object.hasOwn(kanban.metadata, name))) added.push(['metadata', kanban.metadata]);
+  return { ...kanban, metadata: { ...kanban.metadata, ...Object.fromEntries(added) } };
 }
 
 /** The JSON value of a body. Throws KanbanRefused. */

@@ -11,8 +11,8 @@ const refuses = (reason: RegExp, body: string | Buffer, type: string | undefined
   assert.throws(() => read(body, type), (error: Error) => error instanceof KanbanRefused && reason.test(error.message));
 const nest = (levels: number) => '['.repeat(levels) + ']'.repeat(levels);
 
-test('reads fields, passes over others, takes null for empty', () => {
-  const { kanban, foreign } = read('{"startAt": null, "processNumber": -2147483648, "fileList": ["a"], "metadata": {"x": null}, "more": [1]}');
+test('reads fields, takes null for empty', () => {
+  const { kanban, foreign } = read('{"startAt": null, "processNumber": -2147483648, "fileList": ["a"], "metadata": {"x": null}}');
   assert.equal(foreign, false);
   assert.deepEqual(kanban, { ...EMPTY, processNumber: -2147483648, fileList: ['a'], metadata: { x: null } });
   assert.deepEqual(read('\uFEFF {"connectionKey": "k"}').kanban.connectionKey, 'k');

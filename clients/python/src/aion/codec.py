@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import base64
+import contextlib
+import dataclasses
 import json
 import math
 from collections.abc import Mapping
@@ -18,6 +20,7 @@ MAX_FILES = 10_000
 MAX_NAME = 4_096  # Linux' longest path; for metadata keys and all texts outside of metadata
 DOUBLE_BITS = 1_024  # a whole number of more bits is beyond a double
 INT32 = 2**31
+TIMES = {"startAt", "finishAt"}
 
 
 class BadKanban(ValueError):
@@ -64,7 +67,8 @@ def decode(content_type: str | None, body: bytes, **facts: Any) -> Decoded:
         return _read(body, facts)
     if media in PROTOBUF:
         raise BadKanban("the body is protobuf, which the Python client does not read; send JSON (application/json)")
-    if not media and body.lstrip(b" \t\r\n").startswith(b"{"):
+    like_json = body.lstrip(b" \t\r\n").startswith(b"{")
+    if not media and like_json:
         try:
             return _read(body, facts)
         except NotJson:
@@ -74,6 +78,9 @@ def decode(content_type: str | None, body: bytes, **facts: Any) -> Decoded:
         metadata["body"] = body.decode()
     except UnicodeDecodeError:
         metadata["bodyBase64"] = base64.b64encode(body).decode()
+    if like_json:  # libraries label any string as text, also one with JSON
+        with contextlib.suppress(BadKanban):
+            metadata.update(_read(body, facts).kanban.metadata)
     return _foreign(metadata, facts)
 
 
@@ -139,14 +146,24 @@ def _read(body: bytes, facts: Mapping[str, Any]) -> Decoded:
     if not isinstance(document, dict):
         values.check(document, 1)
         return _foreign({"body": document}, facts)
-    if not document.keys() <= FIELDS.keys():
-        others = {name: value for name, value in document.items() if name not in FIELDS}
-        values.check(others, 1)
-        if len(others) == len(document):
-            return _foreign(document, facts)
-    kanban = _kanban(document, facts)
-    values.check(kanban.metadata, 2)
-    return Decoded(kanban, foreign=False)
+    if document.keys() <= FIELDS.keys():
+        kanban = _kanban(document, facts)
+        values.check(kanban.metadata, 2)
+        return Decoded(_keep_members(kanban, document) if document.keys() <= TIMES else kanban, foreign=False)
+    values.check(document, 1)
+    if not document.keys().isdisjoint(FIELDS):
+        with contextlib.suppress(BadKanban):  # a member only shares its name with a field
+            return Decoded(_keep_members(_kanban(document, facts), document), foreign=False)
+    return _foreign(document, facts)
+
+
+def _keep_members(kanban: Kanban, members: Mapping[str, Any]) -> Kanban:
+    """Unless the body has all fields, those that it has may be the sender's own values under the same names."""
+    taken = FIELDS.keys() if members.keys() >= FIELDS.keys() else {"metadata"}
+    added = {name: value for name, value in members.items() if name not in taken}
+    if not added.keys().isdisjoint(kanban.metadata):  # the inner value of that name would be lost
+        added["metadata"] = kanban.metadata
+    return dataclasses.replace(kanban, metadata={**kanban.metadata, **added})
 
 
 def _no_constant(name: str) -> NoReturn:

@@ -87,13 +87,13 @@ public final class KanbanCodec {
      * Reads a body as its content type says. A JSON object without any field of {@code StatusKanban}, another JSON
      * value, and a body of another or no content type are foreign. A body that claims to be one of the two forms and
      * is not, one that breaks a limit, and one with a field of the wrong type throw {@link BadKanban} with the reason.
-     * Unknown fields beside known ones are passed over.
+     * Further members beside the fields join the metadata, as docs/clients/amqp.md specifies.
      */
     public static Decoded decode(@Nullable String contentType, byte[] body, KanbanLimits limits) {
         limits.checkBytes(body.length);
         String type = contentType == null ? "" : mediaType(contentType);
         return switch (type) {
-            case JSON -> KanbanJsonReader.read(body, limits);
+            case JSON -> ForeignBody.json(body, limits);
             case PROTOBUF, "application/protobuf" -> new Decoded(ProtoCodec.parse(body, limits), false);
             default -> ForeignBody.present(type, body, limits);
         };

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -46,11 +47,22 @@ final class KanbanJsonReader {
     }
 
     static KanbanCodec.Decoded read(byte[] json, KanbanLimits limits) {
+        return parse(json, limits, reader -> reader.document(json));
+    }
+
+    /** The members of a JSON object, whatever their names. */
+    static Map<String, @Nullable Object> members(byte[] json, KanbanLimits limits) {
+        return parse(json, limits, KanbanJsonReader::object);
+    }
+
+    private static <T> T parse(byte[] json, KanbanLimits limits, Function<KanbanJsonReader, T> read) {
         JsonFactory factory =
                 limits == KanbanLimits.GRPC ? GRPC : limits == KanbanLimits.STANDARD ? STANDARD : factory(limits);
         try (JsonParser in = factory.createParser(ObjectReadContext.empty(), json)) {
-            KanbanJsonReader reader = new KanbanJsonReader(in, limits);
-            KanbanCodec.Decoded decoded = reader.document();
+            if (in.nextToken() == null) {
+                throw new NotJson("the body is empty");
+            }
+            T decoded = read.apply(new KanbanJsonReader(in, limits));
             if (in.nextToken() != null) {
                 throw new NotJson("the body goes on after its JSON value, at " + place(in.currentTokenLocation()));
             }
@@ -68,28 +80,27 @@ final class KanbanJsonReader {
         return new KanbanJsonReader(in, KanbanLimits.GRPC).value();
     }
 
-    private KanbanCodec.Decoded document() {
-        JsonToken first = in.nextToken();
-        if (first == null) {
-            throw new NotJson("the body is empty");
-        }
-        if (first != JsonToken.START_OBJECT) {
+    private KanbanCodec.Decoded document(byte[] json) {
+        if (in.currentToken() != JsonToken.START_OBJECT) {
             Map<String, @Nullable Object> metadata = new LinkedHashMap<>();
             metadata.put(ForeignBody.BODY, value());
             return new KanbanCodec.Decoded(Kanban.of(metadata), true);
         }
         Fields fields = new Fields();
         Map<String, @Nullable Object> others = new LinkedHashMap<>();
+        boolean onlyTimes = true;
         for (String name = in.nextName(); name != null; name = in.nextName()) {
-            JsonToken token = in.nextToken();
-            if (!field(fields, name, token)) {
+            onlyTimes = onlyTimes && (name.equals("startAt") || name.equals("finishAt"));
+            if (!field(fields, name, in.nextToken())) {
                 others.put(name, value());
             }
         }
         if (fields.seen == 0 && !others.isEmpty()) {
             return new KanbanCodec.Decoded(Kanban.of(new FrozenMap(others)), true);
         }
-        return new KanbanCodec.Decoded(fields.kanban(), false);
+        Kanban kanban = fields.kanban();
+        boolean plain = !others.isEmpty() || (onlyTimes && fields.seen > 0);
+        return new KanbanCodec.Decoded(plain ? ForeignBody.keepMembers(kanban, members(json, limits)) : kanban, false);
     }
 
     /** Takes one field of {@code StatusKanban}; null means that it is absent, as in protobuf's JSON. */

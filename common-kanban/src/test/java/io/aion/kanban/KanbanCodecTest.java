@@ -84,9 +84,17 @@ class KanbanCodecTest {
     }
 
     @Test
-    void absentAndNullAreEmptyAndUnknownIsPassedOver() {
-        Kanban read = decode("{\"metadata\":null,\"fileList\":null,\"dataPath\":null,\"future\":{\"a\":[1]},"
-                        + "\"connectionKey\":\"k\"}")
+    void membersThatAreNamedLikeFieldsAreKept() {
+        assertThat(decode("{\"id\":7,\"startAt\":\"06:00\",\"metadata\":{\"a\":1}}")
+                        .kanban())
+                .isEqualTo(
+                        Kanban.of(Map.of("a", 1, "id", 7, "startAt", "06:00")).withTimes("06:00", ""));
+        assertThat(decode("{\"startAt\":6,\"id\":7}")).isEqualTo(foreign(Map.of("startAt", 6, "id", 7)));
+    }
+
+    @Test
+    void absentAndNullAreEmpty() {
+        Kanban read = decode("{\"metadata\":null,\"fileList\":null,\"dataPath\":null,\"connectionKey\":\"k\"}")
                 .kanban();
         assertThat(read).isEqualTo(Kanban.empty().withConnectionKey("k"));
     }

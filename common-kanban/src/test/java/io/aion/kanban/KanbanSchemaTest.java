@@ -101,8 +101,8 @@ class KanbanSchemaTest {
 
     private static boolean accepted(String json) {
         try {
-            KanbanCodec.fromJson(json.getBytes(StandardCharsets.UTF_8));
-            return true;
+            return !KanbanCodec.decode(KanbanCodec.JSON, json.getBytes(StandardCharsets.UTF_8))
+                    .foreign();
         } catch (BadKanban e) {
             return false;
         }
