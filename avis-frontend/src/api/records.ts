@@ -19,7 +19,7 @@ export type Service = View<Api.ServiceView, "name" | "nextService", {
   readyMade?: string | null;
 }>;
 
-export type Line = View<Api.BoardStateLine, "service" | "number" | "in" | "out" | "inRate" | "outRate" | "hopP50Ms" | "waiting" | "growth" | "growingSince", {
+export type Line = View<Api.BoardStateLine, "service" | "number" | "in" | "out" | "inRate" | "outRate" | "hopP50Ms" | "waiting" | "growth" | "growingSince" | "unreported", {
   lastIn: { id: string; flow: string; at: string } | null;
   lastOut: { id: string; flow: string; key: string; toDevice: string; at: string } | null;
   progress: { done: number; text: string; at: string } | null;

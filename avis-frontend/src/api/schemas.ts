@@ -11,7 +11,7 @@ export interface Author { name: string; via: string }
 export interface BoardState { at: string; cycles: CycleState[]; services: BoardStateLine[]; totals: BoardStateTotals }
 export interface BoardStateLastIn { at: string; flow: string; id: string }
 export interface BoardStateLastOut { at: string; flow: string; id: string; key: string; toDevice: string }
-export interface BoardStateLine { ageMs: number | null; growingSince: string | null; growth: number; hopP50Ms: number | null; hopP99Ms: number | null; in: number; inRate: number; lastIn: BoardStateLastIn | null; lastOut: BoardStateLastOut | null; number: number; out: number; outRate: number; progress: BoardStateProgress | null; service: string; waiting: number | null; workMicros: number }
+export interface BoardStateLine { ageMs: number | null; growingSince: string | null; growth: number; hopP50Ms: number | null; hopP99Ms: number | null; in: number; inRate: number; lastIn: BoardStateLastIn | null; lastOut: BoardStateLastOut | null; number: number; out: number; outRate: number; progress: BoardStateProgress | null; service: string; unreported: number; waiting: number | null; workMicros: number }
 export interface BoardStateProgress { at: string; done: number; flow: string; id: string; text: string }
 export interface BoardStateTotals { dead: number | null; hopP50Ms: number | null; hopP99Ms: number | null; hopsAreStarts: boolean; kanban: number; lost: number; lostAt: string | null; reordered: number; repeated: number; uncountedSince: string | null; unlogged: number; unrouted: number | null; waiting: number }
 export interface Change { after: string; before: string; key: string; kind: "ADDED" | "REMOVED" | "CHANGED" | "RENAMED"; name: string; subject: string }

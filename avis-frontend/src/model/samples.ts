@@ -41,6 +41,7 @@ export const line = (name: string, of: Partial<Line> = {}): Line => ({
   waiting: 0,
   growth: 0,
   growingSince: null,
+  unreported: 0,
   progress: null,
   ...of,
 });

@@ -131,6 +131,7 @@ function Numbers({ node, service }: { node: LiveNode; service: Service }) {
     .flatMap(({ lastIn, lastOut }) => [lastIn?.at, lastOut?.at])
     .flatMap((at) => (at ? [Date.parse(at)] : []));
   const restarts = service.instances.reduce((sum, instance) => sum + instance.restarts, 0);
+  const unreported = node.counts.lines.reduce((sum, line) => sum + line.unreported, 0);
   return (
     <Part
       title={words.numbers}
@@ -144,6 +145,7 @@ function Numbers({ node, service }: { node: LiveNode; service: Service }) {
     >
       <dl>
         <Fact name={words.handled} value={rate(node.counts.inRate)} />
+        {unreported > 0 && <Fact name={words.unreported} value={count(unreported)} />}
         {node.counts.finished > 0 && <Fact name={words.finished} value={rate(node.counts.outRate)} />}
         <Fact name={words.waiting} value={saysWaiting(node, words)} />
         {handled.length > 0 && <Fact name={words.lastKanban} value={when(Math.max(...handled))} />}

@@ -105,6 +105,7 @@ export const en: Words = {
   waiting: "Waiting",
   restarts: "Restarts",
   lastKanban: "Last kanban",
+  unreported: "Taken, not reported",
   handsTo: "Hands on to",
   comesFrom: "Gets from",
   output: "Output",

@@ -105,6 +105,7 @@ export const ja: Words = {
   waiting: "待ち",
   restarts: "再起動",
   lastKanban: "最後のかんばん",
+  unreported: "受信済み（報告なし）",
   handsTo: "渡す先",
   comesFrom: "受け取り元",
   output: "ログ",

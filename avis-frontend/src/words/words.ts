@@ -102,6 +102,7 @@ export interface Words {
   waiting: string;
   restarts: string;
   lastKanban: string;
+  unreported: string;
   handsTo: string;
   comesFrom: string;
   output: string;

@@ -34,6 +34,22 @@ class DescribeAndExplainTest extends CommandTest {
     }
 
     @Test
+    void aPlainConsumerLearnsWhereItsFieldsAre() {
+        String sink = "{\"name\":\"sink\",\"instances\":[{\"number\":1,\"state\":\"running\"}]}";
+        String board = """
+            {"services":[{"service":"other","number":1,"unreported":3},{"service":"sink","number":1,"in":0,"unreported":12}]}""";
+        aion.on("GET /api/services/sink", 200, sink)
+                .on("GET /api/services/sink/explain", 200, sink)
+                .on("GET /api/board", 200, board)
+                .on("GET /api/board/glance", 200, board);
+        for (String command : new String[] {"describe", "explain"}) {
+            assertThat(run(command, "sink").out())
+                    .contains("took 12 kanban and reported none", "\"metadata\"")
+                    .doesNotContain("took 3");
+        }
+    }
+
+    @Test
     void explainNamesTheCauseAndWhatToDo() {
         aion.on("GET /api/services/camera/explain", 200, """
             {"name":"camera","instances":[

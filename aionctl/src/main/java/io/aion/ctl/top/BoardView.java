@@ -6,6 +6,7 @@ import io.aion.ctl.output.CycleText;
 import io.aion.ctl.output.Edges;
 import io.aion.ctl.output.Table;
 import io.aion.ctl.output.Terminal;
+import io.aion.ctl.output.UnreportedText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -107,7 +108,7 @@ public final class BoardView {
         }
         reasons.addAll(reasons(size.width(), Math.clamp(size.height() - 6L - reasons.size(), 0, 5)));
         int spare = Math.clamp(size.height() - 8 - reasons.size(), 0, EDGES);
-        List<String> edges = cycles(false)
+        List<String> edges = Stream.concat(unreported(), cycles(false))
                 .limit(spare)
                 .map(text -> Table.cut(Table.printable(text), size.width()))
                 .collect(Collectors.toCollection(ArrayList::new));
@@ -188,7 +189,9 @@ public final class BoardView {
                         service,
                         number,
                         state,
-                        row.at("in").text(),
+                        row.at("unreported").number(0) > 0
+                                ? "(" + row.at("unreported").text() + ")"
+                                : row.at("in").text(),
                         out,
                         rate(row.at("inRate")),
                         outRate,
@@ -228,6 +231,14 @@ public final class BoardView {
                                 .map(text -> painted(Table.cut(Table.printable(text), width), YELLOW)))
                 .limit(most)
                 .toList();
+    }
+
+    private Stream<String> unreported() {
+        return board.at("services").items().stream()
+                .flatMap(row -> UnreportedText.lines(row).stream()
+                        .limit(1)
+                        .map(text -> row.at("service").text() + "-"
+                                + row.at("number").text() + " " + text));
     }
 
     private Stream<String> cycles(boolean belowGoal) {

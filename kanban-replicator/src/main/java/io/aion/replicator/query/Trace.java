@@ -68,7 +68,7 @@ public record Trace(String flow, List<Hop> hops, boolean complete) {
                 kanban.key(),
                 kanban.toDevice(),
                 kanban.toService(),
-                Times.text(kanban.sent()),
+                Times.text(kanban.sent() == 0 ? kanban.at() : kanban.sent()),
                 Times.text(kanban.entered()),
                 Times.text(kanban.left()),
                 Times.millis(parentSent, kanban.entered()),

@@ -4,6 +4,7 @@ import io.aion.kanban.BadKanban;
 import io.aion.kanban.TraceContext;
 import io.aion.kanban.Trail;
 import io.aion.log.LogEntry;
+import io.aion.messaging.message.Micros;
 import io.aion.messaging.message.Receipt;
 import io.aion.messaging.message.TrailHeaders;
 import io.aion.topology.FinishedKey;
@@ -47,7 +48,8 @@ record KanbanSpan(TraceContext context, Trail trail, String service, String key)
         String key = FinishedKey.read(entry.routingKey())
                 .map(FinishedKey::connectionKey)
                 .orElse("");
-        return List.of(of(trail, entry, key));
+        // A plain AMQP program does not say when it sent.
+        return List.of(of(trail.sent() == 0 ? trail.withSent(Micros.now(Clock.systemUTC())) : trail, entry, key));
     }
 
     private static List<KanbanSpan> ofReceipt(LogEntry entry) {

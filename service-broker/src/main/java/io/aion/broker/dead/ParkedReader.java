@@ -56,9 +56,15 @@ final class ParkedReader {
 
     private static String unrouted(Envelope envelope) {
         String way = envelope.getRoutingKey() + " of " + envelope.getExchange();
-        String device = FinishedKey.read(envelope.getRoutingKey())
-                .map(FinishedKey::device)
-                .orElse("");
+        FinishedKey key = FinishedKey.read(envelope.getRoutingKey()).orElse(new FinishedKey("", 0, ""));
+        if (key.number() == 0 && envelope.getExchange().startsWith(Names.AFTER_PREFIX)) {
+            return "the routing key '" + envelope.getRoutingKey() + "' of " + envelope.getExchange()
+                    + " must be <connectionKey>.<MS_NUMBER>, such as default.1";
+        }
+        if (envelope.getRoutingKey().isEmpty() && envelope.getExchange().startsWith(Names.BEFORE_PREFIX)) {
+            return "the routing key '' of " + envelope.getExchange() + " must be the number of an instance, such as 1";
+        }
+        String device = key.device();
         return device.isEmpty()
                 ? "no next service for " + way
                 : "nextDeviceName '" + device + "' is no other device in services.yml: " + way;

@@ -205,6 +205,14 @@ class DeadLettersTest {
     }
 
     @Test
+    void anEmptyKeySaysWhatAKeyLooksLike() throws Exception {
+        channel.basicPublish("after.watch", "", properties("plain", Map.of()), body());
+        await().until(() -> !letters.list("unrouted").isEmpty());
+        assertThat(letters.list("unrouted").getFirst().reason())
+                .isEqualTo("the routing key '' of after.watch must be <connectionKey>.<MS_NUMBER>, such as default.1");
+    }
+
+    @Test
     void whatFoundNoWayGoesItsWayAgain() throws Exception {
         channel.basicPublish("after.watch", "alert.1", properties("lost", Map.of()), body());
         await().until(() -> !letters.list("unrouted").isEmpty());

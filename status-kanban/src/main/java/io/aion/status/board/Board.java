@@ -71,6 +71,7 @@ public final class Board {
     private long changed;
     private @Nullable Depths depths;
     private long countedAt;
+    private final TakenKanban taken = new TakenKanban();
     private long kanban;
     private long reordered;
     private long repeated;
@@ -139,6 +140,9 @@ public final class Board {
 
     /** The log has one more. */
     public void finished(Finished record, long now) {
+        if (record.sent() == 0 && line(record.instance()) instanceof InstanceLine source) {
+            source.undated(now);
+        }
         if (!record.id().isEmpty() && sent.find(record.id()) != null) {
             repeated++;
             return;
@@ -227,6 +231,7 @@ public final class Board {
     public void depths(Depths newest, long now) {
         // No change is carried out while RabbitMQ is away.
         changed = depths == null ? now : changed;
+        taken.counted(newest);
         depths = newest;
         countedAt = now;
         queues.keySet()
@@ -274,7 +279,12 @@ public final class Board {
             Long depth = depths == null ? null : depths.waiting().get(instance);
             waiting += depth == null ? 0 : depth;
             services.add(lines.getOrDefault(instance, NOTHING)
-                    .line(instance, depth, queue(instance).flatMap(queue -> queue.growth(now)), now));
+                    .line(
+                            instance,
+                            depth,
+                            queue(instance).flatMap(queue -> queue.growth(now)),
+                            taken.of(instance),
+                            now));
         }
         List<@Nullable Double> hop = hops.millis(0.5, 0.99);
         long lost = expected.lost(now);

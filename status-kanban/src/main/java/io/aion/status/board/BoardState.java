@@ -34,6 +34,7 @@ public record BoardState(String at, List<Line> services, Totals totals, List<Cyc
      * @param growth how many more wait each second, over the last 10 s; below 0 while the queue gets shorter
      * @param growingSince since when more and more kanban wait, once that has lasted a minute and until the queue recovers
      * @param progress how far it says it is with the one in its hands
+     * @param unreported kanban that have left its queue while it has reported none, as a plain AMQP consumer does
      */
     public record Line(
             String service,
@@ -51,7 +52,8 @@ public record BoardState(String at, List<Line> services, Totals totals, List<Cyc
             @Nullable Long waiting,
             double growth,
             @Nullable String growingSince,
-            @Nullable Progress progress) {}
+            @Nullable Progress progress,
+            long unreported) {}
 
     /** How far an instance is: {@code done} from 0 to 1, and what is being done. */
     public record Progress(String id, String flow, double done, String text, String at) {}

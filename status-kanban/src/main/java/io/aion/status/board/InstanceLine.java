@@ -30,6 +30,7 @@ final class InstanceLine {
     private String lastInFlow = "";
     private @Nullable Finished lastOut;
     private @Nullable Underway underway;
+    private long undatedAt;
 
     /** The instance was entered with this kanban; answers whether it is a new one. */
     boolean in(String id, String flow, long entered) {
@@ -64,6 +65,12 @@ final class InstanceLine {
         }
     }
 
+    /** The log has a kanban of it that does not say when it was sent. */
+    void undated(long now) {
+        outRate.add(now);
+        undatedAt = now;
+    }
+
     void worked(long micros) {
         workMicros += Math.max(0, micros);
     }
@@ -77,12 +84,14 @@ final class InstanceLine {
         hops.add(micros, start);
     }
 
-    BoardState.Line line(Instance instance, @Nullable Long waiting, Optional<QueueGrowth> growth, long now) {
+    /** @param taken kanban that have left its queue */
+    BoardState.Line line(
+            Instance instance, @Nullable Long waiting, Optional<QueueGrowth> growth, long taken, long now) {
         // The kanban that it is working on count as waiting, so a short queue goes up and down.
         boolean isLong = waiting == null || waiting > Math.max(SHORT_QUEUE, 2 * inRate.perSecond(now));
         OptionalLong growing =
                 growth.filter(_ -> isLong).map(QueueGrowth::since).orElseGet(OptionalLong::empty);
-        long last = Math.max(lastInAt, lastOut == null ? 0 : lastOut.sent());
+        long last = Math.max(lastInAt, lastOut == null ? 0 : sentAt(lastOut));
         List<@Nullable Double> hop = hops.millis(0.5, 0.99);
         return new BoardState.Line(
                 instance.service(),
@@ -100,11 +109,16 @@ final class InstanceLine {
                 waiting,
                 growth.map(QueueGrowth::perSecond).orElse(0.0),
                 growing.isPresent() ? Iso.micros(growing.getAsLong()) : null,
-                underway == null ? null : progress(underway));
+                underway == null ? null : progress(underway),
+                in == 0 ? taken : 0);
     }
 
-    private static LastOut shown(Finished kanban) {
-        return new LastOut(kanban.id(), kanban.flow(), kanban.key(), kanban.device(), Iso.micros(kanban.sent()));
+    private long sentAt(Finished kanban) {
+        return kanban.sent() == 0 ? undatedAt : kanban.sent();
+    }
+
+    private LastOut shown(Finished kanban) {
+        return new LastOut(kanban.id(), kanban.flow(), kanban.key(), kanban.device(), Iso.micros(sentAt(kanban)));
     }
 
     private static BoardState.Progress progress(Underway told) {

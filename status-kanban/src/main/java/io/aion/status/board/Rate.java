@@ -10,7 +10,11 @@ final class Rate {
     private final long[] second = new long[SLOTS];
     private final int[] count = new int[SLOTS];
 
+    /** @param micros 0, for no time, counts nothing */
     void add(long micros) {
+        if (micros == 0) {
+            return;
+        }
         long at = micros / 1_000_000;
         int slot = (int) Math.floorMod(at, (long) SLOTS);
         // One far ahead is from before the clock was set back.

@@ -179,7 +179,7 @@ public final class GetKanbanCommand extends ShowCommand {
         Table table = new Table("SENT", "SERVICE", "NO>", "KEY", "WORK MS>", "FLOW!", "ID!", "METADATA");
         for (Json kanban : answer.at("kanban").items()) {
             table.row(
-                    kanban.at("sent").text(),
+                    sent(kanban),
                     kanban.at("service").text(),
                     kanban.at("number").text(),
                     Keys.way(kanban),
@@ -197,13 +197,18 @@ public final class GetKanbanCommand extends ShowCommand {
         Table table = new Table("AGE>", "SERVICE", "KEY", "FLOW!", "METADATA");
         for (Json kanban : answer.at("kanban").items()) {
             table.row(
-                    Ages.since(kanban.at("sent").text(), env().clock().instant()),
+                    Ages.since(sent(kanban), env().clock().instant()),
                     kanban.at("service").text(),
                     Keys.way(kanban),
                     kanban.at("flow").text(),
                     content(kanban));
         }
         return table;
+    }
+
+    /** A plain AMQP program does not say when it sent. */
+    private static String sent(Json kanban) {
+        return kanban.at(kanban.at("sent").isNull() ? "at" : "sent").text();
     }
 
     private static String content(Json kanban) {

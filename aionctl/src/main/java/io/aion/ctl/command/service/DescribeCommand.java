@@ -14,6 +14,7 @@ import io.aion.ctl.output.CycleText;
 import io.aion.ctl.output.Edges;
 import io.aion.ctl.output.Keys;
 import io.aion.ctl.output.Table;
+import io.aion.ctl.output.UnreportedText;
 import io.aion.ctl.top.BoardView;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -259,6 +260,11 @@ public final class DescribeCommand extends ShowCommand {
         for (Json line : board) {
             if (!line.at("growingSince").isNull()) {
                 lines.add("  " + line.at("number").text() + " " + BoardView.fallsBehind(line));
+            }
+            String number = "  " + line.at("number").text() + " ";
+            List<String> unreported = UnreportedText.lines(line);
+            for (int i = 0; i < unreported.size(); i++) {
+                lines.add((i == 0 ? number : " ".repeat(number.length())) + unreported.get(i));
             }
             String flow = line.at("lastOut", "flow").text();
             if (!wide && !flow.isEmpty()) {

@@ -12,6 +12,7 @@ import io.aion.ctl.json.Json;
 import io.aion.ctl.output.CycleText;
 import io.aion.ctl.output.HealthText;
 import io.aion.ctl.output.Table;
+import io.aion.ctl.output.UnreportedText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -63,7 +64,8 @@ public final class ExplainCommand extends ShowCommand {
         devices = device.askAll(api, path);
         if (devices.isEmpty()) {
             Json answer = device.of(api).get(ApiService.BROKER, path);
-            return InstanceCycles.ask(device.of(api)).addTo(answer);
+            return withUnreported(
+                    device.of(api), InstanceCycles.ask(device.of(api)).addTo(answer));
         }
         Json first = devices.found().findFirst().orElseThrow(devices::notFound);
         DeviceAnswers cycles = DeviceAnswers.ask(api, "/api/board/cycles");
@@ -79,6 +81,18 @@ public final class ExplainCommand extends ShowCommand {
                         instance -> instance.at("causes").items().isEmpty()))
                 .toList();
         return first.at("body").with("instances", new Json.Arr(instances));
+    }
+
+    private static Json withUnreported(AionApi api, Json answer) {
+        try {
+            List<Json> lines = api.get(ApiService.STATUS, "/api/board/glance").at("services").items().stream()
+                    .filter(line -> line.at("service").equals(answer.at("name"))
+                            && line.at("unreported").number(0) > 0)
+                    .toList();
+            return lines.isEmpty() ? answer : answer.with("board", new Json.Arr(lines));
+        } catch (Failure e) {
+            return answer;
+        }
     }
 
     @Override
@@ -112,6 +126,10 @@ public final class ExplainCommand extends ShowCommand {
                         + Table.printable(cause.at("todo").text()));
             }
             CycleText.details(instance.at("cycle")).forEach(line -> lines.add("  " + line));
+            answer.at("board").items().stream()
+                    .filter(line -> line.at("number").equals(instance.at("number")))
+                    .flatMap(line -> UnreportedText.lines(line).stream())
+                    .forEach(line -> lines.add("  " + line));
         }
         for (Json trouble : answer.at("troubles").items()) {
             List<String> told = HealthText.lines(trouble);

@@ -1,0 +1,60 @@
+package io.aion.status.board;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.topology.Names.Instance;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Programs without AION's client send no ids, times or receipts. */
+class PlainProgramTest extends BoardFixture {
+
+    @Test
+    void aSourceIsDatedByItsArrival() {
+        for (int i = 0; i < 5; i++) {
+            board.finished(new Finished("", "", List.of(), "a", 1, "default", 0, 0, 0), START);
+        }
+
+        BoardState.Line source = line(board.state(START + SECOND), "a");
+        assertThat(source.lastOut())
+                .isNotNull()
+                .extracting(BoardState.LastOut::at)
+                .isEqualTo(Iso.micros(START));
+        assertThat(source.ageMs()).isEqualTo(1_000);
+        assertThat(source.outRate()).isEqualTo(1);
+    }
+
+    @Test
+    void whatASinkTakesIsCountedOverARestartOfRabbitMq() {
+        left = 12;
+        depths(0);
+        board.depthsUnknown();
+        left = 3;
+        depths(0);
+
+        assertThat(line(board.state(START), "b").unreported()).isEqualTo(15);
+    }
+
+    @Test
+    void aClientThatReportsHasNothingUnreported() {
+        handle("b", send("a", START), START, START);
+        left = 1;
+        depths(0);
+
+        assertThat(line(board.state(START), "b").unreported()).isZero();
+    }
+
+    @Test
+    void onlyWhatLeftSinceTheBoardBeganCounts() {
+        Board restarted = new Board(Board.Limits.DEFAULT);
+        restarted.routes(chain(), START);
+        left = 500;
+        waiting.remove(new Instance("c", 1));
+        restarted.depths(counts(0), START);
+        waiting.put(new Instance("c", 1), 0L);
+        restarted.depths(counts(0), START);
+
+        assertThat(line(restarted.state(START), "b").unreported()).isZero();
+        assertThat(line(restarted.state(START), "c").unreported()).isEqualTo(500);
+    }
+}
