@@ -71,6 +71,14 @@ class Client:
         self._receiver = Receiver(self.here, self._outputs, self._store, handler, micros, at_once)
         await self._receiver.run(idle)
 
+    def make_way(self) -> None:
+        """Lets further kanban come now, up to ``at_once``. Otherwise the first kanban of a connection comes alone, and holds up the rest.
+
+        For an ``async`` handler that may wait long.
+        """
+        if self._receiver is not None:
+            self._receiver.make_way()
+
     def stop(self) -> None:
         """``receive`` returns as soon as the handler has: at most 10 s."""
         if self._receiver is not None:

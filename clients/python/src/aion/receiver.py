@@ -97,6 +97,11 @@ class Receiver:
         """No further handler is called; ``run`` returns when the one that runs has ended, after 10 s at most."""
         self._stopping.set()
 
+    def make_way(self) -> None:
+        """Raises the prefetch before a kanban is handled."""
+        if self._subscription.reading and not self._subscription.raised and not self._stopping.is_set():
+            self._keep(asyncio.create_task(self._subscription.raise_prefetch([], ())))
+
     async def _until(self, idle: float | None) -> None:
         loop = asyncio.get_running_loop()
         self._last = loop.time()
