@@ -8,13 +8,14 @@ from typing import TypeVar
 
 from client import Client, LogixSettings, subject
 from readymade import tcp
-from readymade.machine import run_machine
-from readymade.machine_connection import RetryTimer, SharedConnection, Unit
+from readymade.machine import link_to, run_machines
+from readymade.machine_connection import RetryTimer, Unit
+from readymade.machine_list import machines_of
 from readymade.schema import schema_of
 from readymade.service import Service
 from readymade.settings import load
 from readymade.tags import addresses_to_read
-from readymade.values import Reading, Unreadable, ValueRefused, writables
+from readymade.values import Reading, Unreadable, ValueRefused
 from tag import Tag, answered
 from tag_list import HEADERS, dialect
 
@@ -24,7 +25,7 @@ Result = TypeVar("Result")
 class LogixConnection:
     """A MachineConnection. Connects at once."""
 
-    def __init__(self, settings: LogixSettings) -> None:
+    def __init__(self, settings: LogixSettings, _unit: Unit) -> None:
         self._settings = settings
         self._connect()
 
@@ -78,8 +79,9 @@ class LogixConnection:
 def main() -> None:
     settings, service = load(__file__, LogixSettings), Service()
     read = addresses_to_read(settings.get("read", {}), schema_of(__file__), dialect, HEADERS)
-    unit = Unit(subject(settings), read, writables(settings.get("write", {})))
-    run_machine(service, settings, SharedConnection(unit.subject, lambda: LogixConnection(settings)), [unit])
+    machines = machines_of(settings, schema_of(__file__))
+    links = [link_to(name, subject(own), read, own, functools.partial(LogixConnection, own)) for name, own in machines.items()]
+    run_machines(service, settings, links)
 
 
 if __name__ == "__main__":

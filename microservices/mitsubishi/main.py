@@ -6,8 +6,9 @@ from collections.abc import Callable
 
 from addresses import point
 from plc import MAX_BYTES, MitsubishiSettings, Plc, subject
-from readymade.machine import run_machine
-from readymade.machine_connection import SharedConnection, Unit
+from readymade.machine import link_to, run_machines
+from readymade.machine_connection import Unit
+from readymade.machine_list import machines_of
 from readymade.memory import BlockReader
 from readymade.schema import schema_of
 from readymade.service import Service
@@ -46,11 +47,13 @@ class MitsubishiConnection:
 def main() -> None:
     settings, service = load(__file__, MitsubishiSettings), Service()
     read = addresses_to_read(settings.get("read", {}), schema_of(__file__), functools.partial(dialect, settings["series"]), HEADERS)
-    unit = Unit(subject(settings), read, writables(settings.get("write", {})))
-    points = (attempted(point, text, settings["series"]) for text in (*read.values(), *(one.address for one in unit.write.values())))
+    write = writables(settings.get("write", {}))
+    points = (attempted(point, text, settings["series"]) for text in (*read.values(), *(one.address for one in write.values())))
     if faults := [one.reason for one in points if isinstance(one, Unreadable)]:
         raise SystemExit(f"{'; '.join(faults)}; correct the address or 'series'")
-    run_machine(service, settings, SharedConnection(unit.subject, lambda: MitsubishiConnection(settings, unit)), [unit])
+    machines = machines_of(settings, schema_of(__file__))
+    links = [link_to(name, subject(own), read, own, functools.partial(MitsubishiConnection, own)) for name, own in machines.items()]
+    run_machines(service, settings, links)
 
 
 if __name__ == "__main__":

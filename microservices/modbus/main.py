@@ -3,8 +3,8 @@
 import contextlib
 import functools
 import math
-from collections import Counter
-from collections.abc import Callable, Mapping
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterator, Mapping
 from typing import NamedTuple
 
 from addresses import point
@@ -12,8 +12,9 @@ from functions import read_bytes, write_bytes
 from line import Line, speaks_rtu, subject
 from options import ModbusSettings, UnitSettings
 from readymade.layouts import Point
-from readymade.machine import run_machine
+from readymade.machine import Link, run_machines
 from readymade.machine_connection import SharedConnection, Unit
+from readymade.machine_list import machines_of
 from readymade.memory import BlockReader
 from readymade.schema import schema_of
 from readymade.service import Service
@@ -21,6 +22,8 @@ from readymade.settings import load
 from readymade.tags import addresses_to_read
 from readymade.values import Reading, ValueRefused, writables
 from tag_list import dialect
+
+_shared_point = functools.cache(point)  # machines of a kind have the same addresses
 
 
 class Device(NamedTuple):
@@ -64,17 +67,20 @@ class ModbusConnection:
         self._line.close()
 
 
-def devices_of(settings: ModbusSettings) -> dict[Unit, Device]:
-    """A key of an entry of `units` replaces the one beside `units`. Ends the process for faults that the schema can't see."""
+def devices_of(settings: ModbusSettings, shared: dict[str, str] | None = None) -> dict[Unit, Device]:
+    """A key of an entry of `units` replaces the one beside `units`. Ends the process for faults that the schema can't see.
+
+    `shared` has the addresses of the `read` beside `units`, if the caller knows them already.
+    """
     several, devices = "units" in settings, {}
-    shared = _to_read(settings)
+    shared = _to_read(settings) if shared is None else shared
     for entry in settings.get("units", [UnitSettings(unit=settings["unit"])]):
         id, order = entry["unit"], entry.get("order", settings["order"])
         name = entry.get("name", str(id)) if several else ""
         called = f"unit {id}{f' ({name})' if 'name' in entry else ''} of " if several or "serial" in settings else ""
         read = _to_read(entry) if "read" in entry else shared
-        unit = Unit(called + subject(settings), read, writables(entry.get("write", settings.get("write", {}))), name)
-        reader = BlockReader({key: point(text, order) for key, text in unit.read.items()}, 2 * settings["blockSize"])
+        unit = Unit(called + subject(settings), read, writables(entry.get("write", settings.get("write", {}))), name, "name" if "machines" in settings else "unit")
+        reader = BlockReader({key: _shared_point(text, order) for key, text in unit.read.items()}, 2 * settings["blockSize"])
         devices[unit] = Device(id, reader, {key: point(one.address, order) for key, one in unit.write.items()})
     faults = [f"'units' has the name '{name}' more than once" for name, count in Counter(unit.name for unit in devices).items() if count > 1]
     faults += [f"{unit.subject} has neither 'read' nor 'write'" for unit in devices if not unit.read and not unit.write]
@@ -93,10 +99,27 @@ def _to_read(keys: ModbusSettings | UnitSettings) -> dict[str, str]:
     return addresses_to_read(keys.get("read", {}), schema_of(__file__), functools.partial(dialect, keys))
 
 
+def _link(settings: ModbusSettings, devices: Mapping[Unit, Device], called: str) -> Link:
+    return Link(SharedConnection(called, lambda: ModbusConnection(settings, devices)), list(devices))
+
+
+def _links_to_machines(settings: ModbusSettings) -> Iterator[Link]:
+    """Machines with the same host and port are the units of a gateway, which may allow only one connection."""
+    read = _to_read(settings)
+    hosts: dict[str, dict[str, ModbusSettings]] = defaultdict(dict)
+    for name, own in machines_of(settings, schema_of(__file__)).items():
+        hosts[subject(own)][name] = own
+    for called, machines in hosts.items():
+        first = next(iter(machines.values()))
+        gateway: ModbusSettings = {**first, "unit": 1, "units": [UnitSettings(unit=own["unit"], name=name) for name, own in machines.items()]}
+        devices = devices_of(gateway, read)
+        yield _link(gateway, devices, called) if len(devices) > 1 else _link(first, devices, next(iter(devices)).subject)
+
+
 def main() -> None:
     settings, service = load(__file__, ModbusSettings), Service()
-    devices = devices_of(settings)
-    run_machine(service, settings, SharedConnection(subject(settings), lambda: ModbusConnection(settings, devices)), list(devices))
+    links = list(_links_to_machines(settings)) if "machines" in settings else [_link(settings, devices_of(settings), subject(settings))]
+    run_machines(service, settings, links)
 
 
 if __name__ == "__main__":

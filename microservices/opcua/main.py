@@ -2,6 +2,7 @@
 
 import contextlib
 import functools
+import hashlib
 import heapq
 import itertools
 from collections.abc import Callable, Collection, Iterator
@@ -16,8 +17,9 @@ from decoder import Decoder
 from limits import MONITOR, READ, OperationLimit
 from namespaces import Namespaces, namespace_uris
 from readymade import tcp
-from readymade.machine import run_machine
-from readymade.machine_connection import RetryTimer, SharedConnection, Unit
+from readymade.machine import Link, link_to, run_machines
+from readymade.machine_connection import RetryTimer, Unit
+from readymade.machine_list import machines_of
 from readymade.retry import TIMEOUT, log
 from readymade.schema import schema_of
 from readymade.service import Service
@@ -211,12 +213,17 @@ def main() -> None:
     settings, service = load(__file__, OpcUaSettings), Service()
     certificates = Certificates(settings) if "certificate" in settings else None
     read = addresses_to_read(settings.get("read", {}), schema_of(__file__), lambda _: lambda row: row.get("address", ""))
-    unit = Unit(subject(settings), read, writables(settings.get("write", {})))
-    latest = LatestSamples(service.here.data_path / ".latest", unit.read)
-    addresses = [*unit.read.items(), *((name, one.address) for name, one in unit.write.items())]
-    namespaces = Namespaces(service.here.data_path / ".namespaces", settings["url"], addresses)
-    connection = SharedConnection(unit.subject, lambda: OpcUaConnection(settings, unit, certificates, latest, namespaces))
-    run_machine(service, settings, connection, [unit], latest.save)
+    addresses = [*read.items(), *((name, one.address) for name, one in writables(settings.get("write", {})).items())]
+
+    def link(name: str, own: OpcUaSettings) -> Link:
+        # A name may have any character, and a file name may not.
+        suffix = f"-{hashlib.sha256(name.encode()).hexdigest()[:16]}" if name else ""
+        latest = LatestSamples(service.here.data_path / f".latest{suffix}", read)
+        namespaces = Namespaces(service.here.data_path / f".namespaces{suffix}", own["url"], addresses)
+        made = link_to(name, subject(own), read, own, lambda unit: OpcUaConnection(own, unit, certificates, latest, namespaces))
+        return made._replace(finally_read=latest.save)
+
+    run_machines(service, settings, [link(name, own) for name, own in machines_of(settings, schema_of(__file__)).items()])
 
 
 if __name__ == "__main__":

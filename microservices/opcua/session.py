@@ -64,7 +64,7 @@ class Certificates:
     """Those of the settings, in DER. Ends the process if one is wrong."""
 
     def __init__(self, settings: OpcUaSettings) -> None:
-        own, server = _certificate(settings, "certificate"), _certificate(settings, "serverCertificate")
+        own, servers = _certificates(settings, "certificate")[0], _certificates(settings, "serverCertificate")
         try:
             key = serialization.load_pem_private_key(settings["privateKey"].encode(), None)
         except (TypeError, ValueError):
@@ -79,13 +79,15 @@ class Certificates:
             )
         der = serialization.Encoding.DER
         self.uri: str = uris[0]
-        self.own, self.server = own.public_bytes(der), server.public_bytes(der)
+        self.own = own.public_bytes(der)
+        # After the certificate of a single server come those of its authorities.
+        self.servers = [one.public_bytes(der) for one in (servers if "machines" in settings else servers[:1])]
         self.key = key.private_bytes(der, serialization.PrivateFormat.PKCS8, serialization.NoEncryption())
 
 
-def _certificate(settings: OpcUaSettings, name: Literal["certificate", "serverCertificate"]) -> x509.Certificate:
+def _certificates(settings: OpcUaSettings, name: Literal["certificate", "serverCertificate"]) -> list[x509.Certificate]:
     try:
-        return x509.load_pem_x509_certificate(settings[name].encode())
+        return x509.load_pem_x509_certificates(settings[name].encode())
     except ValueError:
         raise SystemExit(f"the setting '{name}' is not a certificate in PEM; write ${{secret:name}}, and put the file into that secret") from None
 
@@ -125,10 +127,11 @@ async def open_session(settings: OpcUaSettings, certificates: Certificates | Non
         client.set_password(settings.get("password", ""))
     if certificates:
         # The certificates of its authorities may follow the server's own.
-        if not (endpoint.ServerCertificate or b"").startswith(certificates.server):
+        server = next(filter((endpoint.ServerCertificate or b"").startswith, certificates.servers), None)
+        if not server:
             raise TryLater("shows another certificate than 'serverCertificate'")
         client.application_uri = certificates.uri
-        await client.set_security(policy, certificates.own, certificates.key, server_certificate=certificates.server, mode=mode)
+        await client.set_security(policy, certificates.own, certificates.key, server_certificate=server, mode=mode)
     try:
         await client.connect()
     except ua.UaStatusCodeError as error:

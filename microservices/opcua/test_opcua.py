@@ -281,6 +281,12 @@ def test_security(device, plc, pems, changed, sentence):
     assert b"sesame" not in b"".join(sent)
 
 
+def test_each_of_many_servers_may_have_any_of_the_listed_certificates(device, plc, pems):
+    secure = {"certificate": pems["device.pem"], "privateKey": pems["device.key"], "serverCertificate": pems["device.pem"] + pems["server.pem"]}
+    device.start("opcua", {"machines": {"press": {"url": plc.url}}, "read": {"state": "i=2259"}, "username": "press", "password": "sesame", **secure})
+    assert device.take()["metadata"]["machine"]["name"] == "press"
+
+
 def test_against_node_opcua(device, pems, tmp_path, monkeypatch):
     """A second implementation."""
     node = installed("node", "nodejs")

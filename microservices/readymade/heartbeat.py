@@ -19,28 +19,25 @@ class Heartbeat:
     def __init__(self) -> None:
         self._file = memory_file("aion-heartbeat")
         self._count = 0
-        self._delivery: int | None = None  # the processor clock of the thread that delivers now
-        self._used = 0
-        self._still = 0
+        self._deliveries: set[int] = set()  # the processor clocks of the threads that deliver now
+        self._still: dict[tuple[int, int], int] = {}  # for how many beats a clock has shown this time
 
     def beat(self) -> None:
         """Counts up, unless a delivery hangs in one call."""
-        clock = self._delivery
-        used = 0 if clock is None else time.clock_gettime_ns(clock)
-        self._still = self._still + 1 if used and used == self._used else 0
-        self._used = used
-        if self._still < STILL_LIMIT:
+        times = [(clock, time.clock_gettime_ns(clock)) for clock in self._deliveries.copy()]
+        self._still = {used: self._still.get(used, -1) + 1 for used in times}
+        if max(self._still.values(), default=0) < STILL_LIMIT:
             self._count += 1
             os.pwrite(self._file, b"%d" % self._count, 0)
 
     def watched(self, deliver: Callable[[T], None]) -> Callable[[T], None]:
-        """The same function, whose calls `beat` watches. One call at a time."""
+        """The same function, whose calls `beat` watches."""
 
         def attempt(work: T) -> None:
-            self._delivery = time.pthread_getcpuclockid(threading.get_ident())
+            self._deliveries.add(clock := time.pthread_getcpuclockid(threading.get_ident()))
             try:
                 deliver(work)
             finally:
-                self._delivery = None
+                self._deliveries.remove(clock)
 
         return attempt

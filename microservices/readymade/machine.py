@@ -1,12 +1,17 @@
 """What the ready-mades for machines share. machine_reader.py has the cycle, and machine_writer.py the rules for writing."""
 
-from collections.abc import Callable, Sequence
-from typing import NotRequired, TypedDict
+import functools
+from collections.abc import Callable, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from typing import NamedTuple, NotRequired, TypedDict
 
-from readymade.machine_connection import SharedConnection, Unit
+from readymade.machine_connection import MachineConnection, SharedConnection, Unit
 from readymade.machine_reader import MachineReader
 from readymade.machine_writer import MachineWriter
+from readymade.many_machines import WRITES_AT_ONCE, ParallelWriter, SentenceLimit, outage_of
+from readymade.retry import log
 from readymade.service import Service
+from readymade.values import writables
 
 WRITE_PAUSE = 2.0  # seconds at most between two attempts to write; a longer pause would outlast `maxAge`
 
@@ -14,6 +19,7 @@ WRITE_PAUSE = 2.0  # seconds at most between two attempts to write; a longer pau
 class MachineSettings(TypedDict):
     """The keys that each settings.json of a machine has."""
 
+    machines: NotRequired[dict[str, dict[str, str | int]] | str]
     read: NotRequired[dict[str, str] | str]
     every: int
     onlyChanges: bool
@@ -21,15 +27,37 @@ class MachineSettings(TypedDict):
     maxAge: int
 
 
-def run_machine(
-    service: Service, settings: MachineSettings, connection: SharedConnection, units: Sequence[Unit], finally_read: Callable[[], None] = lambda: None
-) -> None:
-    """Runs until the process is asked to stop. Calls `finally_read` at the end, if RabbitMQ has all readings."""
-    read, written = [unit for unit in units if unit.read], [unit for unit in units if unit.write]
+class Link(NamedTuple):
+    """A connection, and the units that share it."""
 
-    def source() -> None:
-        MachineReader(service, connection, read, settings["every"] / 1000, settings["onlyChanges"]).run()
-        finally_read()
+    connection: SharedConnection
+    units: Sequence[Unit]
+    finally_read: Callable[[], None] = lambda: None
+    """Is called at the end, if RabbitMQ has all readings."""
 
-    service.run(MachineWriter(connection, written, settings["maxAge"]).write if written else None, source if read else None, WRITE_PAUSE)
-    connection.close()
+
+def link_to(name: str, subject: str, read: Mapping[str, str], settings: MachineSettings, connect: Callable[[Unit], MachineConnection]) -> Link:
+    """For a machine that has a connection to itself. `name` is its key in `machines_of`."""
+    unit = Unit(f"{name} ({subject})" if name else subject, read, writables(settings.get("write", {})), name, "name" if name else "unit")
+    return Link(SharedConnection(unit.subject, lambda: connect(unit)), [unit])
+
+
+def run_machines(service: Service, settings: MachineSettings, links: Sequence[Link]) -> None:
+    """Runs until the process is asked to stop. Each link is read on a thread of its own, so none waits for another."""
+
+    def read(link: Link) -> None:
+        MachineReader(service, link.connection, [unit for unit in link.units if unit.read], settings["every"] / 1000, settings["onlyChanges"]).run()
+        link.finally_read()
+
+    sources = [functools.partial(read, link) for link in links if any(unit.read for unit in link.units)]
+    if "machines" in settings:
+        units = [unit for link in links for unit in link.units]
+        log.addFilter(SentenceLimit(units))
+        service.outage = lambda: outage_of(units)
+        writers = {unit: MachineWriter(link.connection, [unit], settings["maxAge"]) for link in links for unit in link.units if unit.write}
+        service.run_at_once(ParallelWriter(service, writers, WRITE_PAUSE).handle if writers else None, sources, WRITES_AT_ONCE)
+    else:
+        written = [unit for unit in links[0].units if unit.write]
+        service.run(MachineWriter(links[0].connection, written, settings["maxAge"]).write if written else None, next(iter(sources), None), WRITE_PAUSE)
+    with ThreadPoolExecutor(len(links)) as closing:  # a goodbye to a machine that is away takes up to a second
+        closing.map(lambda link: link.connection.close(), links)

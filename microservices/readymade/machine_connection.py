@@ -32,7 +32,9 @@ class Unit:
     read: Mapping[str, str]
     write: Mapping[str, Writable]
     name: str = ""
-    """`machine.unit` of its kanban. Empty for a machine that has the connection to itself."""
+    """Tells its kanban from those of the others. Empty for the only machine of a microservice."""
+    name_field: str = "unit"
+    """The field of `machine` that has the name: `unit` for an entry of `units`, and `name` for one of `machines`."""
     outage: str = ""
     """Why it can't be read now. Empty while it answers."""
     due: float = 0.0

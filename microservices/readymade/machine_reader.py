@@ -165,7 +165,7 @@ class MachineReader:
                 turn.unit.due = time.monotonic() + turn.too_large.failed(failure)
 
     def _kanban(self, unit: Unit, reading: Reading, **facts: str) -> aion.Kanban:
-        return incoming.first_kanban(self._service.here, reading.metadata(facts | {"unit": unit.name} if unit.name else facts))
+        return incoming.first_kanban(self._service.here, reading.metadata(facts | {unit.name_field: unit.name} if unit.name else facts))
 
 
 def _tell_faults(turn: _Turn, reading: Reading) -> None:

@@ -82,16 +82,18 @@ class MachineWriter:
 
 
 def addressed_unit(units: Sequence[Unit], metadata: Mapping[str, object]) -> Unit:
-    """The one unit that can take fields of this metadata, or that its `machine.unit` names. Raises aion.GiveUp."""
+    """The one unit that can take fields of this metadata, or that its `machine.unit` or `machine.name` names. Raises aion.GiveUp."""
     able = [unit for unit in units if not metadata.keys().isdisjoint(unit.write)]
     if not able:
         allowed = dict.fromkeys(name for unit in units for name in unit.write)
         raise aion.GiveUp(f"its metadata has no field that 'write' allows: {one_line(', '.join(allowed))}")
-    facts = metadata.get("machine")
-    named = facts.get("unit") if isinstance(facts, Mapping) and able[0].name else None
+    facts, field = metadata.get("machine"), able[0].name_field
+    named = facts.get(field) if isinstance(facts, Mapping) and able[0].name else None
     chosen = [unit for unit in able if named is None or unit.name == str(named)]
-    if len(chosen) != 1:
-        raise aion.GiveUp(f"nothing was written: its 'machine.unit' must name one of these units: {one_line(', '.join(unit.name for unit in able))}")
+    # A list of machines grows, so even its only machine has to be named.
+    if len(chosen) != 1 or (named is None and field == "name"):
+        names = one_line(", ".join(unit.name for unit in able))
+        raise aion.GiveUp(f"nothing was written: its 'machine.{field}' must name one of these {'units' if field == 'unit' else 'machines'}: {names}")
     return chosen[0]
 
 

@@ -6,6 +6,7 @@ import logging
 import signal
 import sys
 import threading
+import time
 from collections.abc import Awaitable, Callable, Sequence
 from concurrent.futures import Future
 
@@ -18,6 +19,8 @@ from readymade.retry import LONGEST_PAUSE, Backoff
 SOURCE_STOP_LIMIT = 3.0  # seconds; AION kills a process 10 s after SIGTERM, and the client needs up to 5 s to close
 OUTAGE_REPEAT = 5  # seconds between two reports of the same outage, as the board expects
 
+Handler = Callable[[aion.Work], Awaitable[None] | None]
+
 log = logging.getLogger("readymade")
 
 
@@ -28,6 +31,9 @@ class Service:
         self.here = aion.Environment.current()
         self.stopping = threading.Event()
         """Set when the process is asked to stop."""
+        self.heart = Heartbeat()
+        self.outage: Callable[[], str] = Backoff.outage
+        """Says why it waits for its counterpart. AION shows the text."""
         self._failed = False
         output = logging.StreamHandler(sys.stdout)
         output.setFormatter(aion.JsonLines(self.here.service, self.here.number))
@@ -43,21 +49,22 @@ class Service:
         `source` runs on a thread of its own, begins flows, and returns when `stopping` is set.
         """
         backoff = Backoff("the delivery", self.stopping, longest_pause)
-        heart = Heartbeat()
-
-        def handle(work: aion.Work) -> None:
-            if deliver is None:
-                raise aion.GiveUp(f"{self.here.service} only begins flows with these settings; remove it from 'nextService'")
-            backoff.until_done(lambda: heart.watched(deliver)(work))
-
-        asyncio.run(self._run(handle, source, 1, heart))
+        handle = deliver and (lambda work: backoff.until_done(lambda: self.heart.watched(deliver)(work)))
+        self.run_at_once(handle, [source] if source else [], 1)
 
     def run_batches(self, deliver: Callable[[Batch], None], source: Callable[[], None] | None = None, size: int = 64, linger: float = 0) -> None:
         """Like `run`, but `deliver` gets all kanban that wait, up to `size`. See `Batch` for what becomes of each, and `Batches` for `linger`."""
-        heart = Heartbeat()
-        batches = Batches(heart.watched(deliver), size, self.stopping, linger)
+        batches = Batches(self.heart.watched(deliver), size, self.stopping, linger)
         # RabbitMQ hands over the next batch while one is under way.
-        asyncio.run(self._run(batches.handle, source, 2 * size, heart))
+        self.run_at_once(batches.handle, [source] if source else [], 2 * size)
+
+    def run_at_once(self, handle: Handler | None, sources: Sequence[Callable[[], None]], at_once: int) -> None:
+        """Like `run`, with a handler for AION's client that has up to `at_once` kanban, and a thread for each source."""
+        asyncio.run(self._run(handle or self._refuse, sources, at_once))
+
+    def make_way(self) -> None:
+        """For a handler of `run_at_once` that may wait long. See `aion.Client.make_way`."""
+        self._client.make_way()
 
     def begin(self, kanban: aion.Kanban, id: str = "") -> Future[str]:
         """Begins a flow, after those of earlier calls. The result is its id, once RabbitMQ has confirmed it.
@@ -74,41 +81,44 @@ class Service:
 
         return asyncio.run_coroutine_threadsafe(begin_all(), self._loop).result()
 
-    async def _run(
-        self, handle: Callable[[aion.Work], Awaitable[None] | None], source: Callable[[], None] | None, at_once: int, heart: Heartbeat
-    ) -> None:
+    def _refuse(self, _work: aion.Work) -> None:
+        raise aion.GiveUp(f"{self.here.service} only begins flows with these settings; remove it from 'nextService'")
+
+    async def _run(self, handle: Handler, sources: Sequence[Callable[[], None]], at_once: int) -> None:
         self._loop = asyncio.get_running_loop()
-        self._keep_beating(heart)
+        self._keep_beating()
         self._client = aion.Client(self.here)
         for number in (signal.SIGTERM, signal.SIGINT):
             self._loop.add_signal_handler(number, self._stop)
         async with self._client:
-            thread = threading.Thread(target=self._run_source, args=(source,), daemon=True)
-            thread.start()
+            threads = [threading.Thread(target=self._run_source, args=(source,), daemon=True) for source in sources]
+            for thread in threads:
+                thread.start()
             reports = asyncio.create_task(self._report_outages())
             await self._client.receive(handle, at_once=at_once)
             reports.cancel()
-            await asyncio.to_thread(thread.join, SOURCE_STOP_LIMIT)
+            limit = time.monotonic() + SOURCE_STOP_LIMIT
+            for thread in threads:
+                await asyncio.to_thread(thread.join, limit - time.monotonic())
         if self._failed:
             raise SystemExit(1)
 
-    def _keep_beating(self, heart: Heartbeat) -> None:
-        self._loop.call_later(1, self._keep_beating, heart)
-        heart.beat()
+    def _keep_beating(self) -> None:
+        self._loop.call_later(1, self._keep_beating)
+        self.heart.beat()
 
     async def _report_outages(self) -> None:
         reported = None  # the first report also ends an outage of the last run
         for second in itertools.count():
             await asyncio.sleep(1)
-            reason = Backoff.outage()
+            reason = self.outage()
             if reason != reported or (reason and second % OUTAGE_REPEAT == 0):
                 await self._client.report_outage(reason)
                 reported = reason
 
-    def _run_source(self, source: Callable[[], None] | None) -> None:
+    def _run_source(self, source: Callable[[], None]) -> None:
         try:
-            if source is not None:
-                source()
+            source()
         except Exception:
             if not self.stopping.is_set():
                 log.exception("%s ends, because it can take nothing in", self.here.instance)

@@ -58,13 +58,18 @@ def addresses_to_read(
         addresses, faults = _addresses(rows, dialect(list(rows.values())), schema["read"]["additionalProperties"])
     except (OSError, Unreadable) as error:
         raise SystemExit(f"the tag list {path} can't be used: {getattr(error, 'strerror', error)}") from None
-    for fault in faults[:MAX_TOLD]:
-        log.warning("the tag list %s leaves out %s", path, one_line(fault))
-    if len(faults) > MAX_TOLD:
-        log.warning("the tag list %s leaves out %d further lines", path, len(faults) - MAX_TOLD)
+    tell_left_out(f"the tag list {path}", faults)
     if not addresses:
         raise SystemExit(f"the tag list {path} has no value that can be read")
     return addresses
+
+
+def tell_left_out(subject: str, faults: Sequence[str]) -> None:
+    """Logs the first rows of a list that can't be used, and counts the others."""
+    for fault in faults[:MAX_TOLD]:
+        log.warning("%s leaves out %s", subject, one_line(fault))
+    if len(faults) > MAX_TOLD:
+        log.warning("%s leaves out %d further lines", subject, len(faults) - MAX_TOLD)
 
 
 def scaling(rows: Sequence[Row]) -> Callable[[Row], str]:
@@ -95,25 +100,26 @@ def scaling(rows: Sequence[Row]) -> Callable[[Row], str]:
     return suffix
 
 
-def _rows(path: Path, headers: Mapping[str, str]) -> dict[int, Row]:
-    """By their lines. The header is the first line that names both a name and an address, so a title above it does no harm."""
+def rows_below_header(path: Path, headers: Mapping[str, str], addresses: Sequence[str]) -> Iterator[tuple[int, Row]]:
+    """With their lines. The header is the first line with a name and one of `addresses`, so a title does no harm. Raises Unreadable and OSError."""
     places: dict[str, int] = {}
-    rows: dict[int, Row] = {}
     try:
         for line, row in CsvFile(path, columns=[str(place) for place in range(MAX_COLUMNS)]).rows():
             cells = list(row.values())
             if not places:
-                places = _places(cells, headers)
-            elif any(cells[places[column]] for column in PLACES if column in places) and _places(cells, headers) != places:
-                tag = {column: cells[place] for column, place in places.items()}
-                if _is_tag(tag):
-                    rows[line] = tag
-            if len(rows) > MAX_TAGS:
-                break
+                places = _places(cells, headers, addresses)
+            elif any(cells[place] for place in places.values()) and _places(cells, headers, addresses) != places:
+                yield line, {column: cells[place] for column, place in places.items()}
     except Unreadable as error:  # its cure would name the settings of `folder`
         raise Unreadable(f"{str(error).partition('; ')[0]}; save it as CSV in UTF-8") from None
     if not places:
-        raise Unreadable("no line has the headers Name and Address; give these to its columns")
+        raise Unreadable(f"no line has the headers Name and {addresses[0].title()}; give these to its columns")
+
+
+def _rows(path: Path, headers: Mapping[str, str]) -> dict[int, Row]:
+    """By their lines."""
+    tags = ((line, row) for line, row in rows_below_header(path, headers, PLACES) if any(map(row.get, PLACES)) and _is_tag(row))
+    rows = dict(itertools.islice(tags, MAX_TAGS + 1))
     if len(rows) > MAX_TAGS:
         raise Unreadable(f"it has more than {MAX_TAGS} tags; remove those that you don't need")
     return rows
@@ -124,12 +130,12 @@ def _is_tag(row: Row) -> bool:
     return "scope" not in row or (row.get("record", "TAG").upper() in ("TAG", "ALIAS") and not row["scope"].upper().endswith(":AOI"))
 
 
-def _places(cells: list[str], headers: Mapping[str, str]) -> dict[str, int]:
+def _places(cells: list[str], headers: Mapping[str, str], addresses: Sequence[str]) -> dict[str, int]:
     """Of the columns, if this is a header."""
     words = {re.sub(r"[\W_]", "", cell.lower()): place for place, cell in reversed(list(enumerate(cells))) if cell}
     found = {column: next((words[one] for one in known.split() if one in words), -1) for column, known in headers.items()}
     places = {column: place for column, place in found.items() if place >= 0}
-    return places if "name" in places and any(column in places for column in PLACES) else {}
+    return places if "name" in places and any(column in places for column in addresses) else {}
 
 
 def _with_structures(rows: Mapping[int, Row]) -> Iterator[tuple[int, Row]]:

@@ -6,14 +6,15 @@ from collections.abc import Callable
 
 from addresses import point
 from plc import Plc, S7Settings, subject
-from readymade.machine import run_machine
-from readymade.machine_connection import SharedConnection, Unit
+from readymade.machine import link_to, run_machines
+from readymade.machine_connection import Unit
+from readymade.machine_list import machines_of
 from readymade.memory import BlockReader
 from readymade.schema import schema_of
 from readymade.service import Service
 from readymade.settings import load
 from readymade.tags import addresses_to_read
-from readymade.values import Reading, ValueRefused, writables
+from readymade.values import Reading, ValueRefused
 from s7_layouts import CountedText
 from tag_list import dialect
 
@@ -51,8 +52,9 @@ def main() -> None:
     if "block" in settings and not isinstance(settings.get("read"), str):
         raise SystemExit("'block' has no effect unless 'read' names a tag list; remove it")
     read = addresses_to_read(settings.get("read", {}), schema_of(__file__), functools.partial(dialect, settings.get("block")))
-    unit = Unit(subject(settings), read, writables(settings.get("write", {})))
-    run_machine(service, settings, SharedConnection(unit.subject, lambda: S7Connection(settings, unit)), [unit])
+    machines = machines_of(settings, schema_of(__file__))
+    links = [link_to(name, subject(own), read, own, functools.partial(S7Connection, own)) for name, own in machines.items()]
+    run_machines(service, settings, links)
 
 
 if __name__ == "__main__":

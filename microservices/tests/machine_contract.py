@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import NamedTuple
 
 from aion import ids
-from conftest import Proxy, unplug, until
+from conftest import Proxy, free_port, unplug, until
 
 from tests.contract import CUTS, FRACTIONS, HALF_EMOJI, TEXTS, WHOLE, warnings
 
@@ -94,6 +94,27 @@ class MachineContract:
         device.logs("works again")
         assert machine.stored()["whole"] == 7 and device.count("dead") == 0
         assert len(warnings(device)) == len(set(warnings(device)))
+
+    def test_of_many_machines_one_that_is_away_holds_up_no_other(self, device, machine, monkeypatch, tmp_path):
+        monkeypatch.setenv("AION_SEND_OFFLINE", "true")
+        device.channel.queue_bind("out", "after.a", "offline.1")
+        settings, ports = dict(machine.settings), {"away": free_port(), "Süd/1": machine.proxy.port}
+        if settings.pop("url", ""):
+            rows = ["Name;Endpoint", *(f"{name};opc.tcp://127.0.0.1:{port}" for name, port in ports.items())]
+        else:
+            rows = ["Name;IP;Port", *(f"{name};{settings['host']};{port}" for name, port in ports.items())]
+            del settings["host"]
+        (tmp_path / "plant.csv").write_text("\n".join(rows), "utf-8")
+        unnamed, _, passing = (device.put({"whole": n, "machine": {"name": name}}) for n, name in enumerate((None, "away", "Süd/1"), 5))
+        start(device, machine._replace(settings=settings | {"machines": str(tmp_path / "plant.csv")}))
+        assert device.take_where(lambda values: "offline" in values["machine"])["machine"]["name"] == "away"
+        device.handled(passing)
+        assert device.dead() == (unnamed, "nothing was written: its 'machine.name' must name one of these machines: away, Süd/1")
+        device.put({"whole": 8, "machine": {"name": "Süd/1"}})
+        assert device.take_where(lambda values: values["whole"] == 8)["machine"]["name"] == "Süd/1"
+        device.reports_outage("away")
+        device.stop()
+        assert machine.stored()["whole"] == 8 and device.count("dead") == 0
 
     def test_values_stay_what_they_were_in_both_directions_or_none_is_written(self, device, machine):
         start(device, machine)

@@ -16,7 +16,7 @@ public final class NamedFiles {
 
     private static final String REFERENCE = "$(" + VARIABLE + ")";
 
-    /** The settings whose relative path begins in that folder, by ready-made. A machine has {@code read}, for a tag list. */
+    /** The settings whose relative path begins in that folder, by ready-made. A machine has {@code read} and {@code machines}, for its lists. */
     private static final Map<String, List<String>> RELATIVE =
             Map.of("model", List.of("folder"), "camera", List.of("url"), "inspect", List.of("pictures", "model"));
 
@@ -72,8 +72,9 @@ public final class NamedFiles {
                 && path.startsWith(REFERENCE)) {
             return Stream.of(path.replace(REFERENCE, ".") + "/" + settings.getOrDefault("pattern", "*"));
         }
-        List<String> keys =
-                chosen.has(Trait.REACHES_MACHINE) ? List.of("read") : RELATIVE.getOrDefault(chosen.name(), List.of());
+        List<String> keys = chosen.has(Trait.REACHES_MACHINE)
+                ? List.of("read", "machines")
+                : RELATIVE.getOrDefault(chosen.name(), List.of());
         return keys.stream()
                 .flatMap(key -> settings.get(key) instanceof String path ? Stream.of(path) : Stream.empty())
                 .map(path -> path.replace(REFERENCE, "."));

@@ -28,6 +28,7 @@ final class ProtocolChecks {
     private ProtocolChecks() {}
 
     static void check(String readyMade, Fields settings, Faults faults) {
+        machines(readyMade, settings, faults);
         switch (readyMade) {
             case "mitsubishi" -> octalDevices(settings, faults);
             case "lines" -> literal(settings, "pattern").ifPresent(pattern -> pattern(pattern, settings, faults));
@@ -37,6 +38,23 @@ final class ProtocolChecks {
                         .forEach(unit -> needsTagList("countsFrom", unit, faults));
             default -> {}
         }
+    }
+
+    private static void machines(String readyMade, Fields settings, Faults faults) {
+        Field machines = settings.fields().get("machines");
+        if (machines == null) {
+            return;
+        }
+        if (machines.value() instanceof Fields listed
+                && listed.fields().isEmpty()
+                && listed.bad().isEmpty()) {
+            faults.errorIfNew(machines.keyAt(), "'machines' has no entries", "list them, or name a CSV file");
+        }
+        // The schema of modbus has used its one 'not' for 'host' and 'serial'.
+        Stream.of("host", "serial", "units")
+                .filter(key -> readyMade.equals("modbus") && Values.has(settings, key))
+                .forEach(key -> faults.errorIfNew(
+                        machines.keyAt(), "'" + key + "' and 'machines' of modbus exclude each other", "remove one"));
     }
 
     private static void octalDevices(Fields settings, Faults faults) {

@@ -49,7 +49,7 @@ public record SettingsSchema(Map<?, ?> keywords) {
     }
 
     /** The nodes of an object by their names, in its order. */
-    Map<String, SettingsSchema> children() {
+    public Map<String, SettingsSchema> children() {
         Map<String, SettingsSchema> children = new LinkedHashMap<>();
         keywords.keySet().forEach(name -> children.put(name.toString(), at(name.toString())));
         return children;
@@ -123,7 +123,8 @@ public record SettingsSchema(Map<?, ?> keywords) {
         return new Group(title, keys, true);
     }
 
-    private TextRule rule(String alternative) {
+    /** What a text of this node may be; {@code alternative} continues its pattern. */
+    public TextRule rule(String alternative) {
         String pattern = text("pattern", "");
         return TextRule.of(
                 pattern.isEmpty() ? "[^\\u0000]*" : pattern + alternative,
@@ -132,7 +133,8 @@ public record SettingsSchema(Map<?, ?> keywords) {
                 example());
     }
 
-    private String text(String keyword, String otherwise) {
+    /** The text under a keyword. */
+    public String text(String keyword, String otherwise) {
         return keywords.get(keyword) instanceof String text ? text : otherwise;
     }
 

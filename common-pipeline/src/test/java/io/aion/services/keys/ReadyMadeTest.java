@@ -81,6 +81,27 @@ class ReadyMadeTest {
     }
 
     @Test
+    void machinesTakeThePlaceOfTheHostAndTheirListTravels() throws IOException {
+        String listed = file("s7: {machines: {a: {host: 10.0.0.1, slot: 2}, b: {host: plc-2}}, read: {n: MW0}}");
+        assertThat(faults(listed)).isEmpty();
+        assertThat(SCHEMAS.getSchema(ServicesSchema.json()).validate(listed, InputFormat.YAML))
+                .isEmpty();
+        Microservice service = service(file("modbus: {machines: hall/plcs.csv, port: 503, read: tags.csv}"));
+        assertThat(NamedFiles.of(service)).containsExactly("tags.csv", "hall/plcs.csv");
+        Map.of(
+                        "s7: {host: a, machines: a.csv, read: a.csv}", "exclude each other",
+                        "modbus: {units: [{unit: 1}], machines: a.csv, read: a.csv}", "exclude each other",
+                        "logix: {machines: {}, read: a.csv}", "has no entries",
+                        "logix: {machines: {a: {host: 10.0.0.010}}, read: a.csv}", "leading zeros",
+                        "opcua: {machines: a.csv}", "needs 'read' or 'write'",
+                        "opcua: {read: a.csv}", "needs 'url' or 'machines'")
+                .forEach((settings, words) -> assertThat(faults(file(settings)))
+                        .singleElement()
+                        .asString()
+                        .contains(words));
+    }
+
+    @Test
     void itRunsFromTheStartUnlessTheFileSaysOtherwise() {
         Microservice service = service(file("folder: {path: a}"));
         assertThat(service.startup() && service.always()).isTrue();

@@ -128,6 +128,15 @@ class ServicesManualTest {
                         : "list of " + group.title().replaceFirst("an? ", "") + "s";
             case ListOf list -> "list of texts";
             case MapOf map
+            when map.value() instanceof Group group && map.orText() != null ->
+                "name -> {"
+                        + String.join(
+                                ", ",
+                                group.keys().stream()
+                                        .map(key -> "`" + key.name() + "`")
+                                        .toList())
+                        + "}, or " + what(map.orText());
+            case MapOf map
             when map.value() instanceof Group group ->
                 "name -> " + group.title().replaceFirst("an? ", "");
             case MapOf map ->

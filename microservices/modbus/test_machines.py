@@ -1,0 +1,160 @@
+"""`machines`, which the other protocols share: the list, and a plant of small Modbus servers."""
+
+import asyncio
+import contextlib
+import json
+import socket
+import struct
+import threading
+from collections import defaultdict
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+from conftest import until
+from readymade.machine_connection import Unit
+from readymade.machine_list import machines_of
+from readymade.many_machines import SENTENCES, WRITES_AT_ONCE, SentenceLimit
+from readymade.retry import log
+from readymade.schema import schema_of
+from tests.contract import warnings
+
+READ, WRITE = {"unit": "holding 0"}, {"speed": "holding 1"}
+
+
+@pytest.fixture
+def plant():
+    """Each register has the unit id. `add` starts a server and returns its entry. Those whose ports are in `silent` hold back their answers."""
+    loop, servers = asyncio.new_event_loop(), []
+    made = SimpleNamespace(silent=set(), written=defaultdict(list), connections=[])
+
+    async def serve(reader, writer):
+        made.connections.append(port := writer.get_extra_info("sockname")[1])
+        with contextlib.suppress(asyncio.IncompleteReadError, ConnectionError), contextlib.closing(writer):
+            while True:
+                call, _, size, unit = struct.unpack(">HHHB", await reader.readexactly(7))
+                request = await reader.readexactly(size - 1)
+                while port in made.silent:
+                    await asyncio.sleep(0.02)
+                if request[0] != 3:
+                    made.written[port].append(int.from_bytes(request[-2:]))
+                answer = bytes([3, 2, 0, unit]) if request[0] == 3 else request[:5]
+                writer.write(struct.pack(">HHHB", call, 0, len(answer) + 1, unit) + answer)
+
+    def add():
+        servers.append(asyncio.run_coroutine_threadsafe(asyncio.start_server(serve, "127.0.0.1", 0), loop).result())
+        return {"host": "127.0.0.1", "port": servers[-1].sockets[0].getsockname()[1]}
+
+    made.add = add
+    threading.Thread(target=loop.run_forever, daemon=True).start()
+    yield made
+    for server in servers:
+        loop.call_soon_threadsafe(server.close)
+
+
+@pytest.fixture
+def refusing():
+    """The function that gives the entry of a machine that is away."""
+    with contextlib.ExitStack() as sockets:
+
+        def add():
+            (one := sockets.enter_context(socket.socket())).bind(("127.0.0.1", 0))
+            return {"host": "127.0.0.1", "port": one.getsockname()[1]}
+
+        yield add
+
+
+def write(device, name, speed):
+    return device.put({"speed": speed, "machine": {"name": name}})
+
+
+def test_a_slow_machine_delays_neither_readings_nor_writes_and_gets_its_own_in_order(device, plant):
+    slow, fast = plant.add(), plant.add()
+    plant.silent.add(slow["port"])
+    waiting = [write(device, "slow", speed) for speed in range(100)]
+    device.start("modbus", {"machines": {"slow": slow, "fast": fast}, "read": READ, "write": WRITE, "every": 20, "timeout": 60_000, "maxAge": 3600})
+    device.handled(write(device, "fast", 7))
+    assert {device.take()["metadata"]["machine"]["name"] for _ in range(10)} == {"fast"}
+    assert plant.written == {fast["port"]: [7]} and warnings(device) == []
+    plant.silent.clear()
+    device.handled(waiting[-1])
+    assert plant.written[slow["port"]] == list(range(100))
+
+
+def test_writes_for_a_machine_that_is_away_never_fill_the_window(device, plant, refusing):
+    machines = {"away": refusing(), "near": plant.add()}
+    device.start("modbus", {"machines": machines, "write": WRITE, "maxAge": 3600})
+    channel, device.channel = device.channel, device.channel.connection.channel()  # without a confirm for each
+    for _ in range(WRITES_AT_ONCE + 1):
+        write(device, "away", 1)
+    write(device, "near", 2)
+    device.channel = channel
+    until(lambda: plant.written[machines["near"]["port"]] == [2])
+    assert "too many kanban wait" in device.dead()[1]
+
+
+def test_machines_behind_one_gateway_share_its_connection(device, plant):
+    gateway = plant.add()
+    device.start("modbus", {"machines": {"hall": gateway | {"unit": 3}, "office": gateway}, "unit": 9, "read": READ})
+    readings = [device.take()["metadata"] for _ in range(2)]
+    assert {one["machine"]["name"]: one["unit"] for one in readings} == {"hall": 3, "office": 9} and len(plant.connections) == 1
+
+
+def test_500_machines_fit_into_a_small_process_and_their_outage_into_a_few_lines(device, plant, refusing, monkeypatch):
+    monkeypatch.setenv("AION_SEND_OFFLINE", "true")
+    device.channel.queue_declare("offline", durable=True)
+    device.channel.queue_bind("offline", "after.a", "offline.1")
+    machines = {f"m{n}": refusing() for n in range(499)} | {"m499": plant.add()}
+    device.start("modbus", {"machines": machines, "read": READ})
+    assert device.take()["metadata"]["machine"]["name"] == "m499"
+    device.reports_outage("499 of 500 machines are away (m0, m1, m2, m3, m4, ...): unit 1 (m0) of the Modbus device 127.0.0.1:")
+    until(lambda: device.count("offline") == 499)
+    assert device.resident_mib < 100 and len(list(Path(f"/proc/{device.process.pid}/task").iterdir())) < 520
+    assert len([line for line in map(json.loads, device.log.splitlines()) if "can't be reached" in line["message"]]) <= 2 * SENTENCES
+    device.stop()
+
+
+def test_the_log_counts_what_it_leaves_out(caplog):
+    limit = SentenceLimit([Unit("", {}, {}, "a", outage="no answer"), Unit("", {}, {}, "b")], period=1)
+    log.addFilter(limit)
+    try:
+        for n in range(SENTENCES + 3):
+            log.warning("%d", n)
+        until(lambda: len(caplog.messages) > SENTENCES)
+        log.warning("later")
+    finally:
+        log.removeFilter(limit)
+    assert caplog.messages[SENTENCES:] == ["the log has left out 3 further sentences about machines; away now: a", "later"]
+
+
+def listed(tmp_path, text, encoding="utf-8"):
+    (tmp_path / "plcs.csv").write_text(text, encoding)
+    machines = machines_of({"machines": str(tmp_path / "plcs.csv"), "port": 502, "unit": 1}, schema_of(__file__))
+    return {name: (own["host"], own["port"], own["unit"]) for name, own in machines.items()}
+
+
+@pytest.mark.parametrize(
+    ("text", "encoding"),
+    [
+        ("name,host,port,unit\n007,10.0.0.1,,\nb,plc-2,503,7\n", "utf-8"),
+        ("Hall 2\r\n\r\nNo.;Slave ID;Machine;IP-Address;Port\r\n1;;007; 10.0.0.1 ;\r\n;;;;\r\n2;7;b;plc-2;503", "utf-16"),
+        ("設備名\tIPアドレス\tポート\tUnit\n007\t10.0.0.1\nb\tplc-2\t503\t7\n", "cp932"),
+    ],
+)
+def test_a_list_is_read_as_people_save_it(tmp_path, text, encoding):
+    assert listed(tmp_path, text, encoding) == {"007": ("10.0.0.1", 502, 1), "b": ("plc-2", 503, 7)}
+
+
+def test_a_wrong_row_is_left_out_with_its_line(tmp_path, caplog):
+    rows = ["Name,IP,Port", "a,10.0.0.1", "b,10.0.0.010", "c,10.0.0.3,0", "a,10.0.0.4", "d,10.0.0.1", "e", ",10.0.0.5"]
+    assert list(listed(tmp_path, "\n".join(rows))) == ["a"]
+    assert [message.partition("leaves out ")[2] for message in caplog.messages] == [
+        "line 3, 'b': the host '10.0.0.010' is not a host name, or an IP address without a port and leading zeros",
+        "line 4, 'c': the port '0' is not a whole number from 1 to 65535",
+        "line 5, 'a': line 2 has that name already",
+        "line 6, 'd': line 2 has that address already",
+        "line 7, 'e': it has no host",
+        "line 8, '': the name '' is not a name of up to 63 characters in one line",
+    ]
+    with pytest.raises(SystemExit, match="no line has the headers Name and Host"):
+        listed(tmp_path, "a,10.0.0.1")

@@ -1,0 +1,68 @@
+"""The setting `machines`: many machines of one kind, listed in services.yml or in a CSV file. `aionctl check` has the same rules in MachineList.java."""
+
+import os
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any, TypeVar, cast
+
+from readymade.encoding import Unreadable
+from readymade.machine import MachineSettings
+from readymade.schema import accepts
+from readymade.tags import Row, rows_below_header, tell_left_out
+from readymade.values import ValueRefused, shown
+
+MAX_MACHINES = 500  # each takes a thread and a socket, and `select` knows only 1,024 file descriptors
+
+Settings = TypeVar("Settings", bound=MachineSettings)
+Entry = dict[str, str | int]
+
+
+def machines_of(settings: Settings, schema: Mapping[str, Any]) -> dict[str, Settings]:
+    """The settings of each machine by its name: its own keys replace those beside `machines`. Without `machines` there is one, with an empty name.
+
+    `schema` has the keys of settings.json. A row that can't be used is left out with a sentence. Ends the process if the whole file can't.
+    """
+    entries = settings.get("machines", {"": {}})
+    if isinstance(entries, str):
+        path = Path(os.environ.get("AION_SERVICES_DIR", ""), entries)
+        try:
+            entries, faults = _entries(path, schema["machines"])
+        except (OSError, Unreadable) as error:
+            raise SystemExit(f"the list of machines {path} can't be used: {getattr(error, 'strerror', error)}") from None
+        tell_left_out(f"the list of machines {path}", faults)
+    if not 0 < len(entries) <= MAX_MACHINES:
+        raise SystemExit(f"'machines' has {len(entries)} machines; give a microservice 1 to {MAX_MACHINES}")
+    return {name: cast(Settings, {**settings, **entry}) for name, entry in entries.items()}
+
+
+def _entries(path: Path, schema: Mapping[str, Any]) -> tuple[dict[str, Entry], list[str]]:
+    keys = {"name": schema["propertyNames"], **schema["additionalProperties"]["properties"]}
+    [place] = schema["additionalProperties"]["required"]
+    entries: dict[str, Entry] = {}
+    first_lines: dict[object, int] = {}
+    faults = []
+    for line, row in rows_below_header(path, {key: rule["headers"] for key, rule in keys.items()}, [place]):
+        try:
+            if not row[place]:
+                raise ValueRefused(f"it has no {place}")
+            entry = {key: _cell(row, key, keys[key]) for key in row if row[key] or key == "name"}
+            name = str(entry.pop("name"))
+            for what, identity in (("name", name), ("address", tuple(entry.items()))):
+                if identity in first_lines:
+                    raise ValueRefused(f"line {first_lines[identity]} has that {what} already")
+            first_lines[name] = first_lines[tuple(entry.items())] = line
+            entries[name] = entry
+        except ValueRefused as refusal:
+            faults.append(f"line {line}, {shown(row['name'])}: {refusal}")
+    return entries, faults
+
+
+def _cell(row: Row, key: str, rule: Mapping[str, Any]) -> str | int:
+    text = row[key]
+    if rule["type"] == "string":
+        if not accepts(rule, text):
+            raise ValueRefused(f"the {key} {shown(text)} is not {rule['title']}")
+        return text
+    if not (text.isdecimal() and len(text) < 10 and rule["minimum"] <= int(text) <= rule["maximum"]):
+        raise ValueRefused(f"the {key} {shown(text)} is not a whole number from {rule['minimum']} to {rule['maximum']}")
+    return int(text)

@@ -1,0 +1,94 @@
+"""What many machines in one process need beyond a reader each: writes that pass one another, and a log that stays readable."""
+
+import functools
+import logging
+import threading
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+
+import aion
+from aion.handling import Thread
+
+from readymade.machine_connection import Unit
+from readymade.machine_writer import MachineWriter, addressed_unit
+from readymade.retry import Backoff, TryLater, log
+from readymade.service import Service
+
+WRITES_AT_ONCE = 2_000  # the most that a quorum queue hands to one consumer
+SENTENCES = 20  # in the log within one PERIOD
+PERIOD = 60.0  # seconds
+NAMED = 5  # machines in a report of an outage, which has 200 characters
+
+
+class ParallelWriter:
+    """Each machine gets its kanban in order, on a thread of its own that starts with the first one."""
+
+    def __init__(self, service: Service, writers: Mapping[Unit, MachineWriter], longest_pause: float) -> None:
+        self._service = service
+        self._writers = writers
+        self._backoffs = {unit: Backoff(f"writing {unit.subject}", service.stopping, longest_pause) for unit in writers}
+        self._threads: defaultdict[Unit, Thread] = defaultdict(Thread)
+        self._in_hand = 0
+
+    async def handle(self, work: aion.Work) -> None:
+        """The handler for AION's client. Returns when the kanban is written."""
+        unit = addressed_unit(list(self._writers), work.kanban.metadata)
+        if work.repeated:  # The client awaits it alone, so it must not queue behind a write that waits. The writer gives it up at once.
+            return self._writers[unit].write(work)
+        self._service.make_way()
+        attempt = functools.partial(self._service.heart.watched(self._attempt), (unit, work))
+        self._in_hand += 1
+        try:
+            await self._threads[unit].call(lambda: self._backoffs[unit].until_done(attempt))
+        finally:
+            self._in_hand -= 1
+
+    def _attempt(self, write: tuple[Unit, aion.Work]) -> None:
+        unit, work = write
+        if self._service.stopping.is_set():
+            raise RuntimeError("the process stops")  # the client gives the kanban back to its queue
+        try:
+            self._writers[unit].write(work)
+        except TryLater as failure:
+            if self._in_hand > WRITES_AT_ONCE // 2:
+                raise aion.GiveUp(f"nothing was written, and too many kanban wait for machines: {failure}") from None
+            raise
+
+
+def outage_of(units: Sequence[Unit]) -> str:
+    """One report for all machines: how many are away, which, and the reason of the first."""
+    away = {unit.name: reason for unit in units if (reason := unit.outage)}
+    if len(away) < 2:
+        return next(iter(away.values()), "") or Backoff.outage()
+    names = ", ".join(list(away)[:NAMED]) + (", ..." if len(away) > NAMED else "")
+    return f"{len(away)} of {len(units)} machines are away ({names}): {next(iter(away.values()))}"
+
+
+class SentenceLimit(logging.Filter):
+    """A switch that fails takes all machines along. Beyond SENTENCES, one line at the end of the period says which are away."""
+
+    def __init__(self, units: Sequence[Unit], period: float = PERIOD) -> None:
+        super().__init__()
+        self._units = units
+        self._period = period
+        self._count = 0
+        self._lock = threading.Lock()
+
+    def filter(self, record: logging.LogRecord) -> bool:
+        """Errors always pass."""
+        if record.levelno >= logging.ERROR or record.funcName == self._sum_up.__name__:
+            return True
+        with self._lock:
+            self._count += 1
+            if self._count == 1:
+                timer = threading.Timer(self._period, self._sum_up)
+                timer.daemon = True
+                timer.start()
+            return self._count <= SENTENCES
+
+    def _sum_up(self) -> None:
+        with self._lock:
+            left_out, self._count = self._count - SENTENCES, 0
+        if left_out > 0:
+            away = ", ".join(unit.name for unit in self._units if unit.outage)
+            log.warning("the log has left out %d further sentences about machines; away now: %s", left_out, away or "none")
