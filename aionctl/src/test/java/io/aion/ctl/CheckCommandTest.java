@@ -3,12 +3,17 @@ package io.aion.ctl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CheckCommandTest extends CommandTest {
+
+    private static final String PLANT =
+            "microservices: {a: {readyMade: {modbus: {machines: plcs.csv, read: {n: holding 0}}}}}";
 
     private static final String FLEET = """
             deviceName: office
@@ -37,6 +42,46 @@ class CheckCommandTest extends CommandTest {
                         "only a device can tell whether these workers have joined, or are nodes of a cluster: press-*",
                         "only a device can tell whether the programs of these are installed: press");
         assertThat(aion.calls()).isEmpty();
+    }
+
+    @Test
+    void itNamesEachWrongRowOfAListOfMachinesAndApplySendsNothing() throws IOException {
+        Files.writeString(Path.of(file()), PLANT);
+        Files.writeString(home.resolve("plcs.csv"), """
+                Hall 2, as of March
+                Machine;IP address;Port;Note
+                a;10.0.0.1;;"two
+                lines"
+                b;10.0.0.256;0
+                a;10.0.0.3
+                c;10.0.0.1
+                d;;502
+                """, StandardCharsets.UTF_16);
+
+        for (CommandResult result : List.of(run("check", file()), run("apply", "-f", file()))) {
+            assertThat(result.code()).isEqualTo(3);
+            assertThat(result.err().lines())
+                    .containsExactly(
+                            "plcs.csv:5: error: the host '10.0.0.256' is not a host name, or an IP address without a port and leading zeros",
+                            "plcs.csv:5: error: the port '0' is not a whole number from 1 to 65535",
+                            "plcs.csv:6: error: line 3 has that name already",
+                            "plcs.csv:7: error: line 3 has that address already",
+                            "plcs.csv:8: warning: this row has no host, so it is left out",
+                            "aionctl: plcs.csv has errors");
+        }
+        assertThat(aion.calls()).isEmpty();
+    }
+
+    @Test
+    void aListOfMachinesMayBeJapaneseOrOnlyOnTheDevice() throws IOException {
+        Files.writeString(Path.of(file()), PLANT);
+        CommandResult missing = run("check", file());
+        Files.writeString(home.resolve("plcs.csv"), "設備名,IPアドレス\r\nプレス1,10.0.0.1\r\n", Charset.forName("Shift_JIS"));
+        CommandResult japanese = run("check", file());
+
+        assertThat(List.of(missing.code(), japanese.code())).containsOnly(0);
+        assertThat(missing.err()).contains("plcs.csv: warning");
+        assertThat(japanese.err()).isEmpty();
     }
 
     @Test

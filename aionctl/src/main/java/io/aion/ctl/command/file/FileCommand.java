@@ -4,6 +4,9 @@ import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.OutputOption;
+import io.aion.services.split.OfflineFile;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -23,7 +26,13 @@ abstract class FileCommand extends AionCommand {
 
     /** Reads the file, and lists those beside it. */
     FileChange change(AionApi api) {
-        FileChange change = new FileChange(env(), output, file.name(), file.text(env()), file.folder());
+        String text = file.text(env());
+        // Loading the parser takes longer than the rest of the command.
+        file.folder().filter(_ -> text.contains("machines")).ifPresent(folder -> {
+            OfflineFile read = OfflineFile.read(text.getBytes(StandardCharsets.UTF_8), file.name(), Set.of());
+            MachineList.check(env(), folder, read.split().overview());
+        });
+        FileChange change = new FileChange(env(), output, file.name(), text, file.folder());
         change.announceFiles(api);
         return change;
     }

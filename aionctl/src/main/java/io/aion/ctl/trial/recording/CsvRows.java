@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Splits the lines of a table into cells (RFC 4180, with any delimiter). */
-final class CsvRows {
+public final class CsvRows {
 
     /** A quote that is never closed would take in the rest of the file. */
     private static final int LONGEST_CELL = 16 << 20;
@@ -14,7 +14,7 @@ final class CsvRows {
     private final StringBuilder cell = new StringBuilder();
     private boolean quoted;
 
-    CsvRows(char delimiter) {
+    public CsvRows(char delimiter) {
         this.delimiter = delimiter;
     }
 
@@ -24,7 +24,7 @@ final class CsvRows {
      * @return the row that it completes; no cells while a quote is open
      * @throws IllegalArgumentException if a quote stays open for too long
      */
-    List<String> take(String line) {
+    public List<String> take(String line) {
         for (int i = 0; i < line.length(); i++) {
             char next = line.charAt(i);
             if (quoted && line.startsWith("\"\"", i)) {
@@ -50,7 +50,7 @@ final class CsvRows {
     }
 
     /** Whether a quote is open. */
-    boolean isWithinCell() {
+    public boolean isWithinCell() {
         return quoted;
     }
 
