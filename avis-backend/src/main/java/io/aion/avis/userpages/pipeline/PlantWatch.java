@@ -1,5 +1,7 @@
 package io.aion.avis.userpages.pipeline;
 
+import io.aion.services.Microservice;
+import io.aion.services.ServicesFile;
 import io.aion.spring.DeviceTrouble;
 import io.aion.spring.PipelineTrouble;
 import io.aion.spring.TroubleReader;
@@ -61,10 +63,18 @@ public final class PlantWatch implements AutoCloseable {
     }
 
     /** Why the first instance of a microservice can't reach its machine, or does not run. */
-    public Optional<String> away(String service) {
-        return reason(one -> one.subject().equals(service)
-                && one.figures().getOrDefault("number", 0.0) == 1
-                && (one.kind() == PipelineTrouble.DOWN || one.kind() == PipelineTrouble.OUTAGE));
+    public Optional<String> away(String service, ServicesFile file) {
+        return reason(one -> one.subject().equals(service) && locksControls(one, file));
+    }
+
+    /** One of many {@code machines} must not lock the controls of the others. */
+    static boolean locksControls(DeviceTrouble trouble, ServicesFile file) {
+        boolean many = file.microservice(trouble.subject())
+                .flatMap(Microservice::readyMade)
+                .filter(chosen -> chosen.settings().containsKey("machines"))
+                .isPresent();
+        return trouble.figures().getOrDefault("number", 0.0) == 1
+                && (trouble.kind() == PipelineTrouble.DOWN || (trouble.kind() == PipelineTrouble.OUTAGE && !many));
     }
 
     /** What is wrong with this device now, the worst first. */

@@ -121,7 +121,7 @@ final class ShowControls {
     }
 
     private String deliver(String service, Kanban kanban) throws InterruptedException {
-        pipeline.plant().away(service).ifPresent(reason -> {
+        pipeline.plant().away(service, pipeline.feed().file()).ifPresent(reason -> {
             throw Problem.unavailable(service + " is away, so nothing was sent: " + reason);
         });
         if (!pipeline.feed().awaitReading()) {

@@ -153,7 +153,7 @@ final class ShowJson {
     }
 
     private boolean isAway(String service) {
-        return pipeline.plant().away(service).isPresent();
+        return pipeline.plant().away(service, pipeline.feed().file()).isPresent();
     }
 
     private static void field(ObjectNode json, ShowItem.FieldPath field, String label, String unit) {
