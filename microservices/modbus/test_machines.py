@@ -136,7 +136,7 @@ def listed(tmp_path, text, encoding="utf-8"):
 @pytest.mark.parametrize(
     ("text", "encoding"),
     [
-        ("name,host,port,unit\n007,10.0.0.1,,\nb,plc-2,503,7\n", "utf-8"),
+        ("name,host,port,unit\n007,10.0.0.1,,\nb,plc-2,503.0,7\n", "utf-8"),
         ("Hall 2\r\n\r\nNo.;Slave ID;Machine;IP-Address;Port\r\n1;;007; 10.0.0.1 ;\r\n;;;;\r\n2;7;b;plc-2;503", "utf-16"),
         ("設備名\tIPアドレス\tポート\tUnit\n007\t10.0.0.1\nb\tplc-2\t503\t7\n", "cp932"),
     ],

@@ -1,6 +1,7 @@
 """The setting `machines`: many machines of one kind, listed in services.yml or in a CSV file. `aionctl check` has the same rules in MachineList.java."""
 
 import os
+import re
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any, TypeVar, cast
@@ -63,6 +64,7 @@ def _cell(row: Row, key: str, rule: Mapping[str, Any]) -> str | int:
         if not accepts(rule, text):
             raise ValueRefused(f"the {key} {shown(text)} is not {rule['title']}")
         return text
-    if not (text.isdecimal() and len(text) < 10 and rule["minimum"] <= int(text) <= rule["maximum"]):
+    whole = re.fullmatch(r"(\d{1,9})(?:[.,]00?)?", text)  # a spreadsheet may write 502.0, but 5.000 may be five thousand
+    if not (whole and rule["minimum"] <= int(whole[1]) <= rule["maximum"]):
         raise ValueRefused(f"the {key} {shown(text)} is not a whole number from {rule['minimum']} to {rule['maximum']}")
-    return int(text)
+    return int(whole[1])

@@ -53,7 +53,7 @@ class CheckCommandTest extends CommandTest {
                 a;10.0.0.1;;"two
                 lines"
                 b;10.0.0.256;0
-                a;10.0.0.3
+                a;10.0.0.3;502,0
                 c;10.0.0.1
                 d;;502
                 """, StandardCharsets.UTF_16);

@@ -170,7 +170,8 @@ final class MachineList {
         }
         int least = column.number("minimum", 0);
         int most = column.number("maximum", 0);
-        return cell.matches("\\p{Nd}{1,9}") && least <= Integer.parseInt(cell) && Integer.parseInt(cell) <= most
+        String whole = cell.replaceFirst("[.,]00?$", "");
+        return whole.matches("\\p{Nd}{1,9}") && least <= Integer.parseInt(whole) && Integer.parseInt(whole) <= most
                 ? ""
                 : "is not a whole number from " + least + " to " + most;
     }
