@@ -79,7 +79,13 @@ def devices_of(settings: ModbusSettings, shared: dict[str, str] | None = None) -
         name = entry.get("name", str(id)) if several else ""
         called = f"unit {id}{f' ({name})' if 'name' in entry else ''} of " if several or "serial" in settings else ""
         read = _to_read(entry) if "read" in entry else shared
-        unit = Unit(called + subject(settings), read, writables(entry.get("write", settings.get("write", {}))), name, "name" if "machines" in settings else "unit")
+        unit = Unit(
+            called + subject(settings),
+            read,
+            writables(entry.get("write", settings.get("write", {}))),
+            name,
+            "name" if "machines" in settings else "unit",
+        )
         reader = BlockReader({key: _shared_point(text, order) for key, text in unit.read.items()}, 2 * settings["blockSize"])
         devices[unit] = Device(id, reader, {key: point(one.address, order) for key, one in unit.write.items()})
     faults = [f"'units' has the name '{name}' more than once" for name, count in Counter(unit.name for unit in devices).items() if count > 1]

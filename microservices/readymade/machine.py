@@ -58,6 +58,8 @@ def run_machines(service: Service, settings: MachineSettings, links: Sequence[Li
         service.run_at_once(ParallelWriter(service, writers, WRITE_PAUSE).handle if writers else None, sources, WRITES_AT_ONCE)
     else:
         written = [unit for unit in links[0].units if unit.write]
-        service.run(MachineWriter(links[0].connection, written, settings["maxAge"]).write if written else None, next(iter(sources), None), WRITE_PAUSE)
+        service.run(
+            MachineWriter(links[0].connection, written, settings["maxAge"]).write if written else None, next(iter(sources), None), WRITE_PAUSE
+        )
     with ThreadPoolExecutor(len(links)) as closing:  # a goodbye to a machine that is away takes up to a second
         closing.map(lambda link: link.connection.close(), links)

@@ -23,7 +23,9 @@ def machines_of(settings: Settings, schema: Mapping[str, Any]) -> dict[str, Sett
 
     `schema` has the keys of settings.json. A row that can't be used is left out with a sentence. Ends the process if the whole file can't.
     """
-    entries = settings.get("machines", {"": {}})
+    if "machines" not in settings:
+        return {"": settings}
+    entries = settings["machines"]
     if isinstance(entries, str):
         path = Path(os.environ.get("AION_SERVICES_DIR", ""), entries)
         try:
