@@ -7,10 +7,10 @@ directories() {
   local home=$root/var/lib/aion/$namespace folder
   [ "$(id -u)" -eq 0 ] || fail "Only root can create $home." "  Run the same command with sudo."
   for folder in "" config Data; do
-    install -d -o 10010 -g 10010 -m 2775 "$home/$folder"
+    own_folder 2775 "$home/$folder"
   done
   for folder in audit avis devices notices programs web volumes volumes/rabbitmq volumes/redis volumes/mongo volumes/mysql volumes/fluentd; do
-    install -d -o 10010 -g 10010 -m 00700 "$home/$folder"
+    own_folder 00700 "$home/$folder"
   done
   if [ ! -e "$home/token" ]; then
     (umask 077 && random 32 >"$home/token.new")
@@ -25,3 +25,6 @@ directories() {
   good "The folders of namespace $namespace are in $home"
   [ -e "$home/config/services.yml" ] || say "  AION reads $home/config/services.yml. Put yours there, now or later."
 }
+
+# own_folder MODE FOLDER: the `install` of uutils, which Ubuntu has, refuses an owner that /etc/passwd lacks.
+own_folder() { install -d "$2" && chown 10010:10010 "$2" && chmod "$1" "$2"; }

@@ -5,7 +5,7 @@
 out_of_service=node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
 
 a_claim_on() { # FOLDER
-  install -d -o 10010 -g 10010 "$1"
+  install -d "$1" && chown 10010:10010 "$1"
   k apply -f - >/dev/null <<Y
 {apiVersion: v1, kind: Namespace, metadata: {name: prj}}
 ---
