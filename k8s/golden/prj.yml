@@ -1700,7 +1700,8 @@ spec:
       - command:
         - sh
         - -c
-        - PATH=/usr/lib/rabbitmq/bin:/opt/rabbitmq/sbin:$PATH exec rabbitmq-server
+        - rm -f $HOME/.erlang.cookie; PATH=/usr/lib/rabbitmq/bin:/opt/rabbitmq/sbin:$PATH
+          exec rabbitmq-server
         env:
         - name: HOME
           value: /var/lib/rabbitmq

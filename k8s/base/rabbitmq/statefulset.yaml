@@ -14,7 +14,8 @@ spec:
         - name: rabbitmq
           image: rabbitmq:4.3-management
           # The server's own start script: those in front of it in Debian's package and in the image change the user.
-          command: [sh, -c, "PATH=/usr/lib/rabbitmq/bin:/opt/rabbitmq/sbin:$PATH exec rabbitmq-server"]
+          # Erlang refuses a cookie that fsGroup has opened to the group. It makes a new one, which no other node needs.
+          command: [sh, -c, "rm -f $HOME/.erlang.cookie; PATH=/usr/lib/rabbitmq/bin:/opt/rabbitmq/sbin:$PATH exec rabbitmq-server"]
           env:
             - {name: HOME, value: /var/lib/rabbitmq}
             - {name: RABBITMQ_CONF_ENV_FILE, value: /etc/rabbitmq/rabbitmq-env.conf}

@@ -19,7 +19,7 @@ spec:
           requiredDuringSchedulingIgnoredDuringExecution:
             - topologyKey: aion.io/no-node-has-this
               labelSelector: {matchLabels: {aion.io/claim: aion}}
-      # Only once, because Erlang refuses a cookie that the group can read.
+      # Only once: the kubelet would otherwise visit every file at each start.
       securityContext: {fsGroup: 10010, fsGroupChangePolicy: OnRootMismatch}
       initContainers:
         # What `make directories` does on a node. The kubelet would make each missing subPath as a folder of root, also the token.
