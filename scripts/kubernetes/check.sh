@@ -65,6 +65,9 @@ storage_fits() {
   [[ $volumes != *"\"$other\""* ]] ||
     fail "The AION in namespace $namespace has its data on a $other, and this manifest would start it without them. Nothing was applied." \
       "  Build it with the same WITH as before. To move the data: docs/kubernetes/failover.md"
+  on_claim || [ -n "$volumes" ] || [ -z "$("$kubectl" -n "$namespace" get persistentvolumeclaim aion --ignore-not-found -o name)" ] ||
+    fail "Namespace $namespace has the volume claim aion, and this manifest would start AION without its data. Nothing was applied." \
+      "  Build it with volume-claim in WITH. If you no longer need those data:  kubectl -n $namespace delete pvc aion"
 }
 
 # kernel_runs_mongo_8: or ends with what to do. k8s/components/mongo-7.0 has the reason.

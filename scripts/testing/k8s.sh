@@ -316,6 +316,13 @@ test_k8s_refuses_mongodb_8_on_a_kernel_that_it_crashes_on() {
   (check 2>"$own/said") || bad "$(cat "$own/said")"
 }
 
+test_k8s_does_not_start_empty_beside_a_claim() {
+  a_node 'flags : avx' mongo:8.0
+  sed -i 's|^  \*"get events"|  *persistentvolumeclaim*) echo persistentvolumeclaim/aion ;;\n&|' "$own/bin/kubectl"
+  refused check
+  has "$output" "volume-claim in WITH"
+}
+
 test_k8s_applies_the_mongodb_that_was_chosen() {
   has_kubectl || return 0
   images_as_built
