@@ -51,7 +51,7 @@ bench: ## the figures of README; WHAT=name for one of them, WHAT=figures for doc
 # Of the images: TO=tar|engine|registry PREFIX= TAG= PLATFORM= BASE=; scripts/images says what they mean.
 image_options = $(if $(TO),--to "$(TO)") $(if $(PREFIX),--prefix "$(PREFIX)") $(if $(TAG),--tag "$(TAG)") $(if $(PLATFORM),--platform "$(PLATFORM)") $(if $(BASE),--base "$(BASE)") $(if $(READY_MADE),--ready-made "$(READY_MADE)")
 place_options = $(if $(HOST),--host "$(HOST)") $(if $(NAMESPACE),--namespace "$(NAMESPACE)")
-render_options = $(place_options) $(if $(WITH),--with "$(WITH)") -- $(image_options)
+render_options = $(place_options) $(if $(WITH),--with "$(WITH)") $(if $(INTO),--into "$(INTO)") -- $(image_options)
 apply_options = $(place_options) $(if $(LOAD),--load "$(LOAD)")
 
 package: ## AION with its own Java, as a tar.gz and a Debian package in target/; PLATFORM=linux/arm64, JMODS=folder of that processor's modules
@@ -76,7 +76,7 @@ docker-push: ## the same
 bundle: ## images, manifests and aionctl in one signed file, for machines without internet; SERVICES=, WITH=, PLATFORM=, KEY=, FILE=, READY_MADE=
 	@scripts/bundle make $(if $(SERVICES),--services "$(SERVICES)") $(if $(FILE),--file "$(FILE)") $(if $(KEY),--key "$(KEY)") $(if $(WITH),--with "$(WITH)") $(if $(PLATFORM),--platform "$(PLATFORM)") $(if $(READY_MADE),--ready-made "$(READY_MADE)")
 
-build-single: ## images, and the manifest of a cluster of one node; NAMESPACE=prj|default, WITH="ferretdb" and other components
+build-single: ## images, and the manifest of a cluster of one node; NAMESPACE=prj|default, WITH="ferretdb" and other components, INTO=folder for kubectl apply -k
 	@scripts/k8s render single $(render_options)
 
 build-master: ## the same for the master of a cluster; HOST=node

@@ -236,6 +236,12 @@
                     <into>/app/aionctl</into>
                     <includes>aionctl.jar</includes>
                   </path>
+                  <!-- For the init container that makes the first passwords. -->
+                  <path>
+                    <from>${project.basedir}/../scripts/kubernetes</from>
+                    <into>/app</into>
+                    <includes>secret.sh</includes>
+                  </path>
                 </paths>
               </extraDirectories>
             </configuration>

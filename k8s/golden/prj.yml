@@ -1371,6 +1371,52 @@ spec:
         - mountPath: /tmp
           name: tmp
       enableServiceLinks: false
+      initContainers:
+      - command:
+        - sh
+        - -ec
+        - |
+          [ -z "$RABBITMQ" ] || [ -z "$REDIS" ] || exit 0
+          random() { od -An -N"$1" -tx1 /dev/urandom | tr -d ' \n'; }
+          . /app/secret.sh
+          secrets=$(new_secret aion-rabbitmq && new_secret aion-redis)
+          printf '%s\n' "$secrets" | java -XX:TieredStopAtLevel=1 -cp @/app/jib-classpath-file io.aion.broker.kubernetes.MissingSecrets
+        env:
+        - name: namespace
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
+        - name: RABBITMQ
+          valueFrom:
+            secretKeyRef:
+              key: url
+              name: aion-rabbitmq
+              optional: true
+        - name: REDIS
+          valueFrom:
+            secretKeyRef:
+              key: url
+              name: aion-redis
+              optional: true
+        image: latonaio/aion-servicebroker:1.0
+        imagePullPolicy: IfNotPresent
+        name: passwords
+        resources:
+          limits:
+            memory: 320Mi
+          requests:
+            cpu: 50m
+            memory: 200Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+        terminationMessagePolicy: FallbackToLogsOnError
+        volumeMounts:
+        - mountPath: /tmp
+          name: tmp
       securityContext:
         runAsGroup: 10010
         runAsNonRoot: true

@@ -41,7 +41,8 @@ check() {
   say "  Checking folders and images on node $node ..."
   look "$(images_in "$manifest")"
   if [ "$processor" = old ] && chooses_mongo; then
-    say "  Its processor has neither AVX nor ARMv8.2; MongoDB 8.0 needs one of them. Using $old_mongo instead."
+    say "  Its processor has neither AVX nor ARMv8.2; MongoDB 8.0 needs one of them. Using $old_mongo instead." \
+      "  For kubectl apply -k, build with mongo-4.4 in WITH."
     mongo=$old_mongo
     look "$(images_in "$manifest" | sed "s/^mongo:.*/$mongo/")"
   elif images_in "$manifest" | grep -q '^mongo:8'; then

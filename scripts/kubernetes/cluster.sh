@@ -36,21 +36,32 @@ node_is_there() {
 
 # apply: client-side, because it says of each object whether it has changed. What was applied once and is no longer wanted goes.
 apply() {
+  local aliases created
   objects Namespace | "$kubectl" apply -f - >/dev/null
   secrets_are_there
   certificate_is_there
-  objects Service | "$kubectl" apply -f - >/dev/null
-  with_addresses >"$manifest.addressed"
-  "$kubectl" apply -f "$manifest.addressed" --prune -l "$aion" --prune-allowlist=core/v1/ConfigMap --prune-allowlist=core/v1/Service \
+  objects Service ConfigMap ServiceAccount | "$kubectl" apply -f - >/dev/null
+  apply_pipeline
+  aliases=$(service_addresses)
+  # So that new pods have the addresses from their first start. The apply below reports any fault but "exists already".
+  for_node "$aliases" >"$manifest.addressed"
+  manifest=$manifest.addressed objects Deployment StatefulSet >"$manifest.workloads"
+  mapfile -t created < <("$kubectl" create -f "$manifest.workloads" -o name 2>/dev/null)
+  # Without it, kubectl apply warns of each of them.
+  [ ${#created[@]} -eq 0 ] || "$kubectl" -n "$namespace" annotate "${created[@]}" 'kubectl.kubernetes.io/last-applied-configuration={}' >/dev/null
+  for_node >"$manifest.applied"
+  "$kubectl" apply -f "$manifest.applied" --prune -l "$aion" --prune-allowlist=core/v1/ConfigMap --prune-allowlist=core/v1/Service \
     --prune-allowlist=apps/v1/Deployment --prune-allowlist=apps/v1/StatefulSet --prune-allowlist=batch/v1/CronJob \
     --prune-allowlist=core/v1/ServiceAccount --prune-allowlist=rbac.authorization.k8s.io/v1/Role --prune-allowlist=rbac.authorization.k8s.io/v1/RoleBinding \
     --prune-allowlist=networking.k8s.io/v1/NetworkPolicy --prune-allowlist=policy/v1/PodDisruptionBudget >&2
+  # No manifest in Git knows the addresses. kubectl apply and diff leave a field alone that no apply has set.
+  "$kubectl" patch -f "$manifest.workloads" --type json --patch "[{op: add, path: /spec/template/spec/hostAliases, value: [$aliases]}]" >/dev/null
   grep -q '^kind: ClusterRole$' "$manifest" || end_cluster_wide
   grep -q '^    aion.io/leads-to: ' "$manifest" || end_master_name
 }
 
-# objects KIND: those of the manifest.
-objects() { awk -v RS='\n---\n' -v ORS='\n---\n' -v line="\nkind: $1\n" 'index($0, line)' "$manifest"; }
+# objects KIND...: those of the manifest.
+objects() { awk -v RS='\n---\n' -v ORS='\n---\n' -v line="\nkind: ($(IFS='|'; echo "$*"))\n" '$0 ~ line' "$manifest"; }
 
 # end_master_name: what components/original-tools has made in the namespace master. It lacks AION's label, so nothing is pruned there.
 end_master_name() { "$kubectl" -n master delete services -l "aion.io/leads-to=$namespace" --ignore-not-found >/dev/null; }
@@ -58,18 +69,24 @@ end_master_name() { "$kubectl" -n master delete services -l "aion.io/leads-to=$n
 # end_cluster_wide: what components/nodes has made; by its name, since pruning what is of no namespace would take that of other AIONs too.
 end_cluster_wide() { "$kubectl" delete clusterrolebinding,clusterrole "aion-servicebroker-nodes-$namespace" --ignore-not-found >&2; }
 
-# with_addresses: the manifest, with the MongoDB that this node's processor can run, and with the addresses of its services in each pod's /etc/hosts: the cluster's DNS is on the master, and
-# the pods of a node must find one another while it is away.
-with_addresses() {
-  local folder=$generated/$name/addressed aliases
-  aliases=$("$kubectl" -n "$namespace" get services -l "$aion" -o 'jsonpath={range .items[?(@.spec.clusterIP!="None")]}{"{ip: "}{.spec.clusterIP}{", hostnames: ["}{.metadata.name}{"]}, "}{end}')
+# service_addresses: for each pod's /etc/hosts. The cluster's DNS is on the master, and the pods of a node must find one another while
+# it is away.
+service_addresses() {
+  "$kubectl" -n "$namespace" get services -l "$aion" -o 'jsonpath={range .items[?(@.spec.clusterIP!="None")]}{"{ip: "}{.spec.clusterIP}{", hostnames: ["}{.metadata.name}{"]}, "}{end}'
+}
+
+# for_node [ADDRESSES]: the manifest, with the MongoDB that this node's processor can run.
+for_node() {
+  local folder=$generated/$name/addressed
   mkdir -p "$folder"
   cat >"$folder/kustomization.yaml" <<T
 resources: [$(realpath --relative-to="$folder" "$manifest")]
 components: [${mongo:+$(realpath --relative-to="$folder" "$project/k8s/components/mongo-4.4")}]
+T
+  [ -z "${1:-}" ] || cat >>"$folder/kustomization.yaml" <<T
 patches:
   - target: {kind: Deployment|StatefulSet}
-    patch: '- {op: add, path: /spec/template/spec/hostAliases, value: [${aliases%, }]}'
+    patch: '- {op: add, path: /spec/template/spec/hostAliases, value: [$1]}'
 T
   # The switch, because the manifest lies outside of that folder.
   "$kubectl" kustomize --load-restrictor LoadRestrictionsNone "$folder"

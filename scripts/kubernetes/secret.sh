@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Users and passwords: made at the first apply of the component that needs them, kept in a Secret and nowhere else. Sourced by
-# scripts/k8s.
+# scripts/k8s, and by plain sh in the service broker's pod (k8s/base/service-broker/deployment.yaml).
 
 # secrets_are_there: those that the manifest names.
 secrets_are_there() {
@@ -22,8 +22,13 @@ addresses_for_tls() {
 made_once() {
   ! "$kubectl" -n "$namespace" get secret "$1" >/dev/null 2>&1 || return 0
   # Over standard input: arguments of a process can be read by others.
-  {
-    cat <<T
+  new_secret "$1" | "$kubectl" create -f - >&2
+}
+
+# new_secret NAME: its manifest, with new passwords.
+new_secret() {
+  cat <<T
+---
 apiVersion: v1
 kind: Secret
 metadata:
@@ -31,8 +36,7 @@ metadata:
   namespace: $namespace
 stringData:
 T
-    "secret_of_${1//-/_}"
-  } | "$kubectl" create -f - >&2
+  "secret_of_$(echo "$1" | tr - _)"
 }
 
 # What AION connects with, and what RabbitMQ reads at its start.

@@ -172,6 +172,41 @@ test_k8s_overlays_render_by_themselves() {
   done
 }
 
+# written_into FOLDER: what `make build-master INTO=` does after the images.
+# shellcheck disable=SC2034 # for what is sourced
+written_into() (
+  # shellcheck source=/dev/null
+  . "$here/kubernetes/kustomization.sh"
+  rendered_with master --host edge ""
+  into=$1
+  choose_folder && render && write_folder
+)
+
+test_k8s_writes_a_kustomization_that_needs_no_clone() {
+  has_kubectl || return 0
+  [ -f "$project/aionctl/target/aionctl.jar" ] || { left_out "aionctl is not built"; return 0; }
+  images_as_built
+  local plant="$own/my plant" all
+  cp -RL "$project/examples/fridges" "$plant"
+  printf 'SQLite format 3\0' >"$plant/shop.db"
+  mkdir "$plant/staff" && touch "$plant"/{staff/list.txt,private.txt,simulator/__init__.py}
+  written_into "$plant" 2>"$own/said" || bad "$(cat "$own/said")"
+  same "$(sed -n 's/^ *- .*=//p' "$plant/kustomization.yaml" | paste -sd' ' -)" \
+    "services.yml limits.csv $(cd "$plant" && LC_ALL=C && echo simulator/*.py)"
+  mv "$plant" "$own/elsewhere"
+  all=$("${KUBECTL:-kubectl}" kustomize "$own/elsewhere")
+  has "$all" "image: latonaio/aion-servicebroker:1.0"
+  has "$all" "kubernetes.io/hostname: edge"
+  has "$all" AION_SERVICE_BROKER_SERVICES_CONFIG_MAP
+  has "$all" "simulator..main.py:"
+  touch "$own/elsewhere/simulator/two words.py"
+  refused written_into "$own/elsewhere"
+  has "$output" "simulator/two words.py can't be in a ConfigMap"
+  echo "resources: []" >"$own/elsewhere/kustomization.yaml"
+  refused written_into "$own/elsewhere"
+  has "$output" "a kustomization.yaml of your own"
+}
+
 # rendered_with WHAT OPTION VALUE PARTS: in this shell, and without building images.
 rendered_with() {
   local part
@@ -332,9 +367,9 @@ test_k8s_applies_the_mongodb_that_was_chosen() {
     real=$manifest
     a_node 'flags : fpu' ''
     manifest=$real mongo=''
-    with_addresses >"$own/new"
+    for_node >"$own/new"
     mongo=mongo:4.4.18
-    with_addresses >"$own/old"
+    for_node "$(service_addresses)" >"$own/old"
   ) || exit 1
   has "$(cat "$own/new")" "image: mongo:8.0"
   has "$(cat "$own/new")" "name: processor"

@@ -51,6 +51,7 @@ rules:
     resources: [events]
     verbs: [list, create]
   # Values of `env` that nobody may see: this one Secret, and no other is read or changed. (A rule for create can't name one.)
+  # create is also for AION's first passwords.
   - apiGroups: [""]
     resources: [secrets]
     resourceNames: [aion-microservices]

@@ -7,6 +7,36 @@ spec:
   template:
     spec:
       serviceAccountName: aion-servicebroker
+      initContainers:
+        # Passwords do not belong in Git, so an AION that kubectl alone has installed makes them here.
+        - name: passwords
+          image: latonaio/aion-servicebroker
+          imagePullPolicy: IfNotPresent
+          command:
+            - sh
+            - -ec
+            - |
+              [ -z "$RABBITMQ" ] || [ -z "$REDIS" ] || exit 0
+              random() { od -An -N"$1" -tx1 /dev/urandom | tr -d ' \n'; }
+              . /app/secret.sh
+              secrets=$(new_secret aion-rabbitmq && new_secret aion-redis)
+              printf '%s\n' "$secrets" | java -XX:TieredStopAtLevel=1 -cp @/app/jib-classpath-file io.aion.broker.kubernetes.MissingSecrets
+          env:
+            - name: namespace
+              valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
+            - name: RABBITMQ
+              valueFrom: {secretKeyRef: {name: aion-rabbitmq, key: url, optional: true}}
+            - name: REDIS
+              valueFrom: {secretKeyRef: {name: aion-redis, key: url, optional: true}}
+          terminationMessagePolicy: FallbackToLogsOnError
+          resources:
+            requests: {cpu: 50m, memory: 200Mi}
+            limits: {memory: 320Mi}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts: [{name: tmp, mountPath: /tmp}]
       containers:
         - name: aion-servicebroker
           image: latonaio/aion-servicebroker

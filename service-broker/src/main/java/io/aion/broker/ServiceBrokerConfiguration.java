@@ -35,6 +35,7 @@ import io.aion.broker.runtime.InstanceRuntime;
 import io.aion.broker.runtime.LaunchResolver;
 import io.aion.broker.topology.Capacity;
 import io.aion.broker.topology.Stranded;
+import io.aion.fleet.desired.DeliveringSource;
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.DesiredSettings;
 import io.aion.fleet.desired.ServicesDir;
@@ -45,6 +46,7 @@ import io.aion.fleet.master.ProgramApply;
 import io.aion.fleet.master.ProgramSweeper;
 import io.aion.fleet.master.TrialRunner;
 import io.aion.fleet.master.Workers;
+import io.aion.fleet.programs.DeliveredFiles;
 import io.aion.fleet.programs.Programs;
 import io.aion.messaging.BrokerAddress;
 import io.aion.services.Fault;
@@ -191,11 +193,15 @@ public class ServiceBrokerConfiguration {
             TopologyOwner topology,
             Leadership leadership,
             ObjectProvider<KubernetesSupport> kubernetes,
+            ServicesDir place,
+            DeliveredFiles delivered,
             Clock clock)
             throws IOException {
         String configMap = properties.servicesConfigMap();
         DesiredFile file = DesiredFile.open(
-                configMap.isEmpty() ? settings.file() : kubernetes.getObject().services(configMap),
+                configMap.isEmpty()
+                        ? settings.file()
+                        : new DeliveringSource(kubernetes.getObject().services(configMap), place, delivered, fleet),
                 settings,
                 fleet,
                 split -> warnings(split, properties, topology, launches),

@@ -1,6 +1,7 @@
 package io.aion.fleet.desired;
 
 import java.io.IOException;
+import java.util.Map;
 
 /** Where the text of {@code services.yml} comes from, and who says that it has changed. */
 public interface ServicesSource extends AutoCloseable {
@@ -33,6 +34,11 @@ public interface ServicesSource extends AutoCloseable {
      * @throws IOException where it can't be read, with the reason
      */
     Look look(long limit) throws IOException;
+
+    /** The contents of the files that come with the text, by their paths beside it. None if they lie there already. */
+    default Map<String, byte[]> filesBeside() {
+        return Map.of();
+    }
 
     /**
      * Puts another text there.

@@ -36,7 +36,9 @@ final class MissingPins {
         Map<String, Programs.FolderUser> folders = Programs.folders(split);
         Map<String, String> earlier = ProgramPins.of(inEffect.text());
         Map<String, String> pins = ProgramPins.of(text);
-        if (ProgramPins.sameFile(text, inEffect.text())) {
+        boolean newDelivery = pins.get(ProgramFolders.UPLOADED) instanceof String id
+                && !id.equals(earlier.get(ProgramFolders.UPLOADED));
+        if (!newDelivery && ProgramPins.sameFile(text, inEffect.text())) {
             earlier.keySet().retainAll(folders.keySet());
             earlier.forEach(pins::putIfAbsent);
             folders.keySet().removeAll(Programs.folders(inEffect.split()).keySet());

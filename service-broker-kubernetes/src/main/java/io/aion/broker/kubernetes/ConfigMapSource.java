@@ -94,6 +94,14 @@ public final class ConfigMapSource implements ServicesSource {
         return new Look.Text(bytes.length > limit + 1 ? Arrays.copyOf(bytes, (int) limit + 1) : bytes);
     }
 
+    /** A key can't have a {@code /}, so two dots stand for it. */
+    @Override
+    public Map<String, byte[]> filesBeside() {
+        Map<String, byte[]> files = new HashMap<>();
+        data().forEach((key, content) -> files.put(key.replace("..", "/"), content));
+        return files;
+    }
+
     private String change() {
         return "kubectl -n " + namespace + " create configmap " + map
                 + " --from-file=services.yml --dry-run=client -o yaml | kubectl apply -f -";
@@ -101,7 +109,8 @@ public final class ConfigMapSource implements ServicesSource {
 
     @Override
     public void replace(byte[] content) throws CannotApply {
-        throw new CannotApply("services.yml comes from ConfigMap " + map + ", change it there: " + change());
+        throw new CannotApply("services.yml comes from ConfigMap " + map + ", change it there: " + change()
+                + " (if it comes from Git, change it in Git)");
     }
 
     @Override

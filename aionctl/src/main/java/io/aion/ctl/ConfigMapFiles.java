@@ -1,0 +1,69 @@
+package io.aion.ctl;
+
+import io.aion.ctl.output.Table;
+import io.aion.programs.FolderListing;
+import io.aion.programs.ProgramManifest.ProgramFile;
+import io.aion.services.NamedFiles;
+import io.aion.services.yaml.TextEncoding;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Lists a services.yml and the files beside it for a ConfigMap, without AION. {@code scripts/k8s} writes them into a kustomization. */
+public final class ConfigMapFiles {
+
+    /** A key has only these characters, and two dots in it stand for a {@code /}. */
+    private static final Pattern FITS_A_KEY = Pattern.compile("(?!.*\\.[./])[\\w./-]{1,200}");
+
+    private ConfigMapFiles() {}
+
+    /**
+     * Prints {@code KEY=PATH} for each file. If services.yml is wrong or a name fits no key, it prints why to standard error, and ends
+     * with {@link ExitCode#WRONG_FILE}.
+     *
+     * @param arguments the path of services.yml
+     * @throws IOException if a file can't be read
+     */
+    public static void main(String[] arguments) throws IOException {
+        Path file = Path.of(arguments[0]).toAbsolutePath();
+        List<String> paths = paths(file);
+        List<String> faults = new ArrayList<>(ServicesFileCheck.refusal(file));
+        paths.stream()
+                .filter(FITS_A_KEY.asMatchPredicate().negate())
+                .map(path -> path + " can't be in a ConfigMap (use only A-Z, a-z, 0-9, _, - and single dots in names)")
+                .forEach(fault -> faults.add(Table.printable(fault)));
+        if (!faults.isEmpty()) {
+            faults.forEach(System.err::println);
+            System.exit(ExitCode.WRONG_FILE.code());
+        }
+        paths.forEach(path -> System.out.println(path.replace("/", "..") + "=" + path));
+    }
+
+    /** Only a master can parse a file for workers. So this takes each entry of the folder that a value mentions, and AION chooses. */
+    private static List<String> paths(Path file) throws IOException {
+        String text = new String(TextEncoding.toUtf8(Files.readAllBytes(file)), StandardCharsets.UTF_8)
+                .replaceAll("(?m)(^|\\s)#.*", "");
+        Path folder = file.resolveSibling(".");
+        List<String> paths = new ArrayList<>(List.of(file.getFileName().toString()));
+        try (Stream<Path> entries = Files.list(folder)) {
+            for (String name : entries.map(entry -> entry.getFileName().toString())
+                    .flatMap(NamedFiles::inside)
+                    .sorted()
+                    .toList()) {
+                if (Pattern.compile("(?<![\\w.-]|\\bname: |targetNode: )" + Pattern.quote(name) + "(?![\\w.:@-])")
+                        .matcher(text)
+                        .find()) {
+                    FolderListing.ofUser().beside(folder, name).stream()
+                            .map(ProgramFile::path)
+                            .forEach(paths::add);
+                }
+            }
+        }
+        return paths;
+    }
+}
