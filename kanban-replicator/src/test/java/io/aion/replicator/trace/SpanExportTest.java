@@ -97,6 +97,11 @@ class SpanExportTest {
         return meters.get(meter).counter().count();
     }
 
+    /** The collector has a span before the export counts it, and closing does not wait for that. */
+    private void awaitSent(int spans) {
+        await().atMost(LONG).until(() -> count("aion.traces.sent") == spans);
+    }
+
     @Test
     void aFlowArrivesAsOneTraceWhoseSpansConnect() {
         try (SpanExport export = export(100, 10)) {
@@ -104,9 +109,10 @@ class SpanExportTest {
                     entry(FLOW, "sensor", 1_000),
                     entry("b", "watch", 2_000, FLOW),
                     entry("c", "record", 3_000, "b", "other")));
-            await().atMost(LONG).untilAsserted(() -> assertThat(spans()).hasSize(3));
+            awaitSent(3);
         }
         List<JsonNode> spans = spans();
+        assertThat(spans).hasSize(3);
         assertThat(spans).allMatch(span -> span.path("traceId").asString().equals(FLOW.replace("-", "")));
         assertThat(spans.get(0).has("parentSpanId")).isFalse();
         for (int i = 1; i < 3; i++) {
@@ -124,7 +130,6 @@ class SpanExportTest {
                 .contains("cell-7");
         assertThat(requests.toString()).doesNotContain("hunter2");
         assertThat(authorizations).containsOnly("Bearer abc");
-        assertThat(count("aion.traces.sent")).isEqualTo(3);
     }
 
     @Test
@@ -149,9 +154,9 @@ class SpanExportTest {
                     .untilAsserted(
                             () -> assertThat(count("aion.traces.dropped")).isEqualTo(1));
             export.offer(List.of(entry("c", "sensor", 1)));
-            await().atMost(LONG).untilAsserted(() -> assertThat(spans()).hasSize(2));
+            awaitSent(2);
         }
-        assertThat(count("aion.traces.sent")).isEqualTo(2);
+        assertThat(spans()).hasSize(2);
     }
 
     @Test
