@@ -8,7 +8,7 @@ from typing import TypeVar
 
 from client import Client, LogixSettings, subject
 from readymade import tcp
-from readymade.machine import link_to, run_machines
+from readymade.machine import Link, link_to, run_machines
 from readymade.machine_connection import RetryTimer, Unit
 from readymade.machine_list import machines_of
 from readymade.schema import schema_of
@@ -25,7 +25,7 @@ Result = TypeVar("Result")
 class LogixConnection:
     """A MachineConnection. Connects at once."""
 
-    def __init__(self, settings: LogixSettings, _unit: Unit) -> None:
+    def __init__(self, settings: LogixSettings) -> None:
         self._settings = settings
         self._connect()
 
@@ -79,9 +79,11 @@ class LogixConnection:
 def main() -> None:
     settings, service = load(__file__, LogixSettings), Service()
     read = addresses_to_read(settings.get("read", {}), schema_of(__file__), dialect, HEADERS)
-    machines = machines_of(settings, schema_of(__file__))
-    links = [link_to(name, subject(own), read, own, functools.partial(LogixConnection, own)) for name, own in machines.items()]
-    run_machines(service, settings, links)
+
+    def link(name: str, own: LogixSettings) -> Link:
+        return link_to(name, subject(own), read, own, lambda _: LogixConnection(own))
+
+    run_machines(service, settings, [link(name, own) for name, own in machines_of(settings, schema_of(__file__)).items()])
 
 
 if __name__ == "__main__":
