@@ -1,6 +1,5 @@
 # shellcheck shell=bash
 # The folder that a user commits: the manifest, and a kustomization that adds their services.yml. Sourced by scripts/k8s.
-# shellcheck disable=SC2154 # scripts/k8s and place.sh set them
 
 written_by_build='# Written by make build-*. Put your own changes into a kustomization that has this folder as its resource.'
 

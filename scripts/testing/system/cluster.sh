@@ -115,6 +115,8 @@ aion_keeps_its_keys_from_microservices() {
   has "$(k exec redis-cluster-0 -- redis-cli SELECT 1)" NOPERM
 }
 
+the_cluster_is_what_the_kustomization_for_git_says() { quietly k diff -k "$AION_GENERATED/git/master"; }
+
 applying_again_changes_nothing() {
   local before
   before=$(everything)
