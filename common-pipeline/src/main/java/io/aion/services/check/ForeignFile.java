@@ -54,7 +54,7 @@ public final class ForeignFile {
                     "a data-sweeper.yml",
                     "put it into AION_HOME/config",
                     List.of(key("sweepTargets|ignoreMicroservices|sweepSettings|olderThan|unusedFor|maxFiles|maxSize"
-                            + "|whenFull"))),
+                            + "|whenFull(?!: *(wait|dropOldest))"))),
             new Kind(
                     "an avis-rules.yml",
                     "put it into AION_HOME/config",
