@@ -31,9 +31,10 @@ class FieldsInUseTest {
                 .forEach(schema -> known.addAll(schema.path("properties").propertyNames()));
         Map<String, Path> used = new HashMap<>();
         try (Stream<Path> files = Files.walk(Path.of("../../aionctl/src/main/java"))) {
-            // Restore reads a backup, and BackupPod an object of Kubernetes.
+            // These read a backup, an object of Kubernetes and a JSON Schema.
             for (Path file : files.filter(Files::isRegularFile)
-                    .filter(file -> !file.endsWith("Restore.java") && !file.endsWith("BackupPod.java"))
+                    .filter(file -> Stream.of("Restore.java", "BackupPod.java", "MachineList.java")
+                            .noneMatch(file::endsWith))
                     .toList()) {
                 String source = Files.readString(file);
                 found(ADDED, source).forEach(known::add);
