@@ -2,9 +2,9 @@ import { graphOf, type Graph } from "../model/graph";
 import { liveOf, type Live } from "../model/live";
 import { shownWorker } from "./address";
 import * as calls from "./calls";
-import { health, type DeviceTrouble } from "./health";
+import { health } from "./health";
 import { alarms, type RaisedAlarm } from "./pages";
-import type { Board, Service } from "./records";
+import type { Board, DeviceTrouble, Service } from "./records";
 import { pollBoard, watchBoard } from "./watch";
 import { workers as askedWorkers, type WorkerStatus } from "./workers";
 

@@ -123,3 +123,6 @@ export type Parked = View<Api.Parked, "id" | "queue" | "reason" | "from" | "serv
   /** Only in a flow across devices. Empty for the master. */
   device?: string;
 };
+
+/** A worker of an older version has only these fields. */
+export type DeviceTrouble = Pick<Api.DeviceTrouble, "code" | "worker" | "subject" | "text" | "reason"> & Partial<Api.DeviceTrouble>;

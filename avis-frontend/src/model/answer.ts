@@ -1,4 +1,4 @@
-import type { DeviceTrouble } from "../api/health";
+import type { DeviceTrouble } from "../api/records";
 import type { RaisedAlarm } from "../api/pages";
 import type { Words } from "../words/words";
 import { byUrgency, shownAlarm, textOf } from "./alarms";

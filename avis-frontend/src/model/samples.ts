@@ -1,5 +1,4 @@
-import type { DeviceTrouble } from "../api/health";
-import type { Board, Cycle, Instance, Line, Service } from "../api/records";
+import type { Board, Cycle, DeviceTrouble, Instance, Line, Service } from "../api/records";
 import type { Evidence, Rollout } from "../api/rollout";
 import type { WorkerHealth, WorkerStatus } from "../api/workers";
 

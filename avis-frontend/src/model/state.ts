@@ -1,5 +1,4 @@
-import type { DeviceTrouble } from "../api/health";
-import type { Instance, Service } from "../api/records";
+import type { DeviceTrouble, Instance, Service } from "../api/records";
 
 /** The states that have a mark of their own. `away` is a service of another device, of which this one knows nothing. */
 export type StateKind = "running" | "starting" | "waiting" | "asleep" | "retry" | "failed" | "draining" | "ended" | "away" | "stale";
