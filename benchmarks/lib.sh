@@ -18,7 +18,7 @@ limit_of() {
     cpu | rules) echo 300 ;;
     hop | loss | files | bad-link) echo 600 ;;
     trial-log | rate | cycles | cycles-clients | cycles-chain) echo 900 ;;
-    first | store | sweep | breaks | inspection | plant) echo 1800 ;;
+    first | store | sweep | breaks | inspection | detector | plant) echo 1800 ;;
     offline | hangs | power-cuts | inspection-line) echo 3600 ;;
     pods | away | wear | memory) echo 4800 ;;
   esac
