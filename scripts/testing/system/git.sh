@@ -45,6 +45,29 @@ a_limit_changes_in_git() {
   no_forwards
 }
 
+# The application of docs/guides/spring.md, on both versions of Spring Boot. The quota has room for one at a time.
+the_spring_guide_runs_as_a_pod() {
+  local service order
+  order=$(sed -n "s/^aionctl send orders --metadata '\(.*\)'/\1/p" "$project/docs/guides/spring.md")
+  quietly "$project/clients/java/guide/run" --images "$work" docker://eclipse-temurin:25-jre
+  for service in on-17 orders; do
+    quietly "$cluster/load" -n "$(nodes_of_pods)" "$work/$service.tar"
+    sed -i "/^microservices:/a\  $service: {tag: \"1\", always: yes, resources: {limits: {memory: 512Mi}}}" "$work/git/services.yml"
+    quietly k apply -k "$work/git"
+    soon is_deployed "$service-001"
+    soon all_run
+    quietly ctl send "$service" --metadata "$order"
+    forward aion-kanban-replicator 11082
+    soon log_has_kanban "$service" '"total":59.7'
+    no_forwards
+    sed -i "/^  $service: /d" "$work/git/services.yml"
+  done
+  quietly k apply -k "$work/git"
+  soon is_gone orders-001
+}
+is_deployed() { k get deployment "$1" >/dev/null 2>&1; }
+is_gone() { ! is_deployed "$1"; }
+
 a_drain_moves_aion() { counts_each_reading drain "$(nodes_of_pods)"; }
 drain() {
   quietly k drain "$1" --ignore-daemonsets --delete-emptydir-data --timeout="${folder_limit}s"
