@@ -570,28 +570,6 @@
           </plugins>
         </pluginManagement>
         <plugins>
-          <!-- The list of what is inside, for whoever looks for a faulty version in it. -->
-          <plugin>
-            <groupId>org.cyclonedx</groupId>
-            <artifactId>cyclonedx-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>sbom</id>
-                <phase>package</phase>
-                <goals><goal>makeBom</goal></goals>
-                <configuration>
-                  <skip>${image.skip}</skip>
-                  <projectType>application</projectType>
-                  <outputFormat>json</outputFormat>
-                  <outputName>application.cdx</outputName>
-                  <outputDirectory>${project.build.directory}/sbom</outputDirectory>
-                  <!-- A random number would make two builds differ. -->
-                  <includeBomSerialNumber>false</includeBomSerialNumber>
-                  <includeTestScope>false</includeTestScope>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>com.google.cloud.tools</groupId>
             <artifactId>jib-maven-plugin</artifactId>
@@ -641,7 +619,7 @@
                     <into>/app</into>
                   </path>
                   <path>
-                    <from>${project.build.directory}/sbom</from>
+                    <from>${maven.multiModuleProjectDirectory}/target/sbom/${project.artifactId}</from>
                     <into>/app/sbom</into>
                   </path>
                   <path>

@@ -107,7 +107,7 @@
               <extraDirectories>
                 <paths combine.self="override">
                   <path>
-                    <from>${project.build.directory}/sbom</from>
+                    <from>${maven.multiModuleProjectDirectory}/target/sbom/${project.artifactId}</from>
                     <into>/app/sbom</into>
                   </path>
                   <path>

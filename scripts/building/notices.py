@@ -96,6 +96,22 @@ def sbom(libraries: list[Library]) -> str:
     return json.dumps({"bomFormat": "CycloneDX", "specVersion": "1.6", "version": 1, "components": components}, indent=1)
 
 
+def of_each_module(bom: Path) -> Iterator[tuple[str, str]]:
+    """The name of each module in a BOM of them all, and the part of that BOM which it needs, directly or not."""
+    whole = json.loads(bom.read_bytes(), object_hook=lambda part: {key: value for key, value in part.items() if key != "text"})
+    needs = {one["ref"]: one.get("dependsOn", []) for one in whole["dependencies"]}
+    for module in (one for one in whole["components"] if one["group"] == "io.aion"):
+        reached = [module["bom-ref"]]
+        for ref in reached:
+            reached += [other for other in needs[ref] if other not in reached]
+        part = {
+            "metadata": {"component": module | {"type": "application"}},
+            "components": [one for one in whole["components"] if one["bom-ref"] in reached[1:]],
+            "dependencies": [{"ref": ref, "dependsOn": needs[ref]} for ref in reached],
+        }
+        yield module["name"], json.dumps({key: whole[key] for key in ("bomFormat", "specVersion", "version")} | part, indent=1)
+
+
 def main() -> None:
     """Fails if a library names no licence."""
     parser = argparse.ArgumentParser(description=__doc__)
@@ -103,6 +119,7 @@ def main() -> None:
     parser.add_argument("--npm", type=Path, help="a folder with package-lock.json and node_modules")
     parser.add_argument("--maven", type=Path, nargs="+", default=[], help="BOMs with licence texts")
     parser.add_argument("--repository", type=Path, help="Maven's local repository")
+    parser.add_argument("--modules", type=Path, help="gets MODULE/application.cdx.json for each Maven module, for its image")
     asked = parser.parse_args()
     found = [
         *of_python(asked.folder),
@@ -114,6 +131,9 @@ def main() -> None:
         sys.exit(f"These libraries name no licence, so AION can't pass them on. Take another version or library: {', '.join(unknown)}")
     (asked.folder / "THIRD-PARTY-NOTICES.txt").write_text(notices(libraries), "utf-8")
     (asked.folder / "sbom.cdx.json").write_text(sbom(libraries), "utf-8")
+    for name, text in (one for bom in asked.maven for one in of_each_module(bom)):
+        (asked.modules / name).mkdir(parents=True, exist_ok=True)
+        (asked.modules / name / "application.cdx.json").write_text(text, "utf-8")
 
 
 if __name__ == "__main__":

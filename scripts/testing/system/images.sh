@@ -42,7 +42,7 @@ every_image_says_who_it_is_and_what_is_inside() {
     has "$config" "\"org.opencontainers.image.revision\":\"$(git -C "$project" rev-parse HEAD)\""
     has "$config" '"org.opencontainers.image.licenses":"Apache-2.0"'
     files=$(files_of "$images/$image.tar")
-    has "$files" app/sbom/application.cdx.json
+    same "$image $(jars_in_sbom "$image")" "$image $(sed -n 's|^app/libs/||p' <<<"$files" | LC_ALL=C sort)"
     has "$files" app/THIRD-PARTY-NOTICES.txt
     has "$files" app/libs/common-kanban-
     # Packaged: the module's own jar, no loose classes.
@@ -50,9 +50,12 @@ every_image_says_who_it_is_and_what_is_inside() {
     lacks "$files" app/classes/
   done
   for image in "${services[@]}"; do has "$(config_of "$images/$image.tar")" '"java","@/app/service.options"'; done
-  has "$(sbom_of aion-servicebroker)" '"name" : "spring-rabbit"'
-  has "$(sbom_of host-sensor)" '"name" : "amqp-client"'
-  lacks "$(sbom_of host-sensor)" '"name" : "spring-core"'
+}
+
+jars_in_sbom() {
+  sbom_of "$1" | python3 -c 'import json, re, sys
+for one in json.load(sys.stdin)["components"]:
+    print("-".join([one["name"], one["version"], *re.findall(r"classifier=([^&]+)", one["purl"])]) + ".jar")' | LC_ALL=C sort
 }
 
 sbom_of() {
