@@ -96,20 +96,13 @@ def sbom(libraries: list[Library]) -> str:
     return json.dumps({"bomFormat": "CycloneDX", "specVersion": "1.6", "version": 1, "components": components}, indent=1)
 
 
-def of_each_module(bom: Path) -> Iterator[tuple[str, str]]:
-    """The name of each module in a BOM of them all, and the part of that BOM which it needs, directly or not."""
+def part_of(bom: Path, module: str, collected: str) -> str:
+    """The BOM of one module. `collected` is what dependency:collect says of it: the graph in a BOM of several mixes their exclusions."""
     whole = json.loads(bom.read_bytes(), object_hook=lambda part: {key: value for key, value in part.items() if key != "text"})
-    needs = {one["ref"]: one.get("dependsOn", []) for one in whole["dependencies"]}
-    for module in (one for one in whole["components"] if one["group"] == "io.aion"):
-        reached = [module["bom-ref"]]
-        for ref in reached:
-            reached += [other for other in needs[ref] if other not in reached]
-        part = {
-            "metadata": {"component": module | {"type": "application"}},
-            "components": [one for one in whole["components"] if one["bom-ref"] in reached[1:]],
-            "dependencies": [{"ref": ref, "dependsOn": needs[ref]} for ref in reached],
-        }
-        yield module["name"], json.dumps({key: whole[key] for key in ("bomFormat", "specVersion", "version")} | part, indent=1)
+    jars = set(re.findall(r"(\S+?):(\S+?):jar:(?:\S+:)?(\S+):(?:compile|runtime)", collected))
+    components = [one for one in whole["components"] if (one["group"], one["name"], one["version"]) in jars]
+    head = {key: whole[key] for key in ("bomFormat", "specVersion", "version")}
+    return json.dumps(head | {"metadata": {"component": {"type": "application", "name": module}}, "components": components}, indent=1)
 
 
 def main() -> None:
@@ -117,23 +110,23 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("folder", type=Path, help="gets both files, and is searched for Python packages")
     parser.add_argument("--npm", type=Path, help="a folder with package-lock.json and node_modules")
-    parser.add_argument("--maven", type=Path, nargs="+", default=[], help="BOMs with licence texts")
+    parser.add_argument("--maven", type=Path, help="a BOM with licence texts")
     parser.add_argument("--repository", type=Path, help="Maven's local repository")
-    parser.add_argument("--modules", type=Path, help="gets MODULE/application.cdx.json for each Maven module, for its image")
+    parser.add_argument("--modules", type=Path, help="a folder in which each MODULE.txt of dependency:collect gets a MODULE/application.cdx.json")
     asked = parser.parse_args()
     found = [
         *of_python(asked.folder),
         *(of_npm(asked.npm) if asked.npm else []),
-        *(one for bom in asked.maven for one in of_maven(bom, asked.repository)),
+        *(of_maven(asked.maven, asked.repository) if asked.maven else []),
     ]
     libraries = sorted({one.purl: one for one in found}.values())
     if unknown := [one.purl for one in libraries if not any(one.licences)]:
         sys.exit(f"These libraries name no licence, so AION can't pass them on. Take another version or library: {', '.join(unknown)}")
     (asked.folder / "THIRD-PARTY-NOTICES.txt").write_text(notices(libraries), "utf-8")
     (asked.folder / "sbom.cdx.json").write_text(sbom(libraries), "utf-8")
-    for name, text in (one for bom in asked.maven for one in of_each_module(bom)):
-        (asked.modules / name).mkdir(parents=True, exist_ok=True)
-        (asked.modules / name / "application.cdx.json").write_text(text, "utf-8")
+    for collected in asked.modules.glob("*.txt") if asked.modules else []:
+        collected.with_suffix("").mkdir(exist_ok=True)
+        (collected.with_suffix("") / "application.cdx.json").write_text(part_of(asked.maven, collected.stem, collected.read_text("utf-8")), "utf-8")
 
 
 if __name__ == "__main__":
