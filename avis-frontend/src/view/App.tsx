@@ -7,13 +7,13 @@ import { answerOf, type Answer } from "../model/answer";
 import { answerOfMaster } from "../model/fleet";
 import { namesLike } from "../model/search";
 import { storeLanguage, storedLanguage, useWords, wordsOf, WordsContext, type Words } from "../words";
+import { Commands } from "./Commands";
 import { Empty } from "./Empty";
 import { Header } from "./Header";
 import { loaded } from "./loaded";
 import { otherPages } from "./otherPages";
 import { Pipeline } from "./Pipeline";
 import { behind, boxOf, open, routeOf, rowOf, toFleet, toKanban, toPipeline, toSearch, toService, toWorker, useHash } from "./route";
-import { Quiet } from "./Quiet";
 import { SignInPage } from "./SignInPage";
 import { TellContext } from "./tell";
 import { PHONE, useMedia } from "./useMedia";
@@ -177,7 +177,7 @@ function Page({ language, session, visitor }: { language: ReactNode; session: Si
 /** What whoever looks may do here, and how to do more. */
 function Rights({ visitor, refused }: { visitor: Visitor | null; refused: boolean }) {
   const words = useWords();
-  if (!visitor?.role) return <Quiet text={refused ? words.codeRefused : words.showOnly} />;
+  if (!visitor?.role) return <Commands text={refused ? words.codeRefused : words.showOnly} />;
   return (
     <span className="visitor">
       {visitor.role === "viewer" ? words.signIn.onlyLooks(visitor.name) : words.signIn.signedIn(visitor.name)}

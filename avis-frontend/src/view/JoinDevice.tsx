@@ -2,6 +2,7 @@ import { useState } from "react";
 import * as calls from "../api/devices";
 import { useWords } from "../words";
 import { CallForm } from "./CallForm";
+import { Commands } from "./Commands";
 import { ServiceChoice } from "./ServiceChoice";
 
 /** The two ways in which devices join: one makes a code, the other types it in. */
@@ -56,7 +57,7 @@ function Join({ changed }: { changed: (said: string) => void }) {
     <div>
       <h3>{words.devices.join}</h3>
       <p className="quiet">
-        {words.devices.joinMeans.split("`").map((text, index) => (index % 2 === 1 ? <code key={text}>{text}</code> : text))}
+        <Commands text={words.devices.joinMeans} />
       </p>
       <CallForm
         call={async () => setName((await calls.join(code.trim(), allowed)).name)}

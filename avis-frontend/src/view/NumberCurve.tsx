@@ -4,9 +4,9 @@ import { curve } from "../api/pages";
 import { curveOfKanban, HOUR } from "../model/curve";
 import { visible } from "../model/readable";
 import { useWords } from "../words";
+import { Commands } from "./Commands";
 import CurveChart from "./CurveChart";
 import { NoNews } from "./NoNews";
-import { Quiet } from "./Quiet";
 import { Spans } from "./Spans";
 import { useAsked } from "./useAsked";
 
@@ -38,7 +38,7 @@ export default function NumberCurve({ service, keys }: { service: string; keys: 
       <CurveChart curve={value} label={visible(field)} withTimes />
       {value && !kept && (
         <p className="quiet">
-          <Quiet text={words.screen.fromLog(words.format.count(value.points.length))} />
+          <Commands text={words.screen.fromLog(words.format.count(value.points.length))} />
         </p>
       )}
       <NoNews failure={failure} heard={heard} />

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState, type ReactNode } from "react";
 import { signInAt, signInWith, type Visitor } from "../api/session";
 import { useWords } from "../words";
-import { Quiet } from "./Quiet";
+import { Commands } from "./Commands";
 
 /** Stands before everything else, for who comes from another machine. The address stays, so that they then see what they came for. */
 export function SignInPage({ visitor, refused, children }: { visitor: Visitor; refused: boolean; children: ReactNode }) {
@@ -34,7 +34,7 @@ export function SignInPage({ visitor, refused, children }: { visitor: Visitor; r
           <p className="quiet">{words.means}</p>
           {visitor.obstacle === "no-users" && (
             <p>
-              <Quiet text={words.noUsers} />
+              <Commands text={words.noUsers} />
             </p>
           )}
           {visitor.obstacle === "plain-text" && (
@@ -43,7 +43,7 @@ export function SignInPage({ visitor, refused, children }: { visitor: Visitor; r
               <ul>
                 {words.ways.map((way) => (
                   <li key={way}>
-                    <Quiet text={way} />
+                    <Commands text={way} />
                   </li>
                 ))}
               </ul>
@@ -68,7 +68,7 @@ export function SignInPage({ visitor, refused, children }: { visitor: Visitor; r
             </>
           )}
           <p className="bad" role="alert">
-            <Quiet text={failure} />
+            <Commands text={failure} />
           </p>
         </form>
       </main>
