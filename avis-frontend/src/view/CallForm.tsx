@@ -1,3 +1,4 @@
+import { Failure } from "./Failure";
 import { useCall } from "./useCall";
 
 interface CallFormProps {
@@ -24,11 +25,7 @@ export function CallForm({ call, done, submit, ready, children }: CallFormProps)
       <button className="plain" disabled={busy || !ready}>
         {submit}
       </button>
-      {failure && (
-        <p className="bad" role="alert">
-          {failure}
-        </p>
-      )}
+      <Failure text={failure} />
     </form>
   );
 }

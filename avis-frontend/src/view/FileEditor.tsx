@@ -15,6 +15,7 @@ import { ChangeGraph } from "./ChangeGraph";
 import { ChangeList } from "./ChangeList";
 import { CodeField } from "./CodeField";
 import { Commands } from "./Commands";
+import { Failure } from "./Failure";
 import { Revisions } from "./Revisions";
 import { toPipeline } from "./route";
 import { useTell } from "./tell";
@@ -211,11 +212,7 @@ export function FileEditor({ part, stored, failure: lost, changes, again }: File
         ) : (
           !changes && <p className="quiet">{words.file.showOnly}</p>
         )}
-        {(failure || unchecked) && (
-          <p className="bad" role="alert">
-            {failure ? `${words.file.cantApply} ${failure}` : unchecked}
-          </p>
-        )}
+        <Failure text={failure ? `${words.file.cantApply} ${failure}` : unchecked} />
       </section>
       <aside>
         {faults.length > 0 && (

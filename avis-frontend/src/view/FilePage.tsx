@@ -1,5 +1,6 @@
 import { useWords } from "../words";
 import { DeviceTabs } from "./DeviceTabs";
+import { Failure } from "./Failure";
 import { FileEditor } from "./FileEditor";
 import { RevisionView } from "./RevisionView";
 import { useStoredFile } from "./useStoredFile";
@@ -33,11 +34,5 @@ export default function FilePage({ part, revision, changes }: FilePageProps) {
 function Nothing({ failure }: { failure: string }) {
   const words = useWords();
   useTell({ tone: failure ? "stale" : "rest", strong: failure ? words.noAnswer : words.asking, quiet: failure && words.tryingAgain, about: null });
-  return failure ? (
-    <p className="bad" role="alert">
-      {failure}
-    </p>
-  ) : (
-    <p className="quiet">{words.loading}</p>
-  );
+  return failure ? <Failure text={failure} /> : <p className="quiet">{words.loading}</p>;
 }

@@ -8,6 +8,7 @@ import { visible } from "../model/readable";
 import { asksNothing, queryOf, type Search } from "../model/search";
 import { BY_HAND } from "../model/timeline";
 import { useWords, type Words } from "../words";
+import { Failure } from "./Failure";
 import { toFlow, toSend } from "./route";
 import { SaveResults } from "./SaveResults";
 import { SearchForm } from "./SearchForm";
@@ -72,11 +73,7 @@ export function KanbanPage({ search, services, facts, changes }: KanbanPageProps
           ))}
         </ol>
         <div ref={end} className="end">
-          {failure && (
-            <p className="bad" role="alert">
-              {failure}
-            </p>
-          )}
+          <Failure text={failure} />
           {full && <p className="quiet">{words.enough}</p>}
           {busy && <p className="quiet">{words.loading}</p>}
           {!busy && !full && next !== null && (

@@ -4,6 +4,7 @@ import type { Stretch } from "../api/records";
 import type { LineSearch } from "../model/search";
 import { NOTHING, withNewer, withOlder } from "../model/written";
 import { useWords } from "../words";
+import { Failure } from "./Failure";
 import { Lines } from "./Lines";
 import { toLine, toLogs, toPick, toPickedLine } from "./route";
 import { useTell } from "./tell";
@@ -36,11 +37,7 @@ export function LinePage({ id, search, pick }: LinePageProps) {
           {pick ? words.picks.back : words.backToSearch}
         </a>
       </p>
-      {failure && (
-        <p className="bad" role="alert">
-          {failure}
-        </p>
-      )}
+      <Failure text={failure} />
       {value && <Around key={id} id={id} first={value} search={search} pick={pick} />}
     </main>
   );

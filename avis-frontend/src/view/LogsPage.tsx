@@ -5,6 +5,7 @@ import type { Answer } from "../model/answer";
 import { asksNothing, type LineSearch } from "../model/search";
 import { countOf, isFull } from "../model/written";
 import { useWords, type Words } from "../words";
+import { Failure } from "./Failure";
 import { LineForm } from "./LineForm";
 import { Lines } from "./Lines";
 import { toLine, toLogs } from "./route";
@@ -42,11 +43,7 @@ export function LogsPage({ search, services }: { search: LineSearch; services: r
         again={found.again}
         before={
           <div className="end">
-            {failure && (
-              <p className="bad" role="alert">
-                {failure}
-              </p>
-            )}
+            <Failure text={failure} />
             {busy && <p className="quiet">{words.loading}</p>}
             {full && next !== null && <p className="quiet">{words.enough}</p>}
             {!busy && !full && !goesOn && (next !== null || failure) && (

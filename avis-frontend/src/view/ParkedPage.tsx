@@ -7,6 +7,7 @@ import { visible } from "../model/readable";
 import { useWords } from "../words";
 import { AllParkedButton } from "./AllParkedButton";
 import { Content } from "./Content";
+import { Failure } from "./Failure";
 import { NoNews } from "./NoNews";
 import { ParkedReasons } from "./ParkedReasons";
 import { toFlow, toKanban, toPicks } from "./route";
@@ -182,11 +183,7 @@ function Entry({ parked, changes, away }: { parked: Parked; changes: boolean; aw
           <summary>{words.body}</summary>
           {kanban ? <Content id={id} metadata={kanban.metadata} files={kanban.fileList} /> : <pre className="text">{visible(text)}</pre>}
         </details>
-        {failure && (
-          <p className="bad" role="alert">
-            {failure}
-          </p>
-        )}
+        <Failure text={failure} />
       </div>
       {changes && (
         <p className="act">

@@ -3,6 +3,7 @@ import { whyFailed } from "../api/calls";
 import * as calls from "../api/picks";
 import type { LogPick } from "../api/records";
 import { useWords } from "../words";
+import { Failure } from "./Failure";
 import { PickGroup } from "./PickGroup";
 
 const TIMES = ["1h", "1d", "ever"] as const;
@@ -64,11 +65,7 @@ export function PickActions({ pick, others, away, regrouped }: PickActionsProps)
           ))}
         </span>
       </div>
-      {failure && (
-        <p className="bad" role="alert">
-          {failure}
-        </p>
-      )}
+      <Failure text={failure} />
       {pick.pattern && <PickGroup pick={pick} others={others} busy={busy} regroup={(call) => void act(call, regrouped)} />}
     </>
   );

@@ -5,6 +5,7 @@ import { answerOfPicks, rowsOf, type PutAway } from "../model/picks";
 import { useWords } from "../words";
 import { ByHand } from "./ByHand";
 import { CallButton } from "./CallButton";
+import { Failure } from "./Failure";
 import { PickActions } from "./PickActions";
 import { PickDetail } from "./PickDetail";
 import { PickHead } from "./PickHead";
@@ -33,11 +34,7 @@ export function PicksPage({ muted, chosen, services, changes }: PicksPageProps) 
       {value ? (
         <Rows found={value} muted={muted} chosen={chosen} services={services} changes={changes} again={again} />
       ) : (
-        failure && (
-          <p className="bad" role="alert">
-            {failure}
-          </p>
-        )
+        <Failure text={failure} />
       )}
       {(value ?? failure) && <Ways found={value} muted={muted} />}
     </main>

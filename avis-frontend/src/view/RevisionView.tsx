@@ -6,6 +6,7 @@ import { CallButton } from "./CallButton";
 import { ChangeGraph } from "./ChangeGraph";
 import { ChangeList } from "./ChangeList";
 import { CodeField } from "./CodeField";
+import { Failure } from "./Failure";
 import { open, toFile } from "./route";
 import { useTell } from "./tell";
 import { useAsked } from "./useAsked";
@@ -70,11 +71,7 @@ export function RevisionView({ id, stored, changes, again }: RevisionViewProps) 
             {words.file.back}
           </a>
         </p>
-        {unchecked && (
-          <p className="bad" role="alert">
-            {unchecked}
-          </p>
-        )}
+        <Failure text={unchecked} />
       </section>
       <aside>
         {difference && (

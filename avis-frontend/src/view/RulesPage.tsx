@@ -6,6 +6,7 @@ import type { RuleFault, Service } from "../api/records";
 import { begun, faultsNow, type RulesDraft } from "../model/rules";
 import { useWords } from "../words";
 import { Editor, showLine } from "./Editor";
+import { Failure } from "./Failure";
 import { PickHead } from "./PickHead";
 import { PickRow, severalOf } from "./PickRow";
 import { toPicks } from "./route";
@@ -147,11 +148,7 @@ function Rules({ stored, services, changes }: { stored: calls.Rules; services: r
           </span>
         </p>
       )}
-      {failure && (
-        <p className="bad" role="alert">
-          {failure}
-        </p>
-      )}
+      <Failure text={failure} />
       {theirs !== null && (
         <p className="act" role="alert">
           <span>{words.picks.changedMeanwhile}</span>

@@ -5,6 +5,7 @@ import type { Service } from "../api/records";
 import { takesKanban } from "../model/state";
 import { useWords } from "../words";
 import { leaveOnEscape } from "./Editor";
+import { Failure } from "./Failure";
 import { open, toFlow } from "./route";
 import { usePick } from "./usePick";
 
@@ -139,11 +140,7 @@ export function SendPage({ services, chosen, changes }: SendPageProps) {
             <p id="fault" className="fault" role="status">
               {fault === null ? "" : fault ? words.notJson(fault) : words.object}
             </p>
-            {failure && (
-              <p className="bad" role="alert">
-                {failure}
-              </p>
-            )}
+            <Failure text={failure} />
             <p className="act">
               <button type="submit" disabled={!ready}>
                 {words.send}
