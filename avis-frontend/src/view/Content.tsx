@@ -2,6 +2,7 @@ import { Suspense, useState } from "react";
 import { PAYLOADS, plainValue, rowsOf } from "../model/metadata";
 import { visible } from "../model/readable";
 import { useWords } from "../words";
+import { Fact } from "./Fact";
 import { loaded } from "./loaded";
 
 const NumberCurve = loaded(() => import("./NumberCurve"));
@@ -85,12 +86,7 @@ export function Content({ id, service, metadata, files = [], bad = "" }: Metadat
           </dd>
         </div>
       )}
-      {bad && (
-        <div>
-          <dt>{words.body}</dt>
-          <dd>{visible(bad)}</dd>
-        </div>
-      )}
+      {bad && <Fact name={words.body} value={visible(bad)} />}
       <div>
         <dt>{words.id}</dt>
         <dd className="mono">{visible(id)}</dd>

@@ -6,6 +6,7 @@ import { gapAround, worstOf } from "../model/cycle";
 import { barsOf } from "../model/picks";
 import { useWords, type Words } from "../words";
 import { CycleCause, CycleState } from "./CycleState";
+import { Fact } from "./Fact";
 import { Panel, Part } from "./Panel";
 import { toService } from "./route";
 import { Definition } from "./ServicePanel";
@@ -66,10 +67,7 @@ function Measured({ cycle, all, choose, now }: { cycle: Cycle; all: readonly Cyc
           <Part title={words.cycle.delay} beside={words.cycle.last(span(cycle.seconds * 1_000))}>
             <dl>
               {[delays.p50Ms, delays.p99Ms, delays.p999Ms, delays.longestMs].map((ms, index) => (
-                <div key={words.cycle.parts[index]}>
-                  <dt>{words.cycle.parts[index]}</dt>
-                  <dd>{time(ms)}</dd>
-                </div>
+                <Fact key={words.cycle.parts[index]} name={words.cycle.parts[index]} value={time(ms)} />
               ))}
             </dl>
           </Part>

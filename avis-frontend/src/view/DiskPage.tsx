@@ -4,6 +4,7 @@ import type { Disks } from "../api/disk";
 import { answerOfDisk } from "../model/diskAnswer";
 import { useWords, type Words } from "../words";
 import { DeviceTabs } from "./DeviceTabs";
+import { Fact } from "./Fact";
 import { KeptFiles } from "./KeptFiles";
 import { Sweeps } from "./Sweeps";
 import { SweepPlan } from "./SweepPlan";
@@ -54,23 +55,14 @@ function DiskUsage({ found: { fullPercent, enoughPercent, disks } }: { found: Di
     <section aria-label={words.disk.room}>
       <dl className="room">
         {disks.map((disk) => (
-          <div key={disk.folders.join()}>
-            <dt>{disks.length > 1 ? `${words.disk.free} (${disk.folders.join(", ")})` : words.disk.free}</dt>
-            <dd>{words.disk.of(bytes(disk.freeBytes), bytes(disk.bytes))}</dd>
-          </div>
+          <Fact key={disk.folders.join()} name={disks.length > 1 ? `${words.disk.free} (${disk.folders.join(", ")})` : words.disk.free} value={words.disk.of(bytes(disk.freeBytes), bytes(disk.bytes))} />
         ))}
         {disks
           .filter(({ inodes }) => inodes > 0)
           .map((disk) => (
-            <div key={disk.folders.join()}>
-              <dt>{disks.length > 1 ? `${words.disk.inodes} (${disk.folders.join(", ")})` : words.disk.inodes}</dt>
-              <dd>{words.disk.of(count(disk.freeInodes), count(disk.inodes))}</dd>
-            </div>
+            <Fact key={disk.folders.join()} name={disks.length > 1 ? `${words.disk.inodes} (${disk.folders.join(", ")})` : words.disk.inodes} value={words.disk.of(count(disk.freeInodes), count(disk.inodes))} />
           ))}
-        <div>
-          <dt>{words.disk.makes}</dt>
-          <dd>{words.disk.limits(fullPercent, enoughPercent)}</dd>
-        </div>
+        <Fact name={words.disk.makes} value={words.disk.limits(fullPercent, enoughPercent)} />
       </dl>
     </section>
   );

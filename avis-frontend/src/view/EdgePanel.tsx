@@ -6,6 +6,7 @@ import type { Live } from "../model/live";
 import { queryOf } from "../model/search";
 import { useWords } from "../words";
 import { Content } from "./Content";
+import { Fact } from "./Fact";
 import { KanbanFiles } from "./Files";
 import { NoNews } from "./NoNews";
 import { Panel, Part } from "./Panel";
@@ -65,10 +66,7 @@ export function EdgePanel({ from, to, graph, live }: { from: string; to: string;
       <p className="quiet">{words.keys(keys.join(", "))}</p>
       <Part title={words.numbers}>
         <dl>
-          <div>
-            <dt>{words.finished}</dt>
-            <dd>{words.format.rate(live.edges.get(edge.id)?.rate ?? 0)}</dd>
-          </div>
+          <Fact name={words.finished} value={words.format.rate(live.edges.get(edge.id)?.rate ?? 0)} />
           {target && (
             <div>
               <dt>

@@ -2,6 +2,7 @@ import type { LogPick } from "../api/records";
 import { constantOf } from "../model/picks";
 import { visible } from "../model/readable";
 import { useWords } from "../words";
+import { Fact } from "./Fact";
 import { toLogs } from "./route";
 
 /** What an open pick says besides its lines. */
@@ -14,20 +15,9 @@ export function PickDetail({ pick, children }: { pick: LogPick; children?: React
   return (
     <>
       <dl className="facts">
-        {short(pick.count) !== count(pick.count) && (
-          <div>
-            <dt>{words.picks.times}</dt>
-            <dd>{count(pick.count)}</dd>
-          </div>
-        )}
-        <div>
-          <dt>{words.picks.first}</dt>
-          <dd>{stamp(Date.parse(pick.first))}</dd>
-        </div>
-        <div>
-          <dt>{words.picks.last}</dt>
-          <dd>{stamp(Date.parse(pick.last))}</dd>
-        </div>
+        {short(pick.count) !== count(pick.count) && <Fact name={words.picks.times} value={count(pick.count)} />}
+        <Fact name={words.picks.first} value={stamp(Date.parse(pick.first))} />
+        <Fact name={words.picks.last} value={stamp(Date.parse(pick.last))} />
         {pick.numbers.length > 0 && (
           <div>
             <dt>{words.picks.by}</dt>
@@ -40,12 +30,7 @@ export function PickDetail({ pick, children }: { pick: LogPick; children?: React
             </dd>
           </div>
         )}
-        {code != null && (
-          <div>
-            <dt>{words.picks.exitCode}</dt>
-            <dd>{code}</dd>
-          </div>
-        )}
+        {code != null && <Fact name={words.picks.exitCode} value={code} />}
       </dl>
       <div className="detail">
         <p>

@@ -12,6 +12,7 @@ import { searchOf } from "../model/search";
 import { inTrouble, stateOf, takesKanban } from "../model/state";
 import { useWords } from "../words";
 import { CycleCause, CycleState } from "./CycleState";
+import { Fact } from "./Fact";
 import { Icon } from "./Icon";
 import { LatestKanban } from "./LatestKanban";
 import { LatestPicture } from "./LatestPicture";
@@ -153,15 +154,6 @@ function Numbers({ node, service }: { node: LiveNode; service: Service }) {
         {node.progress && <Fact name={words.state.running} value={visible(node.progress)} />}
       </dl>
     </Part>
-  );
-}
-
-function Fact({ name, value }: { name: string; value: string }) {
-  return (
-    <div>
-      <dt>{name}</dt>
-      <dd>{value}</dd>
-    </div>
   );
 }
 
