@@ -1,6 +1,6 @@
 import type { ShowAlarm } from "@aion/page";
 import { addressOf } from "./address";
-import { call, change, readKanban } from "./calls";
+import { change, read, readKanban } from "./calls";
 import type { RaisedAlarm } from "./pages";
 import { currentVisitor } from "./session";
 import type * as Api from "./schemas";
@@ -33,6 +33,6 @@ export async function ofWorkers() {
 export const answer = (action: "seen" | "shelve" | "unshelve" | "forget", { device, service, number, by, since }: ListedAlarm, shelf?: { duration: string; reason: string }) =>
   change(addressOf(`api/board/alarms/${action}`, device), "POST", JSON.stringify({ service, number, by, since, user: currentVisitor()?.name ?? "", ...shelf }));
 
-export const silentThings = async () => (await (await call("api/pages/silent")).json()) as SilentThing[];
+export const silentThings = () => read<SilentThing[]>("api/pages/silent");
 
 export const forgetThing = ({ field, name }: SilentThing) => change(`api/pages/forget?${new URLSearchParams({ field, name })}`, "POST");

@@ -19,6 +19,12 @@ export class CallFailed extends Error {
 /** Why a call has failed, for people. */
 export const whyFailed = (reason: unknown) => (reason instanceof Error ? reason.message : String(reason));
 
+/** For `catch`: null where AION answers 404. */
+export function nullIfNotFound(failure: unknown): null {
+  if (failure instanceof CallFailed && failure.status === 404) return null;
+  throw failure;
+}
+
 /** Longer than any limit that AION has for its own answers. */
 const TIMEOUT = 20_000;
 
@@ -80,20 +86,23 @@ export async function change(
 
 const part = encodeURIComponent;
 
+/** The JSON of an answer. */
+export const read = async <T>(path: string, options?: RequestInit) => (await (await call(path, options)).json()) as T;
+
 /** An answer that has the metadata of kanban, whose long numbers must keep their digits. */
 export const readKanban = async (path: string) => parseExactly(await (await call(path)).text());
 
-export const services = async () => (await (await call("api/services")).json()) as Service[];
+export const services = () => read<Service[]>("api/services");
 
-export const explain = async (service: string) =>
-  (await (await call(`api/services/${part(service)}/explain`)).json()) as Explanation;
+export const explain = (service: string) =>
+  read<Explanation>(`api/services/${part(service)}/explain`);
 
 /** Ends an instance and starts it again, without its pause. */
 export const restart = (service: string, number: number): Promise<unknown> => change(`api/services/${part(service)}/restart?number=${number}`, "POST");
 
 /** How far the log is behind, in milliseconds; 0 while it is current. */
 async function logLag(): Promise<number> {
-  const { behind, seconds } = (await (await call("api/kanban/lag")).json()) as LogLag;
+  const { behind, seconds } = await read<LogLag>("api/kanban/lag");
   return behind ? seconds * 1_000 : 0;
 }
 
@@ -113,17 +122,17 @@ export const finishedBy = async (service: string, limit: number) =>
 export const search = async (query: string) => (await readKanban(`api/kanban?${query}`)) as Found;
 
 /** @param query conditions, and `page` with `next` of the page before */
-export const lines = async (query: string) => (await (await call(`api/logs?${query}`)).json()) as FoundLines;
+export const lines = (query: string) => read<FoundLines>(`api/logs?${query}`);
 
 /**
  * What the same service has written before and after a line.
  *
  * @param page `older` or `newer` of another stretch, to go on from there
  */
-export const linesAround = async (id: string, page = "") =>
-  (await (await call(`api/logs/${part(id)}?lines=100${page && `&page=${part(page)}`}`)).json()) as Stretch;
+export const linesAround = (id: string, page = "") =>
+  read<Stretch>(`api/logs/${part(id)}?lines=100${page && `&page=${part(page)}`}`);
 
-export const writers = async () => (await (await call("api/logs/services")).json()) as Writer[];
+export const writers = () => read<Writer[]>("api/logs/services");
 
 /**
  * @param device whose log has it, if that is not the shown one

@@ -1,4 +1,4 @@
-import { call, CallFailed, change } from "./calls";
+import { change, nullIfNotFound, read } from "./calls";
 import type * as Api from "./schemas";
 import type { View } from "./view";
 
@@ -22,17 +22,10 @@ export type Listed = Pick<Api.DeviceDeviceView, "name" | "addr">;
 const part = encodeURIComponent;
 
 /** Null where an older AION does not say. */
-export async function traffic(): Promise<Traffic[] | null> {
-  try {
-    return (await (await call("api/transfers")).json()) as Traffic[];
-  } catch (failure) {
-    if (failure instanceof CallFailed && failure.status === 404) return null;
-    throw failure;
-  }
-}
+export const traffic = () => read<Traffic[]>("api/transfers").catch(nullIfNotFound);
 
-export const trusted = async () => (await (await call("api/trust")).json()) as Trusted[];
-export const listed = async () => (await (await call("api/devices")).json()) as Listed[];
+export const trusted = () => read<Trusted[]>("api/trust");
+export const listed = () => read<Listed[]>("api/devices");
 
 export const pause = (device: string, paused: boolean): Promise<unknown> =>
   change(`api/transfers/${part(device)}`, "PUT", JSON.stringify({ paused }));

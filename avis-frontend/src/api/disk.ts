@@ -1,4 +1,4 @@
-import { call, CallFailed, change } from "./calls";
+import { change, nullIfNotFound, read } from "./calls";
 import type * as Api from "./schemas";
 import type { View } from "./view";
 
@@ -22,21 +22,14 @@ const PATIENCE = 600_000;
 const patient = () => AbortSignal.timeout(PATIENCE);
 
 /** Null where an older data-sweeper does not say. */
-export async function disks(): Promise<Disks | null> {
-  try {
-    return (await (await call("api/sweeps/disk")).json()) as Disks;
-  } catch (failure) {
-    if (failure instanceof CallFailed && failure.status === 404) return null;
-    throw failure;
-  }
-}
+export const disks = () => read<Disks>("api/sweeps/disk").catch(nullIfNotFound);
 
 /** Looks at all files. */
-export const plan = async () => (await (await call("api/sweeps/plan", { signal: patient() })).json()) as SweepPlan;
+export const plan = () => read<SweepPlan>("api/sweeps/plan", { signal: patient() });
 
-export const sweeps = async () => (await (await call("api/sweeps")).json()) as Swept[];
+export const sweeps = () => read<Swept[]>("api/sweeps");
 
-export const kept = async () => (await (await call("api/sweeps/kept")).json()) as string[];
+export const kept = () => read<string[]>("api/sweeps/kept");
 
 export const sweepNow = async () => (await (await change("api/sweeps", "POST", undefined, undefined, { signal: patient() })).json()) as Swept;
 

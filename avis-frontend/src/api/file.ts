@@ -1,4 +1,4 @@
-import { call, CallFailed, change } from "./calls";
+import { call, CallFailed, change, nullIfNotFound, read } from "./calls";
 import { proof } from "./session";
 import type * as Api from "./schemas";
 import type { View } from "./view";
@@ -49,7 +49,7 @@ export async function storedFile(): Promise<StoredFile> {
 }
 
 /** What is to be said of the file as it lies there. */
-export const storedFaults = async () => (await (await call("api/file/faults")).json()) as FileFault[];
+export const storedFaults = () => read<FileFault[]>("api/file/faults");
 
 /** A file with errors is an answer as well. */
 async function differenceOf(asked: Promise<Response>): Promise<Difference> {
@@ -74,16 +74,9 @@ export const apply = (text: string, version: string, rollback = false) =>
   differenceOf(change(`api/file${query(rollback)}`, "PUT", text, YAML, { headers: { "If-Match": version } }));
 
 /** Newest first; the first is the valid file of today. */
-export const revisions = async () => (await (await call("api/file/revisions")).json()) as Revision[];
+export const revisions = () => read<Revision[]>("api/file/revisions");
 
 export const revision = async (id: string) => textOf(await call(`api/file/revisions/${encodeURIComponent(id)}`, shown()));
 
 /** What a revision changed; null where the one before it is no longer kept. */
-export async function revisionChanges(id: string): Promise<FileChange[] | null> {
-  try {
-    return (await (await call(`api/file/revisions/${encodeURIComponent(id)}/changes`)).json()) as FileChange[];
-  } catch (failure) {
-    if (failure instanceof CallFailed && failure.status === 404) return null;
-    throw failure;
-  }
-}
+export const revisionChanges = (id: string) => read<FileChange[]>(`api/file/revisions/${encodeURIComponent(id)}/changes`).catch(nullIfNotFound);

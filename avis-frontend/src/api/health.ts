@@ -1,9 +1,9 @@
-import { call } from "./calls";
+import { read } from "./calls";
 import type { HealthDeviceHealth as DeviceHealth, PodHealth } from "./schemas";
 
 export type { DeviceHealth, PodHealth };
 
-export const health = async () => (await (await call("api/health")).json()) as DeviceHealth;
+export const health = () => read<DeviceHealth>("api/health");
 
 /** Empty outside Kubernetes. */
-export const pods = async () => (await (await call("api/pods")).json()) as PodHealth[];
+export const pods = () => read<PodHealth[]>("api/pods");

@@ -1,4 +1,4 @@
-import { call } from "./calls";
+import { read } from "./calls";
 import type * as Api from "./schemas";
 import type { View } from "./view";
 
@@ -10,4 +10,4 @@ export type LastDay = View<Api.LastDay, "from" | "periodSeconds" | "watched", {
 }>;
 
 /** @param service only this one; empty for all */
-export const lastDay = async (service = "") => (await (await call(`api/board/history?service=${encodeURIComponent(service)}`)).json()) as LastDay;
+export const lastDay = (service = "") => read<LastDay>(`api/board/history?service=${encodeURIComponent(service)}`);

@@ -1,4 +1,4 @@
-import { call, CallFailed, change } from "./calls";
+import { CallFailed, change, read } from "./calls";
 import type { Picks, RuleFault } from "./records";
 import type * as Api from "./schemas";
 import type { View } from "./view";
@@ -8,11 +8,11 @@ const one = (id: string) => `api/picks/${encodeURIComponent(id)}`;
 const YAML = "application/yaml";
 
 /** Those of the last day. */
-export const picks = async () => (await (await call("api/picks")).json()) as Picks;
+export const picks = () => read<Picks>("api/picks");
 
 /** Those that somebody has muted, as far back as AION knows. */
 export async function mutedPicks(): Promise<Picks> {
-  const found = (await (await call("api/picks?muted=true&from=30d")).json()) as Picks;
+  const found = await read<Picks>("api/picks?muted=true&from=30d");
   return { ...found, picks: found.picks.filter(({ muted }) => muted) };
 }
 
@@ -39,7 +39,7 @@ export type Rules = View<Api.PickRulesContent, "text", {
 
 export type Tried = Omit<Picks, "other"> & Pick<Rules, "faults">;
 
-export const rules = async () => (await (await call("api/picks/rules")).json()) as Rules;
+export const rules = () => read<Rules>("api/picks/rules");
 
 /** What rules would have picked. With an error in them they are tried on no line. */
 export async function tryRules(text: string): Promise<Tried> {

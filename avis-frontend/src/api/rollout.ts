@@ -1,5 +1,5 @@
 import type { Figure, RolloutStepName, RolloutStepState } from "../model/kinds";
-import { call, change } from "./calls";
+import { change, read } from "./calls";
 import type * as Api from "./schemas";
 import type { View } from "./view";
 
@@ -22,7 +22,7 @@ export type Rollout = View<Api.RolloutView, "summary" | "revision" | "startedAt"
   trial?: string;
 }>;
 
-export const rollout = async () => (await (await call("api/rollout")).json()) as Rollout;
+export const rollout = () => read<Rollout>("api/rollout");
 
 /** `resume` also begins one anew that was taken back. */
 export const steer = (action: "pause" | "resume" | "undo" | "promote"): Promise<unknown> => change(`api/rollout/${action}`, "POST");

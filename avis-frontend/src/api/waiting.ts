@@ -1,4 +1,4 @@
-import { call, change, readKanban } from "./calls";
+import { change, read, readKanban } from "./calls";
 import type { LoggedKanban } from "./records";
 import type * as Api from "./schemas";
 import type { View } from "./view";
@@ -29,7 +29,7 @@ export async function empty(service: string, how: "set-aside" | "drop"): Promise
   await change(`${path}/${how}`, "POST");
   for (;;) {
     await new Promise((resolve) => setTimeout(resolve, ASK_EVERY));
-    const state = (await (await call(`${path}/emptying`)).json()) as Emptying;
+    const state = await read<Emptying>(`${path}/emptying`);
     if (!state.running) return state;
   }
 }

@@ -1,4 +1,4 @@
-import { call, CallFailed, readKanban } from "./calls";
+import { nullIfNotFound, read, readKanban } from "./calls";
 import type { Parked, Service, Trace } from "./records";
 import type * as Api from "./schemas";
 import type { View } from "./view";
@@ -10,7 +10,7 @@ export type WorkerStatus = View<Api.WorkerStatus, "name" | "state" | "why" | "ag
   health: WorkerHealth | null;
 }>;
 
-export const workers = async () => (await (await call("api/workers")).json()) as WorkerStatus[];
+export const workers = () => read<WorkerStatus[]>("api/workers");
 
 /** A flow on the master and all workers. Each hop and each parked kanban names its device. */
 export interface FleetTrace extends Trace {
@@ -20,18 +20,11 @@ export interface FleetTrace extends Trace {
 }
 
 /** Null where no device has anything of the flow (yet). */
-export async function fleetTrace(flow: string): Promise<FleetTrace | null> {
-  try {
-    return (await readKanban(`api/workers/trace/${encodeURIComponent(flow)}`)) as FleetTrace;
-  } catch (failure) {
-    if (failure instanceof CallFailed && failure.status === 404) return null;
-    throw failure;
-  }
-}
+export const fleetTrace = async (flow: string) => (await readKanban(`api/workers/trace/${encodeURIComponent(flow)}`).catch(nullIfNotFound)) as FleetTrace | null;
 
 export type DeviceServices = View<Api.DeviceCallsDeviceAnswer, "device" | "status", {
   body: Service[] | null;
 }>;
 
 /** The microservices of the master, then those of each worker. */
-export const fleetServices = async () => (await (await call("api/workers/*/api/services")).json()) as DeviceServices[];
+export const fleetServices = () => read<DeviceServices[]>("api/workers/*/api/services");

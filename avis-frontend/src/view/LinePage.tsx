@@ -49,13 +49,9 @@ const TRIES = 4;
 /** Null where the line has gone, because the log keeps lines for a limited time. */
 async function around(id: string): Promise<Stretch | null> {
   for (let tried = 1; ; tried++) {
-    try {
-      return await calls.linesAround(id);
-    } catch (failure) {
-      if (!(failure instanceof calls.CallFailed) || failure.status !== 404) throw failure;
-      if (tried === TRIES) return null;
-      await new Promise((resolve) => window.setTimeout(resolve, 1_000));
-    }
+    const stretch = await calls.linesAround(id).catch(calls.nullIfNotFound);
+    if (stretch || tried === TRIES) return stretch;
+    await new Promise((resolve) => window.setTimeout(resolve, 1_000));
   }
 }
 

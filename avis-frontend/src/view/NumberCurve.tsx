@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { CallFailed, finishedBy } from "../api/calls";
+import { finishedBy, nullIfNotFound } from "../api/calls";
 import { curve } from "../api/pages";
 import { curveOfKanban, HOUR } from "../model/curve";
 import { visible } from "../model/readable";
@@ -21,15 +21,9 @@ export default function NumberCurve({ service, keys }: { service: string; keys: 
   const [kept, setKept] = useState(false);
   const field = keys.join(".");
   const ask = async () => {
-    try {
-      const found = await curve(service, field, span);
-      setKept(true);
-      return found;
-    } catch (reason) {
-      if (!(reason instanceof CallFailed) || reason.status !== 404) throw reason;
-      setKept(false);
-      return curveOfKanban(await finishedBy(service, KANBAN), keys);
-    }
+    const found = await curve(service, field, span).catch(nullIfNotFound);
+    setKept(found !== null);
+    return found ?? curveOfKanban(await finishedBy(service, KANBAN), keys);
   };
   const { value, failure, heard } = useAsked(`curve ${service} ${field} ${span}`, ask, EVERY);
   return (

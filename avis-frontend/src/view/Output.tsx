@@ -90,10 +90,6 @@ export function Output({ service, numbers }: { service: string; numbers: readonl
 
 /** One that has not run yet has printed nothing either. */
 async function printed(service: string, number: number, when: (at: number) => string): Promise<string> {
-  try {
-    return readable(withoutJson(await calls.output(service, number, LINES), when)).trimEnd();
-  } catch (failure) {
-    if (failure instanceof calls.CallFailed && failure.status === 404) return "";
-    throw failure;
-  }
+  const output = await calls.output(service, number, LINES).catch(calls.nullIfNotFound);
+  return readable(withoutJson(output ?? "", when)).trimEnd();
 }
