@@ -1,5 +1,5 @@
 import { expect, test, type Page } from "@playwright/test";
-import { board, cycle, line, service, trouble } from "../src/model/samples";
+import { board, cycle, line, service, trouble } from "../src/testing/samples";
 import { accessible, answerWith, box, inEveryLook } from "./aion";
 
 const answer = (page: Page) => page.getByRole("status").first();

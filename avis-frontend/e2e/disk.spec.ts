@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test, type Page } from "@playwright/test";
-import { trouble } from "../src/model/samples";
+import { trouble } from "../src/testing/samples";
 import { accessible, inEveryLook, picture, signIn } from "./aion";
 
 const home = process.env.AION_HOME ?? "";

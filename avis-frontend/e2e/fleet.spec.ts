@@ -1,5 +1,5 @@
 import { expect, test, type Page } from "@playwright/test";
-import { board, line, plant, service, worker } from "../src/model/samples";
+import { board, line, plant, service, worker } from "../src/testing/samples";
 import { accessible, answerWith, box, inEveryLook, picture } from "./aion";
 
 const answer = (page: Page) => page.getByRole("status").first();

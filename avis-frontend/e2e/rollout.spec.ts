@@ -1,5 +1,5 @@
 import { expect, test, type Page } from "@playwright/test";
-import { board, evidence, plant, rollout } from "../src/model/samples";
+import { board, evidence, plant, rollout } from "../src/testing/samples";
 import { accessible, answerWith, inEveryLook, signIn } from "./aion";
 
 const answer = (page: Page) => page.getByRole("status").first();

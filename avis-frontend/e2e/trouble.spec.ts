@@ -1,5 +1,5 @@
 import { expect, test, type Page } from "@playwright/test";
-import { trouble } from "../src/model/samples";
+import { trouble } from "../src/testing/samples";
 import { accessible, box, signIn } from "./aion";
 
 const answer = (page: Page) => page.getByRole("status").first();

@@ -4,7 +4,7 @@ import { en } from "../words/en";
 import { ja } from "../words/ja";
 import type { Answer } from "./answer";
 import { answerOfMaster, joinedServices, troubleOf, troublesOf, workerGroupsOf } from "./fleet";
-import { plant, service, worker } from "./samples";
+import { plant, service, worker } from "../testing/samples";
 import { timelineOf } from "./timeline";
 
 const away = (name: string) => worker(name, {}, { state: "away", ageMs: 240_000 });

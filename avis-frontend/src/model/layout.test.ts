@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { graphOf, type Graph } from "./graph";
 import { layOut } from "./layout";
 import { listOf } from "./list";
-import { pressLine, service } from "./samples";
+import { pressLine, service } from "../testing/samples";
 import { BOX } from "./slots";
 
 const laidOut = (graph: Graph) => {

@@ -5,7 +5,7 @@ import { answerOf, gistOf, type Facts } from "./answer";
 import { graphOf } from "./graph";
 import { liveOf, type Live } from "./live";
 import { countsOf, edgeRates, gapOf, queueLevel } from "./rates";
-import { board, line, service, trouble } from "./samples";
+import { board, line, service, trouble } from "../testing/samples";
 import { stateOf, stateOfService } from "./state";
 
 const NOON = Date.parse("2026-01-31T12:00:00Z");

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { Rollout } from "../api/rollout";
 import { en } from "../words/en";
 import { answerOfRollout, byMicroservice, figureText } from "./rollout";
-import { evidence, rollout } from "./samples";
+import { evidence, rollout } from "../testing/samples";
 
 const said = (of: Rollout) => {
   const { tone, strong, quiet } = answerOfRollout(of, en);

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { graphOf } from "../model/graph";
 import { liveOf } from "../model/live";
-import { board, line, service } from "../model/samples";
+import { board, line, service } from "../testing/samples";
 import { en } from "../words/en";
 import { saysNode } from "./says";
 

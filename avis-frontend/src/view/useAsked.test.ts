@@ -2,7 +2,7 @@ import { act, createElement } from "react";
 import { createRoot } from "react-dom/client";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { CallFailed } from "../api/calls";
-import { globals, page, place } from "./drawsNothing";
+import { globals, page, place } from "../testing/drawsNothing";
 import { useAsked } from "./useAsked";
 
 beforeEach(() => {

@@ -1,7 +1,7 @@
 import { act, createElement } from "react";
 import { createRoot } from "react-dom/client";
 import { afterEach, expect, it, vi } from "vitest";
-import { globals, place } from "./drawsNothing";
+import { globals, place } from "../testing/drawsNothing";
 import { useRun } from "./useRun";
 
 afterEach(() => vi.unstubAllGlobals());
