@@ -2,7 +2,6 @@ import type { DeviceTrouble } from "../api/records";
 import type { RaisedAlarm } from "../api/pages";
 import type { Words } from "../words/words";
 import { byUrgency, shownAlarm, textOf } from "./alarms";
-import { HOUR } from "./disk";
 import { visible } from "./readable";
 import type { StateKind, Trouble } from "./state";
 
@@ -83,6 +82,8 @@ function answerOfDevice(facts: Facts, words: Words): Answer {
   const waiting = facts.waiting > 0 ? count(facts.waiting) : null;
   return answer("ok", words.well, facts.rate === 0 ? words.resting(waiting) : words.flowing(words.format.rate(facts.rate).replace("/s", ""), waiting));
 }
+
+const HOUR = 3_600_000;
 
 /** A trouble in the reader's language. `alike` has all that the sentence stands for. */
 function say({ code, subject, text, reason, figures }: DeviceTrouble, alike: readonly DeviceTrouble[], facts: Facts, words: Words): Answer {

@@ -1,8 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { DiskState } from "../api/disk";
 import { en } from "../words/en";
-import { alertOf } from "./disk";
-import { answerOfDisk } from "./diskAnswer";
+import { answerOfDisk } from "./disk";
 
 const GB = 1_000_000_000;
 const disks = (...some: Partial<DiskState>[]) => ({
@@ -34,15 +33,10 @@ describe("the sentence about the disk", () => {
   });
 
   it("warns within a day, and when too few files may go", () => {
+    expect(said({ hoursUntilFull: 25 })).toMatch(/^ok: /);
     expect(said({}, { hoursUntilFull: 5.2 })).toBe("note: The disk will be full in 5 h. The disk is 40 % full.");
     expect(said({ hoursUntilFull: 2, freeBytes: 9 * GB, staysFull: true })).toBe(
       "note: The disk stays 91 % full. Too few files may go to keep it below 80 %.",
     );
-  });
-});
-
-describe("the alert of a disk", () => {
-  it("is none while there is room, or nobody says", () => {
-    expect([alertOf(disks({})), alertOf(disks({ hoursUntilFull: 25 })), alertOf(null)]).toEqual([null, null, null]);
   });
 });

@@ -1,7 +1,7 @@
 import { useState } from "react";
 import * as calls from "../api/disk";
 import type { Disks } from "../api/disk";
-import { answerOfDisk } from "../model/diskAnswer";
+import { answerOfDisk } from "../model/disk";
 import { useWords, type Words } from "../words";
 import { DeviceTabs } from "./DeviceTabs";
 import { Fact } from "./Fact";
