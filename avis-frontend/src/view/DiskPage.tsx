@@ -1,6 +1,6 @@
 import { useState } from "react";
 import * as calls from "../api/disk";
-import type { Disks } from "../api/disk";
+import type { Disks, DiskState } from "../api/disk";
 import { answerOfDisk } from "../model/disk";
 import { useWords, type Words } from "../words";
 import { DeviceTabs } from "./DeviceTabs";
@@ -51,16 +51,17 @@ function sentence({ value, failure, heard }: Asked<Disks | null>, words: Words) 
 function DiskUsage({ found: { fullPercent, enoughPercent, disks } }: { found: Disks }) {
   const words = useWords();
   const { bytes, count } = words.format;
+  const nameOf = (what: string, { folders }: DiskState) => (disks.length > 1 ? `${what} (${folders.join(", ")})` : what);
   return (
     <section aria-label={words.disk.room}>
       <dl className="room">
         {disks.map((disk) => (
-          <Fact key={disk.folders.join()} name={disks.length > 1 ? `${words.disk.free} (${disk.folders.join(", ")})` : words.disk.free} value={words.disk.of(bytes(disk.freeBytes), bytes(disk.bytes))} />
+          <Fact key={disk.folders.join()} name={nameOf(words.disk.free, disk)} value={words.disk.of(bytes(disk.freeBytes), bytes(disk.bytes))} />
         ))}
         {disks
           .filter(({ inodes }) => inodes > 0)
           .map((disk) => (
-            <Fact key={disk.folders.join()} name={disks.length > 1 ? `${words.disk.inodes} (${disk.folders.join(", ")})` : words.disk.inodes} value={words.disk.of(count(disk.freeInodes), count(disk.inodes))} />
+            <Fact key={disk.folders.join()} name={nameOf(words.disk.inodes, disk)} value={words.disk.of(count(disk.freeInodes), count(disk.inodes))} />
           ))}
         <Fact name={words.disk.makes} value={words.disk.limits(fullPercent, enoughPercent)} />
       </dl>
