@@ -1,59 +1,33 @@
 import type { ShowAlarm } from "@aion/page";
 
 /** The life of an alarm, and the things of tiles and rows. */
-export interface AlarmWords {
-  title: string;
-  priority: Record<ShowAlarm["priority"], string>;
-  raised: (count: number) => string;
-  cleared: (since: string) => string;
-  shelved: (to: string, user: string, reason: string) => string;
-  noneListed: string;
-  noneActive: string;
-  blind: (service: string, reason: string) => string;
-  seeAll: (count: string) => string;
-  shelve: string;
-  unshelve: string;
-  reason: string;
-  howLong: string;
-  cancel: string;
-  forget: string;
-  forgetAsks: (name: string) => string;
-  silentThings: string;
-  silent: (name: string, more: number) => string;
-  lastValue: (span: string) => string;
-  name: string;
-  noThings: (field: string) => string;
-  full: (count: string, field: string) => string;
-  noCurve: string;
-}
-
-export const alarmsInEnglish: AlarmWords = {
+export const alarmsInEnglish = {
   title: "Alarms",
-  priority: { high: "High priority", normal: "", low: "Low priority" },
-  raised: (count) => (count === 1 ? "1 alarm" : `${count} alarms`),
-  cleared: (since) => `raised at ${since}. Cleared, but not seen.`,
-  shelved: (to, user, reason) => `Shelved until ${to}${user && ` by ${user}`}: ${reason}`,
+  priority: { high: "High priority", normal: "", low: "Low priority" } satisfies Record<ShowAlarm["priority"], string>,
+  raised: (count: number) => (count === 1 ? "1 alarm" : `${count} alarms`),
+  cleared: (since: string) => `raised at ${since}. Cleared, but not seen.`,
+  shelved: (to: string, user: string, reason: string) => `Shelved until ${to}${user && ` by ${user}`}: ${reason}`,
   noneListed: "No rule lists an alarm.",
   noneActive: "No active alarm.",
-  blind: (service, reason) => `${service} can't judge: ${reason}`,
-  seeAll: (count) => `Mark all ${count} as seen`,
+  blind: (service: string, reason: string) => `${service} can't judge: ${reason}`,
+  seeAll: (count: string) => `Mark all ${count} as seen`,
   shelve: "Shelve",
   unshelve: "End shelving",
   reason: "Reason",
   howLong: "For",
   cancel: "Cancel",
   forget: "Forget",
-  forgetAsks: (name) => `Remove ${name} and its alarms, until it sends again?`,
+  forgetAsks: (name: string) => `Remove ${name} and its alarms, until it sends again?`,
   silentThings: "Tiles and rows without new values",
-  silent: (name, more) => (more > 0 ? `${name} and ${more} more send no values.` : `${name} sends no values.`),
-  lastValue: (span) => `Last value ${span} ago`,
+  silent: (name: string, more: number) => (more > 0 ? `${name} and ${more} more send no values.` : `${name} sends no values.`),
+  lastValue: (span: string) => `Last value ${span} ago`,
   name: "Name",
-  noThings: (field) => `No kanban with the field "${field}" has come yet.`,
-  full: (count, field) => `A screen shows at most ${count} values of "${field}". Further ones are left out.`,
+  noThings: (field: string) => `No kanban with the field "${field}" has come yet.`,
+  full: (count: string, field: string) => `A screen shows at most ${count} values of "${field}". Further ones are left out.`,
   noCurve: "No curve: AION keeps 200 for all tiles and rows together.",
 };
 
-export const alarmsInJapanese: AlarmWords = {
+export const alarmsInJapanese: typeof alarmsInEnglish = {
   title: "アラーム",
   priority: { high: "優先度 高", normal: "", low: "優先度 低" },
   raised: (count) => `アラーム ${count} 件`,

@@ -1,56 +1,28 @@
 /** How a microservice keeps its cycle. Shares come as numbers of percent, times as text. */
-export interface CycleWords {
-  title: string;
-  onTime: (name: string, share: number) => string;
-  goal: (share: number) => string;
-  short: (share: number) => string;
-  /** As the reason of a pick. */
-  picked: (share: number) => string;
-  lateShare: (late: number, allowed: number) => string;
-  notMeasured: (name: string) => string;
-  noCycle: (name: string) => string;
-  every: (length: string) => string;
-  within: (length: string) => string;
-  lateCycles: string;
-  inSteps: (step: string, all: string) => string;
-  noneLate: string;
-  longest: (time: string) => string;
-  thenAtOnce: string;
-  waitedFor: string;
-  inLast: (count: string, span: string) => string;
-  delay: string;
-  last: (span: string) => string;
-  /** For half of the cycles, 99 %, 99.9 % and all. */
-  parts: readonly [string, string, string, string];
-  /** By the code of AION. */
-  causes: Record<string, { name: string; means: string; todo: string } | undefined>;
-  rival: (name: string) => string;
-  unseen: string;
-  jumped: (when: string) => string;
-  inTerminal: string;
-}
-
-export const cycleInEnglish: CycleWords = {
+export const cycleInEnglish = {
   title: "Cycle",
-  onTime: (name, share) => `${name} is on time in ${share} % of its cycles.`,
-  goal: (share) => `Its goal is ${share} %.`,
-  short: (share) => `${share} % on time`,
-  picked: (share) => `It is on time in ${share} % of its cycles.`,
-  lateShare: (late, allowed) => `${late} % are late, ${allowed} % may be`,
-  notMeasured: (name) => `AION has not yet seen a cycle of ${name}.`,
-  noCycle: (name) => `${name} has no cycle in services.yml.`,
-  every: (length) => `one cycle every ${length}`,
-  within: (length) => `each kanban within ${length}`,
+  onTime: (name: string, share: number) => `${name} is on time in ${share} % of its cycles.`,
+  goal: (share: number) => `Its goal is ${share} %.`,
+  short: (share: number) => `${share} % on time`,
+  /** As the reason of a pick. */
+  picked: (share: number) => `It is on time in ${share} % of its cycles.`,
+  lateShare: (late: number, allowed: number) => `${late} % are late, ${allowed} % may be`,
+  notMeasured: (name: string) => `AION has not yet seen a cycle of ${name}.`,
+  noCycle: (name: string) => `${name} has no cycle in services.yml.`,
+  every: (length: string) => `one cycle every ${length}`,
+  within: (length: string) => `each kanban within ${length}`,
   lateCycles: "Late cycles",
-  inSteps: (step, all) => `in each ${step} of the last ${all}`,
+  inSteps: (step: string, all: string) => `in each ${step} of the last ${all}`,
   noneLate: "No cycle was late.",
-  longest: (time) => `The longest delay: ${time}`,
+  longest: (time: string) => `The longest delay: ${time}`,
   thenAtOnce: "then several at once",
   waitedFor: "What late cycles waited for",
-  inLast: (count, span) => `${count} in the last ${span}`,
+  inLast: (count: string, span: string) => `${count} in the last ${span}`,
   delay: "Delay of a cycle",
-  last: (span) => `last ${span}`,
-  parts: ["half of them", "99 of 100", "999 of 1,000", "the longest"],
+  last: (span: string) => `last ${span}`,
+  /** For half of the cycles, 99 %, 99.9 % and all. */
+  parts: ["half of them", "99 of 100", "999 of 1,000", "the longest"] satisfies [string, string, string, string],
+  /** By the code of AION. */
   causes: {
     queue: {
       name: "The queue",
@@ -78,14 +50,14 @@ export const cycleInEnglish: CycleWords = {
       means: "The garbage collector stops the program.",
       todo: "Allocate less in each cycle, or choose a collector with shorter pauses, such as `-XX:+UseZGC`.",
     },
-  },
-  rival: (name) => `The busiest other program was ${name}.`,
+  } as Record<string, { name: string; means: string; todo: string } | undefined>,
+  rival: (name: string) => `The busiest other program was ${name}.`,
   unseen: "AION does not see its process, so it can't tell a collector's pause or a lack of cores.",
-  jumped: (when) => `A clock jumped at ${when}. The cycles of those seconds are not counted.`,
+  jumped: (when: string) => `A clock jumped at ${when}. The cycles of those seconds are not counted.`,
   inTerminal: "In a terminal",
 };
 
-export const cycleInJapanese: CycleWords = {
+export const cycleInJapanese: typeof cycleInEnglish = {
   title: "周期",
   onTime: (name, share) => `${name} の周期の ${share} % が時間内です。`,
   goal: (share) => `目標は ${share} % です。`,

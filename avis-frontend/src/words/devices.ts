@@ -1,85 +1,21 @@
 import type { PeerState } from "../model/kinds";
 
 /** What the page about other devices says. */
-export interface DeviceWords {
-  title: string;
-
-  /** The sentence at the top. */
-  looking: string;
-  noAnswer: string;
-  alone: string;
-  names: (first: string, more: number) => string;
-  /** `names` from above; `kanban` empty where nobody knows how many wait. */
-  waitFor: (names: string, kanban: string) => string;
-  isPaused: (names: string, count: number) => string;
-  underWay: (count: number, text: string) => string;
-  doneIn: (span: string) => string;
-  nothingWaits: string;
-  connected: (count: number, of: number) => string;
-
-  couldGoOn: string;
-  inviteInTerminal: string;
-
-  state: Record<PeerState, string>;
-  seen: (moment: string) => string;
-  notJoined: string;
-  queued: (count: string) => string;
-  rate: (bytes: string) => string;
-  atMost: (bytes: string) => string;
-  maySend: (services: string) => string;
-  maySendAll: string;
-  maySendNothing: string;
-
-  pause: string;
-  resume: string;
-  change: string;
-  close: string;
-  remove: string;
-  removeAsks: (name: string) => string;
-  no: string;
-  removed: (name: string) => string;
-
-  transfers: string;
-  to: (service: string) => string;
-  from: (service: string) => string;
-  progress: (done: string, all: string) => string;
-  left: (span: string) => string;
-  cancel: string;
-  cancelAsks: string;
-  goOn: string;
-  showAll: (count: string) => string;
-
-  allowed: string;
-  all: string;
-  save: string;
-
-  joinTitle: string;
-  invite: string;
-  inviteMeans: string;
-  address: string;
-  addressHint: string;
-  makeCode: string;
-  codeMeans: string;
-  join: string;
-  joinNow: string;
-  joinMeans: string;
-  code: string;
-  hasJoined: (name: string) => string;
-}
-
-export const devicesInEnglish: DeviceWords = {
+export const devicesInEnglish = {
   title: "Other devices",
 
+  /** The sentence at the top. */
   looking: "Looking for other devices.",
   noAnswer: "AION does not say how other devices are.",
   alone: "No other device has joined.",
-  names: (first, more) => (more === 0 ? first : `${first} and ${more} more`),
-  waitFor: (names, kanban) => `${kanban && `${kanban} `}${kanban ? "kanban" : "Kanban"} ${kanban === "1" ? "waits" : "wait"} for ${names}.`,
-  isPaused: (names, count) => `${names} ${count === 1 ? "is" : "are"} paused.`,
-  underWay: (count, text) => (count === 1 ? "1 transfer is under way." : `${text} transfers are under way.`),
-  doneIn: (span) => `Done in ${span}.`,
+  names: (first: string, more: number) => (more === 0 ? first : `${first} and ${more} more`),
+  /** `names` from above; `kanban` empty where nobody knows how many wait. */
+  waitFor: (names: string, kanban: string) => `${kanban && `${kanban} `}${kanban ? "kanban" : "Kanban"} ${kanban === "1" ? "waits" : "wait"} for ${names}.`,
+  isPaused: (names: string, count: number) => `${names} ${count === 1 ? "is" : "are"} paused.`,
+  underWay: (count: number, text: string) => (count === 1 ? "1 transfer is under way." : `${text} transfers are under way.`),
+  doneIn: (span: string) => `Done in ${span}.`,
   nothingWaits: "Nothing waits for another device.",
-  connected: (count, of) => (of === 1 ? (count === 1 ? "It is connected." : "It is not connected.") : `${count} of ${of} are connected.`),
+  connected: (count: number, of: number) => (of === 1 ? (count === 1 ? "It is connected." : "It is not connected.") : `${count} of ${of} are connected.`),
 
   couldGoOn: "A pipeline can go on from here on another device, with its files.",
   inviteInTerminal: "This prints a code, with which the other device joins:",
@@ -92,13 +28,13 @@ export const devicesInEnglish: DeviceWords = {
     away: "not connected",
     strange: "has not joined",
     unknown: "not known",
-  },
-  seen: (moment) => `last seen ${moment}`,
+  } satisfies Record<PeerState, string>,
+  seen: (moment: string) => `last seen ${moment}`,
   notJoined: "It has not joined.",
-  queued: (count) => `${count} kanban ${count === "1" ? "waits" : "wait"} for it`,
-  rate: (bytes) => `${bytes} a second`,
-  atMost: (bytes) => `limit ${bytes} a second`,
-  maySend: (services) => `It may send to ${services}.`,
+  queued: (count: string) => `${count} kanban ${count === "1" ? "waits" : "wait"} for it`,
+  rate: (bytes: string) => `${bytes} a second`,
+  atMost: (bytes: string) => `limit ${bytes} a second`,
+  maySend: (services: string) => `It may send to ${services}.`,
   maySendAll: "It may send to all microservices here.",
   maySendNothing: "It may send nothing here.",
 
@@ -107,19 +43,19 @@ export const devicesInEnglish: DeviceWords = {
   change: "Change",
   close: "Close",
   remove: "Remove",
-  removeAsks: (name) => `End the trust in ${name}?`,
+  removeAsks: (name: string) => `End the trust in ${name}?`,
   no: "No",
-  removed: (name) => `${name} is no longer trusted here. Remove this device there too.`,
+  removed: (name: string) => `${name} is no longer trusted here. Remove this device there too.`,
 
   transfers: "Transfers",
-  to: (service) => `to ${service}`,
-  from: (service) => `for ${service} here`,
-  progress: (done, all) => `${done} of ${all}`,
-  left: (span) => `${span} left`,
+  to: (service: string) => `to ${service}`,
+  from: (service: string) => `for ${service} here`,
+  progress: (done: string, all: string) => `${done} of ${all}`,
+  left: (span: string) => `${span} left`,
   cancel: "Cancel",
   cancelAsks: "Give this kanban up?",
   goOn: "No",
-  showAll: (count) => `Show all ${count}`,
+  showAll: (count: string) => `Show all ${count}`,
 
   allowed: "It may send to",
   all: "all microservices",
@@ -136,10 +72,10 @@ export const devicesInEnglish: DeviceWords = {
   joinNow: "Join",
   joinMeans: "The other device has made a code, on this page or with `aionctl device invite`.",
   code: "Code",
-  hasJoined: (name) => `${name} has joined.`,
+  hasJoined: (name: string) => `${name} has joined.`,
 };
 
-export const devicesInJapanese: DeviceWords = {
+export const devicesInJapanese: typeof devicesInEnglish = {
   title: "ほかのデバイス",
 
   looking: "ほかのデバイスを確認しています",

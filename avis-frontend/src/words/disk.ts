@@ -1,92 +1,40 @@
 /** What the page about the disk says. */
-export interface DiskWords {
-  title: string;
-
-  /** The sentence at the top. */
-  looking: string;
-  noAnswer: string;
-  notSaid: string;
-  olderAion: string;
-  noDisk: string;
-  used: (percent: number) => string;
-  lasts: (span: string) => string;
-  makesRoom: (limit: number) => string;
-  fullIn: (span: string) => string;
-  staysFull: (percent: number) => string;
-  tooFewGo: (limit: number) => string;
-
-  room: string;
-  free: string;
-  inodes: string;
-  of: (free: string, all: string) => string;
-  makes: string;
-  limits: (full: number, enough: number) => string;
-
-  goes: string;
-  goesMeans: string;
-  plannedAt: (clock: string) => string;
-  nothingGoes: string;
-  stays: string;
-  nothingStays: string;
-  allFiles: string;
-  such: string;
-  files: (count: string) => string;
-  sweep: string;
-  sweepAsks: (files: string, size: string) => string;
-  sweeping: string;
-  swept: (files: string, size: string) => string;
-  cancel: string;
-
-  kept: string;
-  keptMeans: string;
-  noneKept: string;
-  path: string;
-  keep: string;
-  release: string;
-  isKept: (path: string) => string;
-  isReleased: (path: string) => string;
-
-  lately: string;
-  nothingYet: string;
-  cause: Record<"full" | "rule" | "asked", string>;
-  failed: (count: string) => string;
-}
-
-export const diskInEnglish: DiskWords = {
+export const diskInEnglish = {
   title: "Disk",
 
+  /** The sentence at the top. */
   looking: "Looking at the disk.",
   noAnswer: "The data-sweeper does not answer.",
   notSaid: "Nobody says how full the disk is.",
   olderAion: "The data-sweeper is older than this page.",
   noDisk: "AION has no data yet.",
-  used: (percent) => `The disk is ${percent} % full.`,
-  lasts: (span) => `It lasts another ${span} if it goes on like this.`,
-  makesRoom: (limit) => `From ${limit} % on, AION deletes what may go.`,
-  fullIn: (span) => `The disk will be full in ${span}.`,
-  staysFull: (percent) => `The disk stays ${percent} % full.`,
-  tooFewGo: (limit) => `Too few files may go to keep it below ${limit} %.`,
+  used: (percent: number) => `The disk is ${percent} % full.`,
+  lasts: (span: string) => `It lasts another ${span} if it goes on like this.`,
+  makesRoom: (limit: number) => `From ${limit} % on, AION deletes what may go.`,
+  fullIn: (span: string) => `The disk will be full in ${span}.`,
+  staysFull: (percent: number) => `The disk stays ${percent} % full.`,
+  tooFewGo: (limit: number) => `Too few files may go to keep it below ${limit} %.`,
 
   room: "Room",
   free: "Free",
   inodes: "Free inodes",
-  of: (free, all) => `${free} of ${all}`,
+  of: (free: string, all: string) => `${free} of ${all}`,
   makes: "AION makes room",
-  limits: (full, enough) => `from ${full} % on, until ${enough} % are used`,
+  limits: (full: number, enough: number) => `from ${full} % on, until ${enough} % are used`,
 
   goes: "What would go now",
   goesMeans: "The rules in data-sweeper.yml say what goes, and when.",
-  plannedAt: (clock) => `This list is as of ${clock}.`,
+  plannedAt: (clock: string) => `This list is as of ${clock}.`,
   nothingGoes: "Nothing.",
   stays: "What stays, and why",
   nothingStays: "There are no files.",
   allFiles: "Looking at all files.",
   such: "such as",
-  files: (count) => (count === "1" ? "1 file" : `${count} files`),
+  files: (count: string) => (count === "1" ? "1 file" : `${count} files`),
   sweep: "Delete now",
-  sweepAsks: (files, size) => `Delete ${files}, ${size}?`,
+  sweepAsks: (files: string, size: string) => `Delete ${files}, ${size}?`,
   sweeping: "Deleting.",
-  swept: (files, size) => `Deleted ${files}, ${size}.`,
+  swept: (files: string, size: string) => `Deleted ${files}, ${size}.`,
   cancel: "Cancel",
 
   kept: "Kept by hand",
@@ -95,16 +43,16 @@ export const diskInEnglish: DiskWords = {
   path: "File or folder to keep",
   keep: "Keep",
   release: "Release",
-  isKept: (path) => `${path} stays.`,
-  isReleased: (path) => `The rules decide about ${path} again.`,
+  isKept: (path: string) => `${path} stays.`,
+  isReleased: (path: string) => `The rules decide about ${path} again.`,
 
   lately: "Deleted lately",
   nothingYet: "Nothing.",
   cause: { full: "because the disk was full", rule: "by the rules", asked: "by hand" },
-  failed: (count) => `${count} could not go.`,
+  failed: (count: string) => `${count} could not go.`,
 };
 
-export const diskInJapanese: DiskWords = {
+export const diskInJapanese: typeof diskInEnglish = {
   title: "ディスク",
 
   looking: "ディスクを確認しています",

@@ -1,83 +1,16 @@
 import type { Effect, Mark } from "../model/kinds";
 
 /** What the page about services.yml says. */
-export interface FileWords {
-  title: string;
-  /** Answers at the top. */
-  inEffect: string;
-  runsByIt: string;
-  errors: (count: number) => string;
-  changesNothing: string;
-  storedWrong: string;
-  lastValid: string;
-  changes: (count: number) => string;
-  onlyText: string;
-  notApplied: string;
-  noneYet: string;
-  beginHere: string;
-  checking: string;
-
-  keys: string;
-  showOnly: string;
-  hidden: string;
-  example: string;
-  apply: string;
-  applying: string;
-  discard: string;
-  applied: (clock: string) => string;
-  seePipeline: string;
-  cantApply: string;
-  endsEverything: string;
-  endAll: string;
-
-  changedMeanwhile: string;
-  compareBoth: string;
-  comparing: string;
-  keep: string;
-  take: string;
-  takeAll: string;
-
-  faults: string;
-  fault: (line: string, message: string, hint: string) => string;
-  differs: string;
-  wouldChange: string;
-  noDifference: string;
-  graph: string;
-  mark: Record<Mark, string>;
-  file: string;
-  device: (name: string) => string;
-  onThisDevice: string;
-  onWorkers: (names: readonly string[]) => string;
-  renamedFrom: (name: string) => string;
-  handsTo: (key: string, target: string) => string;
-  effect: Record<Effect, string>;
-  stillWait: (count: string, name: string) => string;
-
-  revisions: string;
-  olderOnes: (count: number) => string;
-  today: string;
-  revisionOf: (moment: string) => string;
-  revisionMeans: string;
-  isToday: string;
-  back: string;
-  rollBack: string;
-  sure: string;
-  yes: string;
-  no: string;
-  orWriteIt: string;
-  /** The words of the editor itself, by its own in English. */
-  phrases: Record<string, string>;
-}
-
-export const fileInEnglish: FileWords = {
+export const fileInEnglish = {
   title: "services.yml",
+  /** Answers at the top. */
   inEffect: "This file is in effect.",
   runsByIt: "AION runs by it.",
-  errors: (count) => (count === 1 ? "The text has an error." : `The text has ${count} errors.`),
+  errors: (count: number) => (count === 1 ? "The text has an error." : `The text has ${count} errors.`),
   changesNothing: "It can't be applied yet.",
   storedWrong: "The file on the device has errors.",
   lastValid: "The last valid one stays in effect.",
-  changes: (count) => (count === 1 ? "1 change." : `${count} changes.`),
+  changes: (count: number) => (count === 1 ? "1 change." : `${count} changes.`),
   onlyText: "Only the text differs.",
   notApplied: "Not applied yet.",
   noneYet: "There is no services.yml yet.",
@@ -91,7 +24,7 @@ export const fileInEnglish: FileWords = {
   apply: "Apply",
   applying: "Applying.",
   discard: "Discard my changes",
-  applied: (clock) => `In effect since ${clock}.`,
+  applied: (clock: string) => `In effect since ${clock}.`,
   seePipeline: "See the pipeline",
   cantApply: "Not applied.",
   endsEverything: "This file ends every microservice that runs now.",
@@ -105,18 +38,18 @@ export const fileInEnglish: FileWords = {
   takeAll: "Take all of theirs",
 
   faults: "Faults",
-  fault: (line, message, hint) => `Line ${line}: ${message}${hint && ` (${hint})`}`,
+  fault: (line: string, message: string, hint: string) => `Line ${line}: ${message}${hint && ` (${hint})`}`,
   differs: "What applying it changes",
   wouldChange: "What rolling back changes",
   noDifference: "Nothing that runs changes.",
   graph: "The pipeline after the change",
-  mark: { added: "new", removed: "gone", changed: "changed", same: "as before" },
+  mark: { added: "new", removed: "gone", changed: "changed", same: "as before" } satisfies Record<Mark, string>,
   file: "Whole device",
-  device: (name) => `Device ${name}`,
+  device: (name: string) => `Device ${name}`,
   onThisDevice: "On this device",
-  onWorkers: (names) => `On ${names.join(", ")}`,
-  renamedFrom: (name) => `was ${name}`,
-  handsTo: (key, target) => `${key} → ${target}`,
+  onWorkers: (names: readonly string[]) => `On ${names.join(", ")}`,
+  renamedFrom: (name: string) => `was ${name}`,
+  handsTo: (key: string, target: string) => `${key} → ${target}`,
   effect: {
     restarts: "It restarts.",
     restartsPods: "On Kubernetes, it restarts.",
@@ -125,13 +58,13 @@ export const fileInEnglish: FileWords = {
     ends: "It ends when its queue has been empty for 10 s.",
     endsNumbers: "The numbers above that end when their queues have been empty for 10 s.",
     pauses: "New kanban wait for about 15 s.",
-  },
-  stillWait: (count, name) => `${count} kanban wait for it. If it does not run, move them with \`aionctl drain ${name}\`.`,
+  } satisfies Record<Effect, string>,
+  stillWait: (count: string, name: string) => `${count} kanban wait for it. If it does not run, move them with \`aionctl drain ${name}\`.`,
 
   revisions: "Earlier files",
-  olderOnes: (count) => `${count} more`,
+  olderOnes: (count: number) => `${count} more`,
   today: "in effect",
-  revisionOf: (moment) => `The file of ${moment}`,
+  revisionOf: (moment: string) => `The file of ${moment}`,
   revisionMeans: "Lines with − are those of today's file.",
   isToday: "This is the file in effect.",
   back: "Back to today's file",
@@ -140,10 +73,11 @@ export const fileInEnglish: FileWords = {
   yes: "Roll back",
   no: "Cancel",
   orWriteIt: "Or write it here",
-  phrases: {},
+  /** The words of the editor itself, by its own in English. */
+  phrases: {} as Record<string, string>,
 };
 
-export const fileInJapanese: FileWords = {
+export const fileInJapanese: typeof fileInEnglish = {
   title: "services.yml",
   inEffect: "このファイルが有効です。",
   runsByIt: "AIONはこの内容で動いています。",

@@ -1,35 +1,5 @@
 import type { WorkerTrouble } from "../model/kinds";
 
-/** What a master says of its workers. */
-export interface FleetWords {
-  title: string;
-  /** The sentence at the top: one clause for each trouble, then the workers that it does not name. */
-  has: (names: readonly string[], trouble: WorkerTrouble) => string;
-  sentence: (clauses: readonly string[]) => string;
-  rest: (troubled: number, away: number, well: number) => string;
-  allConnected: (count: number) => string;
-  noAnswerFrom: (name: string) => string;
-
-  none: string;
-  ages: string;
-  inTrouble: string;
-  /** In the box. */
-  state: (trouble: WorkerTrouble | null) => string;
-  since: (state: string, clock: string) => string;
-  /** Beside the box. */
-  means: Record<WorkerTrouble, (service: string) => string>;
-  unheardFor: (span: string) => string;
-  checkIt: string;
-  givenUp: (count: string) => string;
-  lost: (count: string) => string;
-  ago: (span: string) => string;
-  wellOf: (well: number, all: number) => string;
-  others: string;
-  devices: (count: number) => string;
-  serviceOn: (service: string, device: string) => string;
-  notAsked: (names: string) => string;
-}
-
 /** For one worker, and for several. */
 const HAS: Record<WorkerTrouble, readonly [string, string]> = {
   "gives-up": ["gives up kanban", "give up kanban"],
@@ -53,19 +23,23 @@ const HAS: Record<WorkerTrouble, readonly [string, string]> = {
 const are = (count: number, what: string) => (count > 0 ? [`${count} ${count === 1 ? "is" : "are"} ${what}`] : []);
 const itOr = (service: string) => service || "It";
 
-export const fleetInEnglish: FleetWords = {
+/** What a master says of its workers. */
+export const fleetInEnglish = {
   title: "Workers",
-  has: ([first = "", ...more], trouble) => (more.length === 0 ? `${first} ${HAS[trouble][0]}` : `${first} and ${more.length} more ${HAS[trouble][1]}`),
-  sentence: (clauses) => `${clauses.join(", ")}.`,
-  rest: (troubled, away, well) => [...are(troubled, "in other trouble"), ...are(away, "away"), ...are(well, "well")].join(", ").replace(/.$/, "$&."),
-  allConnected: (count) => (count === 1 ? "The worker is connected." : `All ${count} workers are connected.`),
-  noAnswerFrom: (name) => `${name} does not answer.`,
+  /** The sentence at the top: one clause for each trouble, then the workers that it does not name. */
+  has: ([first = "", ...more]: readonly string[], trouble: WorkerTrouble) => (more.length === 0 ? `${first} ${HAS[trouble][0]}` : `${first} and ${more.length} more ${HAS[trouble][1]}`),
+  sentence: (clauses: readonly string[]) => `${clauses.join(", ")}.`,
+  rest: (troubled: number, away: number, well: number) => [...are(troubled, "in other trouble"), ...are(away, "away"), ...are(well, "well")].join(", ").replace(/.$/, "$&."),
+  allConnected: (count: number) => (count === 1 ? "The worker is connected." : `All ${count} workers are connected.`),
+  noAnswerFrom: (name: string) => `${name} does not answer.`,
 
   none: "This device has no workers. A device becomes one with `aionctl device join CODE --manage`.",
   ages: "Below a number stands the age of its news, from 10 s on.",
   inTrouble: "In trouble or away",
-  state: (trouble) => (trouble === "away" ? "away" : trouble ? HAS[trouble][0].replace(/^has an? /, "") : "well"),
-  since: (state, clock) => `${state} since ${clock}`,
+  /** In the box. */
+  state: (trouble: WorkerTrouble | null) => (trouble === "away" ? "away" : trouble ? HAS[trouble][0].replace(/^has an? /, "") : "well"),
+  since: (state: string, clock: string) => `${state} since ${clock}`,
+  /** Beside the box. */
   means: {
     "gives-up": (service) => `${itOr(service)} gives up kanban.`,
     lost: () => "Kanban left a microservice, and are in no queue.",
@@ -84,17 +58,17 @@ export const fleetInEnglish: FleetWords = {
     refused: () => "It does not take its part of services.yml, and runs its earlier file.",
     held: () => "The master sends it no part of services.yml, so it keeps what it runs.",
     removed: () => "It was removed, but services.yml still needs it.",
-  },
-  unheardFor: (span) => `Nothing heard for ${span}.`,
+  } satisfies Record<WorkerTrouble, (service: string) => string>,
+  unheardFor: (span: string) => `Nothing heard for ${span}.`,
   checkIt: "See whether it has power and network. Kanban for it wait until it is back.",
-  givenUp: (count) => `${count} given up`,
-  lost: (count) => `${count} lost`,
-  ago: (span) => `${span} ago`,
-  wellOf: (well, all) => `${well} of ${all} ${well === 1 ? "is" : "are"} well`,
+  givenUp: (count: string) => `${count} given up`,
+  lost: (count: string) => `${count} lost`,
+  ago: (span: string) => `${span} ago`,
+  wellOf: (well: number, all: number) => `${well} of ${all} ${well === 1 ? "is" : "are"} well`,
   others: "Others",
-  devices: (count) => (count === 1 ? "1 device" : `${count} devices`),
-  serviceOn: (service, device) => `${service} on ${device}`,
-  notAsked: (names) => `Steps may be missing. These devices did not answer: ${names}.`,
+  devices: (count: number) => (count === 1 ? "1 device" : `${count} devices`),
+  serviceOn: (service: string, device: string) => `${service} on ${device}`,
+  notAsked: (names: string) => `Steps may be missing. These devices did not answer: ${names}.`,
 };
 
 const STATES: Record<WorkerTrouble, string> = {
@@ -119,7 +93,7 @@ const STATES: Record<WorkerTrouble, string> = {
 const counted = (count: number, what: string) => (count > 0 ? [`${what} ${count} 台`] : []);
 const subject = (service: string) => (service ? `${service} が` : "");
 
-export const fleetInJapanese: FleetWords = {
+export const fleetInJapanese: typeof fleetInEnglish = {
   title: "ワーカー",
   has: ([first = "", ...more], trouble) => `${first}${more.length > 0 ? ` ほか ${more.length} 台` : " "}は${STATES[trouble]}`,
   sentence: (clauses) => clauses.join("、"),

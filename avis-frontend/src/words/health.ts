@@ -1,25 +1,9 @@
 /** What the page about the device's health says. */
-export interface HealthWords {
-  title: string;
-  troubles: string;
-  noTrouble: string;
-  /** By code, for the troubles whose sentence has no counts. */
-  headlines: Partial<Record<string, (subject: string) => string>>;
-  cantJudge: (rule: string) => string;
-  writes: string;
-  aDay: (gigabytes: string, disk: string, card: boolean) => string;
-  notYet: string;
-  noDisk: string;
-  pods: string;
-  standby: string;
-  /** By Actuator's status. */
-  states: Partial<Record<string, string>>;
-}
-
-export const healthInEnglish: HealthWords = {
+export const healthInEnglish = {
   title: "Health",
   troubles: "Trouble",
   noTrouble: "AION finds none.",
+  /** By code, for the troubles whose sentence has no counts. */
   headlines: {
     "read-only": () => "The disk is read-only.",
     unknown: (subject) => (subject ? `${subject} does not answer.` : "AION's health is not known."),
@@ -29,18 +13,19 @@ export const healthInEnglish: HealthWords = {
     restarted: (subject) => `${subject} was restarted.`,
     repaired: (subject) => `${subject} was repaired.`,
     restored: () => "This device was restored from a backup.",
-  },
-  cantJudge: (rule) => `${rule} can't judge.`,
+  } as Partial<Record<string, (subject: string) => string>>,
+  cantJudge: (rule: string) => `${rule} can't judge.`,
   writes: "Disk writes",
-  aDay: (gigabytes, disk, card) => `${gigabytes} GB a day to ${disk}${card ? " (SD card or eMMC)" : ""}, at the rate of the last hour.`,
+  aDay: (gigabytes: string, disk: string, card: boolean) => `${gigabytes} GB a day to ${disk}${card ? " (SD card or eMMC)" : ""}, at the rate of the last hour.`,
   notYet: "They are known a minute after the start.",
   noDisk: "They are not known, because Linux names no disk for AION's folder.",
   pods: "AION's pods",
   standby: "standby",
-  states: { UP: "up", DOWN: "down", OUT_OF_SERVICE: "not ready", NO_ANSWER: "no answer", NO_POD: "no pod" },
+  /** By Actuator's status. */
+  states: { UP: "up", DOWN: "down", OUT_OF_SERVICE: "not ready", NO_ANSWER: "no answer", NO_POD: "no pod" } as Partial<Record<string, string>>,
 };
 
-export const healthInJapanese: HealthWords = {
+export const healthInJapanese: typeof healthInEnglish = {
   title: "状態",
   troubles: "異常",
   noTrouble: "異常はありません。",

@@ -1,27 +1,7 @@
-/** The past: the last 24 hours of the pipeline, and who changed services.yml. */
-export interface HistoryWords {
-  title: string;
-  means: string;
-  handledMeans: string;
-  nothing: string;
-  now: string;
-  moment: string;
-  notWatched: string;
-  mostWaited: (count: string, service: string, clock: string) => string;
-  /** The highest values of a curve. */
-  peaks: (rate: string, waiting: string) => string;
-  perMinute: (count: string) => string;
-  logsThen: string;
-  kanbanThen: string;
-
-  /** @param via as AION names it; the name may be empty */
-  author: (name: string, via: string) => string;
-  onlyLayout: string;
-}
-
 const BY_ENGLISH: Record<string, string> = { page: "on the page", aionctl: "with aionctl", api: "by a program", master: "as its master", rollout: "by a roll-out that was taken back", original: "with the original's aionctl", file: "in the file itself" };
 
-export const historyInEnglish: HistoryWords = {
+/** The past: the last 24 hours of the pipeline, and who changed services.yml. */
+export const historyInEnglish = {
   title: "Last 24 hours",
   means: "Finished above the line, waiting below it",
   handledMeans: "Handled ↑, waiting ↓",
@@ -29,19 +9,21 @@ export const historyInEnglish: HistoryWords = {
   now: "now",
   moment: "Time",
   notWatched: "AION did not run.",
-  mostWaited: (count, service, clock) => `Most waited at ${clock}: ${count} for ${service}`,
-  peaks: (rate, waiting) => `peaks: ${rate}, ${waiting} waiting`,
-  perMinute: (count) => `${count}/min`,
+  mostWaited: (count: string, service: string, clock: string) => `Most waited at ${clock}: ${count} for ${service}`,
+  /** The highest values of a curve. */
+  peaks: (rate: string, waiting: string) => `peaks: ${rate}, ${waiting} waiting`,
+  perMinute: (count: string) => `${count}/min`,
   logsThen: "Logs of that time",
   kanbanThen: "Kanban of that time",
 
-  author: (name, via) => [name, BY_ENGLISH[via]].filter(Boolean).join(", "),
+  /** @param via as AION names it; the name may be empty */
+  author: (name: string, via: string) => [name, BY_ENGLISH[via]].filter(Boolean).join(", "),
   onlyLayout: "Only comments or layout changed.",
 };
 
 const BY_JAPANESE: Record<string, string> = { page: "ページから", aionctl: "aionctl から", api: "プログラムから", master: "マスターから", rollout: "ロールアウトの取り消しで", original: "元の aionctl から", file: "ファイルを直接編集" };
 
-export const historyInJapanese: HistoryWords = {
+export const historyInJapanese: typeof historyInEnglish = {
   title: "過去24時間",
   means: "線の上が完了、下が待ち",
   handledMeans: "処理 ↑、待ち ↓",

@@ -1,73 +1,5 @@
 import type { Reason } from "../api/records";
-import { cycleInEnglish, cycleInJapanese, type CycleWords } from "./cycle";
-
-/** What the pages about picks say: the lines of the logs that matter, and the rules that choose them. */
-export interface PickWords {
-  toRead: (count: number, text: string) => string;
-  nothing: string;
-  muted: (count: number, text: string) => string;
-  noneMuted: string;
-  /** Goes on from the words above. */
-  outOf: (lines: string, since: string) => string;
-
-  times: string;
-  said: string;
-  why: string;
-  when: (first: string, last: string) => string;
-  writer: (service: string, number: number) => string;
-  writers: (service: string, count: string) => string;
-  reason: (reason: Reason, facts: ReasonFacts) => string;
-  /** Lines that are not worth reading; `all` where nothing else was written. */
-  usual: (count: string, one: boolean, all: boolean) => string;
-  showAll: string;
-  gone: string;
-  back: string;
-
-  first: string;
-  last: string;
-  by: string;
-  exitCode: string;
-  pattern: string;
-  allSuch: string;
-
-  read: string;
-  isRead: (service: string) => string;
-  mute: string;
-  muteFor: Record<"1h" | "1d" | "ever", string>;
-  isMuted: (service: string, time: string) => string;
-  mutedUntil: (moment: string) => string;
-  mutedForEver: string;
-  unmute: string;
-  isUnmuted: (service: string) => string;
-  showIt: string;
-  undo: string;
-  mutedOnes: string;
-  grouping: string;
-  sameAs: string;
-  merge: string;
-  apartBy: string;
-  split: string;
-  merged: string;
-  undoMerge: string;
-  /** Goes on with the pattern, in which the word is marked. */
-  wasSplit: string;
-  undoSplit: string;
-
-  rules: string;
-  rulesTitle: string;
-  rulesMean: string;
-  example: string;
-  fault: (line: string, message: string) => string;
-  faults: (count: number) => string;
-  tryRules: string;
-  trying: string;
-  wouldPick: (count: number, text: string, lines: string) => string;
-  save: string;
-  saved: string;
-  unsaved: string;
-  changedMeanwhile: string;
-  takeTheirs: string;
-}
+import { cycleInEnglish, cycleInJapanese } from "./cycle";
 
 /** What a reason needs besides its own values. */
 export interface ReasonFacts {
@@ -83,7 +15,7 @@ const timesOf = (factor: number, number: (value: number) => string) => SMALL[Mat
 const ended = (text: string) => (/[.!?]$/.test(text) ? `${text} ` : `${text}. `);
 const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 
-const missedCycles = ({ onTime = 0, goal = 0, cause = "" }: Reason["values"], words: CycleWords) =>
+const missedCycles = ({ onTime = 0, goal = 0, cause = "" }: Reason["values"], words: typeof cycleInEnglish) =>
   `${words.picked(onTime)} ${words.goal(goal)} ${words.causes[cause]?.means ?? ""}`.trim();
 
 function inEnglish({ code, values }: Reason, { count, error, at, number }: ReasonFacts): string {
@@ -157,21 +89,24 @@ function inJapanese({ code, values }: Reason, { count, error, at, number }: Reas
   }
 }
 
-export const picksInEnglish: PickWords = {
-  toRead: (count, text) => (count === 1 ? "1 thing to read" : `${text} things to read`),
+/** What the pages about picks say: the lines of the logs that matter, and the rules that choose them. */
+export const picksInEnglish = {
+  toRead: (count: number, text: string) => (count === 1 ? "1 thing to read" : `${text} things to read`),
   nothing: "Nothing to read",
-  muted: (count, text) => (count === 1 ? "1 thing is muted." : `${text} things are muted.`),
+  muted: (count: number, text: string) => (count === 1 ? "1 thing is muted." : `${text} things are muted.`),
   noneMuted: "Nothing is muted.",
-  outOf: (lines, since) => `out of ${lines} ${lines === "1" ? "line" : "lines"} since ${since}.`,
+  /** Goes on from the words above. */
+  outOf: (lines: string, since: string) => `out of ${lines} ${lines === "1" ? "line" : "lines"} since ${since}.`,
 
   times: "Times",
   said: "What was said",
   why: "Why it is here",
-  when: (first, last) => (first === last ? first : `From ${first} to ${last}`),
-  writer: (service, number) => `${service}, number ${number}`,
-  writers: (service, count) => `${service}, ${count} instances`,
+  when: (first: string, last: string) => (first === last ? first : `From ${first} to ${last}`),
+  writer: (service: string, number: number) => `${service}, number ${number}`,
+  writers: (service: string, count: string) => `${service}, ${count} instances`,
   reason: inEnglish,
-  usual: (count, one, all) =>
+  /** Lines that are not worth reading; `all` where nothing else was written. */
+  usual: (count: string, one: boolean, all: boolean) =>
     one ? `1 ${all ? "" : "other "}line says what it says every day.` : `${count} ${all ? "" : "other "}lines say what they say every day.`,
   showAll: "Show all",
   gone: "This one is no longer in the list.",
@@ -185,14 +120,14 @@ export const picksInEnglish: PickWords = {
   allSuch: "All lines like this",
 
   read: "Mark as read",
-  isRead: (service) => `${service}: marked as read until it happens again.`,
+  isRead: (service: string) => `${service}: marked as read until it happens again.`,
   mute: "Mute",
   muteFor: { "1h": "for an hour", "1d": "for a day", ever: "for ever" },
-  isMuted: (service, time) => `${service}: muted ${time}.`,
-  mutedUntil: (moment) => `Muted until ${moment}.`,
+  isMuted: (service: string, time: string) => `${service}: muted ${time}.`,
+  mutedUntil: (moment: string) => `Muted until ${moment}.`,
   mutedForEver: "Muted for ever.",
   unmute: "Unmute",
-  isUnmuted: (service) => `${service}: no longer muted.`,
+  isUnmuted: (service: string) => `${service}: no longer muted.`,
   showIt: "Show it",
   undo: "Undo",
   mutedOnes: "Muted",
@@ -203,6 +138,7 @@ export const picksInEnglish: PickWords = {
   split: "Split",
   merged: "Merged by hand from:",
   undoMerge: "Undo merge",
+  /** Goes on with the pattern, in which the word is marked. */
   wasSplit: "Split by hand at the marked word of",
   undoSplit: "Undo split",
 
@@ -210,11 +146,11 @@ export const picksInEnglish: PickWords = {
   rulesTitle: "Your own rules",
   rulesMean: "They say which lines matter besides those that AION finds by itself.",
   example: "Begin with an example",
-  fault: (line, message) => `Line ${line}: ${message}`,
-  faults: (count) => (count === 1 ? "1 fault." : `${count} faults.`),
+  fault: (line: string, message: string) => `Line ${line}: ${message}`,
+  faults: (count: number) => (count === 1 ? "1 fault." : `${count} faults.`),
   tryRules: "Try on yesterday's lines",
   trying: "Reading yesterday's lines",
-  wouldPick: (count, text, lines) =>
+  wouldPick: (count: number, text: string, lines: string) =>
     count === 0 ? `These rules pick nothing out of ${lines} lines.` : `These rules pick ${count === 1 ? "1 thing" : `${text} things`} out of ${lines} lines.`,
   save: "Save",
   saved: "Saved. The rules count from now on.",
@@ -223,7 +159,7 @@ export const picksInEnglish: PickWords = {
   takeTheirs: "Show theirs",
 };
 
-export const picksInJapanese: PickWords = {
+export const picksInJapanese: typeof picksInEnglish = {
   toRead: (_, text) => `確認事項が ${text} 件あります`,
   nothing: "確認事項はありません",
   muted: (_, text) => `${text} 件を非表示にしています`,

@@ -1,79 +1,43 @@
 /** What waits: in a microservice's queue, and in `dead` and `unrouted`. Keys of services.yml stand between backquotes. */
-export interface QueueWords {
-  show: string;
-  waitFor: (count: string, service: string) => string;
-  firstFor: (span: string) => string;
-  noneWaits: (service: string) => string;
-  inOrder: string;
-  headless: string;
-  waits: string;
-  inHand: string;
-  missing: (count: string) => string;
-
-  /** Why a microservice that runs does not keep up. */
-  takes: (time: string, copies: number, handles: string) => string;
-  come: (count: string) => string;
-  moreCopies: (copies: number) => string;
-  lessWork: string;
-  catchesUp: (span: string) => string;
-  changeFile: string;
-
-  withAll: (count: string) => string;
-  setAside: string;
-  setAsideMeans: string;
-  setAsideAsks: (count: string) => string;
-  wereSetAside: (count: string) => string;
-  dropMeans: string;
-  restarts: string;
-  emptying: string;
-
-  dropAll: string;
-  dropAllAsks: (count: string) => string;
-  dropped: (count: string) => string;
-  droppedSoFar: (count: string, of: string) => string;
-  byReason: string;
-  anyReason: string;
-  onlyOldest: (count: string) => string;
-}
-
-export const queueInEnglish: QueueWords = {
+export const queueInEnglish = {
   show: "Show what waits",
-  waitFor: (count, service) => `${count} kanban ${count === "1" ? "waits" : "wait"} for ${service}.`,
-  firstFor: (span) => `The first has waited ${span}.`,
-  noneWaits: (service) => `No kanban waits for ${service}.`,
+  waitFor: (count: string, service: string) => `${count} kanban ${count === "1" ? "waits" : "wait"} for ${service}.`,
+  firstFor: (span: string) => `The first has waited ${span}.`,
+  noneWaits: (service: string) => `No kanban waits for ${service}.`,
   inOrder: "In order, the first at the top",
   headless: "In order, but the first ones may be missing",
   waits: "waits",
   inHand: "being handled",
-  missing: (count) => `${count} more ${count === "1" ? "was" : "were"} not found in the log, so they can't be shown.`,
+  missing: (count: string) => `${count} more ${count === "1" ? "was" : "were"} not found in the log, so they can't be shown.`,
 
-  takes: (time, copies, handles) => `It takes ${time} for a kanban, so ${copies === 1 ? "it handles" : `${copies} instances handle`} ${handles} a minute.`,
-  come: (count) => `${count} arrive each minute.`,
-  moreCopies: (copies) =>
+  /** Why a microservice that runs does not keep up. */
+  takes: (time: string, copies: number, handles: string) => `It takes ${time} for a kanban, so ${copies === 1 ? "it handles" : `${copies} instances handle`} ${handles} a minute.`,
+  come: (count: string) => `${count} arrive each minute.`,
+  moreCopies: (copies: number) =>
     `Let it do less for each kanban, send it fewer, or run ${copies} copies with \`multiple: yes\` and \`maxInstances: ${copies}\`. With copies, kanban lose their order.`,
   lessWork: "Let it do less for each kanban, or send it fewer.",
-  catchesUp: (span) => `At this pace none waits in ${span}.`,
+  catchesUp: (span: string) => `At this pace none waits in ${span}.`,
   changeFile: "Open services.yml",
 
-  withAll: (count) => `With all ${count}`,
+  withAll: (count: string) => `With all ${count}`,
   setAside: "Set aside",
   setAsideMeans: "They move to dead, from where you can send them again.",
-  setAsideAsks: (count) => `Set ${count} kanban aside?`,
-  wereSetAside: (count) => `${count} kanban set aside.`,
+  setAsideAsks: (count: string) => `Set ${count} kanban aside?`,
+  wereSetAside: (count: string) => `${count} kanban set aside.`,
   dropMeans: "They are gone for good.",
   restarts: "Both restart the instances that run, so that they give back the kanban that they hold.",
   emptying: "Waiting for the instances to end.",
 
   dropAll: "Drop all",
-  dropAllAsks: (count) => `Drop ${count} kanban for good?`,
-  dropped: (count) => `${count} kanban dropped.`,
-  droppedSoFar: (count, of) => `${count} of ${of} dropped.`,
+  dropAllAsks: (count: string) => `Drop ${count} kanban for good?`,
+  dropped: (count: string) => `${count} kanban dropped.`,
+  droppedSoFar: (count: string, of: string) => `${count} of ${of} dropped.`,
   byReason: "By reason",
   anyReason: "All reasons",
-  onlyOldest: (count) => `The list and its groups have the oldest ${count}.`,
+  onlyOldest: (count: string) => `The list and its groups have the oldest ${count}.`,
 };
 
-export const queueInJapanese: QueueWords = {
+export const queueInJapanese: typeof queueInEnglish = {
   show: "待ちの内容を見る",
   waitFor: (count, service) => `${service} を ${count} 件が待機中`,
   firstFor: (span) => `先頭は ${span}待っています`,

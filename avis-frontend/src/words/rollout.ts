@@ -1,93 +1,42 @@
 import type { Figure, RolloutStepName, RolloutStepState } from "../model/kinds";
 
 /** What the page about a roll-out says. */
-export interface RolloutWords {
-  title: string;
-  /** Answers at the top. */
-  none: string;
-  reached: (changed: number, all: number) => string;
-  stepEndsIn: (span: string) => string;
-  needsMore: string;
-  untried: string;
-  waitsAt: (changed: number, all: number) => string;
-  promoted: string;
-  pausedAt: (changed: number, all: number) => string;
-  stillJudged: string;
-  done: string;
-  awayCount: (count: number) => string;
-  harm: Record<Figure, string>;
-  stopped: string;
-  undone: string;
-  neverHadIt: (count: number) => string;
-
-  noneMeans: string;
-  since: (clock: string) => string;
-  fromTo: (from: string, to: string) => string;
-  steps: string;
-  step: Record<RolloutStepName, string>;
-  stepState: Record<RolloutStepState | "takenBack", string>;
-  compares: string;
-  columns: readonly [now: string, before: string, others: string];
-  figure: Record<Figure, string>;
-  worse: string;
-  perMinute: (value: string) => string;
-  noEvidence: string;
-
-  whatChanges: string;
-  whyStopped: string;
-  stopsByItself: string;
-  mendIt: string;
-  pause: string;
-  goOn: string;
-  takeBack: string;
-  takeBackAsks: string;
-  beginAgain: string;
-  beginAgainAsks: string;
-  promote: string;
-  promoteAsks: string;
-  held: string;
-  keepIt: (names: string) => string;
-  edit: string;
-  keptOn: (count: string) => string;
-  notCompared: string;
-  getItLater: (names: string) => string;
-}
-
-export const rolloutInEnglish: RolloutWords = {
+export const rolloutInEnglish = {
   title: "Roll-out",
+  /** Answers at the top. */
   none: "No roll-out is under way.",
-  reached: (changed, all) => `The change has reached ${changed} of ${all} ${all === 1 ? "device" : "devices"}.`,
-  stepEndsIn: (span) => `This step takes at least ${span} more.`,
+  reached: (changed: number, all: number) => `The change has reached ${changed} of ${all} ${all === 1 ? "device" : "devices"}.`,
+  stepEndsIn: (span: string) => `This step takes at least ${span} more.`,
   needsMore: "AION waits for more evidence.",
   untried: "No kanban has tried the change.",
-  waitsAt: (changed, all) => `It waits at ${changed} of ${all} ${all === 1 ? "device" : "devices"}.`,
+  waitsAt: (changed: number, all: number) => `It waits at ${changed} of ${all} ${all === 1 ? "device" : "devices"}.`,
   promoted: "A person gave all devices the change.",
-  pausedAt: (changed, all) => `The roll-out is paused at ${changed} of ${all} ${all === 1 ? "device" : "devices"}.`,
+  pausedAt: (changed: number, all: number) => `The roll-out is paused at ${changed} of ${all} ${all === 1 ? "device" : "devices"}.`,
   stillJudged: "It still stops if it does harm.",
   done: "The roll-out is done.",
-  awayCount: (count) => (count === 1 ? "1 device gets the change when it is back." : `${count} devices get the change when they are back.`),
+  awayCount: (count: number) => (count === 1 ? "1 device gets the change when it is back." : `${count} devices get the change when they are back.`),
   harm: {
     givenUp: "The change gave up kanban, and was taken back.",
     rate: "The change lowered the rate, and was taken back.",
     time: "The change slowed kanban down, and was taken back.",
     restarts: "The change caused restarts, and was taken back.",
     errors: "The change caused errors, and was taken back.",
-  },
+  } satisfies Record<Figure, string>,
   stopped: "The roll-out stopped, and was taken back.",
   undone: "A person took the change back.",
-  neverHadIt: (count) => `${count} ${count === 1 ? "device" : "devices"} never had it.`,
+  neverHadIt: (count: number) => `${count} ${count === 1 ? "device" : "devices"} never had it.`,
 
   noneMeans: "A roll-out begins when you apply a services.yml that changes what workers run.",
-  since: (clock) => `since ${clock}`,
-  fromTo: (from, to) => `from ${from} to ${to}`,
+  since: (clock: string) => `since ${clock}`,
+  fromTo: (from: string, to: string) => `from ${from} to ${to}`,
   steps: "Steps",
-  step: { one: "One device", tenth: "A tenth", all: "All" },
-  stepState: { waiting: "not begun", running: "being judged", passed: "passed", skipped: "not judged", stopped: "stopped here", takenBack: "taken back" },
+  step: { one: "One device", tenth: "A tenth", all: "All" } satisfies Record<RolloutStepName, string>,
+  stepState: { waiting: "not begun", running: "being judged", passed: "passed", skipped: "not judged", stopped: "stopped here", takenBack: "taken back" } satisfies Record<RolloutStepState | "takenBack", string>,
   compares: "How it compares",
-  columns: ["with the change", "the same before", "not changed"],
-  figure: { givenUp: "Given up or lost", rate: "Rate of a device", time: "Time for a kanban", restarts: "Restarts", errors: "Error lines" },
+  columns: ["with the change", "the same before", "not changed"] satisfies [now: string, before: string, others: string],
+  figure: { givenUp: "Given up or lost", rate: "Rate of a device", time: "Time for a kanban", restarts: "Restarts", errors: "Error lines" } satisfies Record<Figure, string>,
   worse: "worse",
-  perMinute: (value) => `${value}/min`,
+  perMinute: (value: string) => `${value}/min`,
   noEvidence: "There are no figures to compare.",
 
   whatChanges: "What changes",
@@ -103,14 +52,14 @@ export const rolloutInEnglish: RolloutWords = {
   promote: "Give it to all",
   promoteAsks: "Give all devices a change that no kanban has tried?",
   held: "Held",
-  keepIt: (names) => `${names}: each keeps what it runs until it is released.`,
+  keepIt: (names: string) => `${names}: each keeps what it runs until it is released.`,
   edit: "Edit services.yml",
-  keptOn: (count) => `${count} kanban`,
+  keptOn: (count: string) => `${count} kanban`,
   notCompared: "Not compared",
-  getItLater: (names) => `Away: ${names}. Each gets its part when it is back.`,
+  getItLater: (names: string) => `Away: ${names}. Each gets its part when it is back.`,
 };
 
-export const rolloutInJapanese: RolloutWords = {
+export const rolloutInJapanese: typeof rolloutInEnglish = {
   title: "ロールアウト",
   none: "進行中のロールアウトはありません",
   reached: (changed, all) => `${all} 台中 ${changed} 台に変更を適用中`,

@@ -1,110 +1,60 @@
 import type { Code } from "@aion/page";
 
 /** Screens, curves, and what the sentence at the top says of alarms and pages. */
-export interface ScreenWords {
+export const screenInEnglish = {
   /** In place of the web client's English sentences. */
-  problems: Partial<Record<Code, string>>;
-  live: (time: string) => string;
-  asOf: (time: string) => string;
-  noAlarm: string;
-  alarmsUnknown: string;
-  since: (time: string, span: string) => string;
-  seen: string;
-  seenAt: (time: string, user: string) => string;
-
-  noValue: string;
-  old: (span: string) => string;
-  tooHigh: string;
-  below: (amount: string) => string;
-  on: string;
-  off: string;
-
-  /** In the order of `SPANS`. */
-  spans: readonly string[];
-  now: string;
-  limit: (value: string) => string;
-  gap: (span: string) => string;
-  noValues: string;
-  between: (min: string, max: string) => string;
-  range: (min: string, max: string) => string;
-  curveOf: (name: string) => string;
-  fromLog: (count: string) => string;
-
-  set: string;
-  setOne: (label: string) => string;
-  typeNumber: (range: string) => string;
-  sending: string;
-  written: (time: string) => string;
-  refused: (time: string, reason: string) => string;
-  unsure: string;
-  away: (service: string) => string;
-
-  yes: string;
-  no: string;
-  find: string;
-  searching: string;
-  /** `asked` is what the person has typed, and may be empty. */
-  found: (rows: number, more: boolean, asked: string) => string;
-  queryFailed: (reason: string) => string;
-  download: string;
-  noPicture: string;
-  noPictureFile: string;
-
-  alarm: (text: string, more: number) => string;
-  notServed: (page: string, more: number) => string;
-}
-
-export const screenInEnglish: ScreenWords = {
-  problems: {},
-  live: (time) => `live, ${time}`,
-  asOf: (time) => `This screen shows the state of ${time}.`,
+  problems: {} as Partial<Record<Code, string>>,
+  live: (time: string) => `live, ${time}`,
+  asOf: (time: string) => `This screen shows the state of ${time}.`,
   noAlarm: "No alarm.",
   alarmsUnknown: "AION can't tell whether an alarm is raised.",
-  since: (time, span) => `since ${time}, for ${span}.`,
+  since: (time: string, span: string) => `since ${time}, for ${span}.`,
   seen: "Seen",
-  seenAt: (time, user) => `Seen at ${time}${user && ` by ${user}`}.`,
+  seenAt: (time: string, user: string) => `Seen at ${time}${user && ` by ${user}`}.`,
 
   noValue: "no value",
-  old: (span) => `${span} old`,
+  old: (span: string) => `${span} old`,
   tooHigh: "too high",
-  below: (amount) => `${amount} below its limit`,
+  below: (amount: string) => `${amount} below its limit`,
   on: "on",
   off: "off",
 
+  /** In the order of `SPANS`. */
   spans: ["1 hour", "8 hours", "24 hours", "7 days"],
   now: "now",
-  limit: (value) => `limit ${value}`,
-  gap: (span) => `no values for ${span}`,
+  limit: (value: string) => `limit ${value}`,
+  gap: (span: string) => `no values for ${span}`,
   noValues: "No values in this time.",
-  between: (min, max) => `between ${min} and ${max}`,
-  range: (min, max) => `${min} to ${max}`,
-  curveOf: (name) => `Curve of ${name}`,
-  fromLog: (count) => `From the last ${count} kanban. AION keeps 7 days of a \`curve\` in a page's \`show\`.`,
+  between: (min: string, max: string) => `between ${min} and ${max}`,
+  range: (min: string, max: string) => `${min} to ${max}`,
+  curveOf: (name: string) => `Curve of ${name}`,
+  fromLog: (count: string) => `From the last ${count} kanban. AION keeps 7 days of a \`curve\` in a page's \`show\`.`,
 
   set: "Set",
-  setOne: (label) => `Set ${label}`,
-  typeNumber: (range) => `Type a number${range && ` from ${range}`}, without separators.`,
+  setOne: (label: string) => `Set ${label}`,
+  typeNumber: (range: string) => `Type a number${range && ` from ${range}`}, without separators.`,
   sending: "Sending…",
-  written: (time) => `Written at ${time}`,
-  refused: (time, reason) => `Refused at ${time}: ${reason}`,
+  written: (time: string) => `Written at ${time}`,
+  refused: (time: string, reason: string) => `Refused at ${time}: ${reason}`,
   unsure: "Not confirmed. Check whether it has arrived.",
-  away: (service) => `${service} is away.`,
+  away: (service: string) => `${service} is away.`,
 
   yes: "yes",
   no: "no",
   find: "Find",
   searching: "Searching…",
-  found: (rows, more, asked) => `${more ? "The first " : ""}${rows === 0 ? "Nothing found" : rows === 1 ? "1 row" : `${rows} rows`}${asked && ` for ${asked}`}.${more ? " The download has all." : ""}`,
-  queryFailed: (reason) => `The query failed: ${reason}`,
+  /** `asked` is what the person has typed, and may be empty. */
+  found: (rows: number, more: boolean, asked: string) => `${more ? "The first " : ""}${rows === 0 ? "Nothing found" : rows === 1 ? "1 row" : `${rows} rows`}${asked && ` for ${asked}`}.${more ? " The download has all." : ""}`,
+  queryFailed: (reason: string) => `The query failed: ${reason}`,
   download: "Download CSV",
   noPicture: "No picture yet.",
   noPictureFile: "The file of this picture is missing.",
 
-  alarm: (text, more) => (more > 0 ? `${text.replace(/\.$/, "")}, and ${more} more ${more === 1 ? "alarm" : "alarms"}.` : /[.!?。]$/.test(text) ? text : `${text}.`),
-  notServed: (page, more) => `The page ${page}${more > 0 ? ` and ${more} more` : ""} can't be served.`,
+  alarm: (text: string, more: number) => (more > 0 ? `${text.replace(/\.$/, "")}, and ${more} more ${more === 1 ? "alarm" : "alarms"}.` : /[.!?。]$/.test(text) ? text : `${text}.`),
+  notServed: (page: string, more: number) => `The page ${page}${more > 0 ? ` and ${more} more` : ""} can't be served.`,
 };
 
-export const screenInJapanese: ScreenWords = {
+export const screenInJapanese: typeof screenInEnglish = {
   problems: {
     offline: "現在、接続がありません。",
     signIn: "サインインしてください。",

@@ -1,26 +1,5 @@
 /** What somebody reads who has to sign in. Commands stand between backquotes. */
-export interface SignInWords {
-  title: string;
-  means: string;
-  name: string;
-  password: string;
-  wrong: string;
-  onlyScreens: string;
-  tooMany: string;
-  noAnswer: string;
-  /** By a code that is no longer valid, or by a provider. */
-  refused: string;
-  /** Nobody can sign in yet, or not over this connection; what to do. */
-  noUsers: string;
-  plainText: string;
-  ways: readonly string[];
-  signedIn: (name: string) => string;
-  onlyLooks: (name: string) => string;
-  signOut: string;
-  signInAt: (provider: string) => string;
-}
-
-export const signInInEnglish: SignInWords = {
+export const signInInEnglish = {
   title: "Sign in",
   means: "You open this page from another machine.",
   name: "Name",
@@ -29,20 +8,22 @@ export const signInInEnglish: SignInWords = {
   onlyScreens: "Your role is only for screens. Open the address of your screen.",
   tooMany: "Too many wrong passwords. Try again in a quarter of an hour.",
   noAnswer: "AION does not answer. Try again.",
+  /** By a code that is no longer valid, or by a provider. */
   refused: "That did not sign you in. An address of `aionctl web` works once, and accounts elsewhere need a role here.",
+  /** Nobody can sign in yet, or not over this connection; what to do. */
   noUsers: "Nobody can sign in yet. On the device, run `aionctl web user add NAME --role operator`.",
   plainText: "This connection is not encrypted, so others could read your password. You can:",
   ways: [
     "open the page with https, through a reverse proxy that sends `X-Forwarded-Proto`. If the proxy is on another machine, name it in `aion.avis-backend.sign-in.proxies`",
     "use an SSH tunnel: `ssh -L 11080:localhost:11080 DEVICE`, then `http://localhost:11080`",
   ],
-  signedIn: (name) => (name ? `Signed in as ${name}.` : "Signed in with a code."),
-  onlyLooks: (name) => `Signed in as ${name}, who may look but not change anything.`,
+  signedIn: (name: string) => (name ? `Signed in as ${name}.` : "Signed in with a code."),
+  onlyLooks: (name: string) => `Signed in as ${name}, who may look but not change anything.`,
   signOut: "Sign out",
-  signInAt: (provider) => `Sign in with ${provider}`,
+  signInAt: (provider: string) => `Sign in with ${provider}`,
 };
 
-export const signInInJapanese: SignInWords = {
+export const signInInJapanese: typeof signInInEnglish = {
   title: "サインイン",
   means: "別のマシンからこのページを開いています。",
   name: "名前",

@@ -3,61 +3,7 @@ import type { UntriedReason } from "../model/kinds";
 type OfDifference = (count: string, subject: string, earlier: string) => string;
 
 /** A change, tried on the kanban of the past. */
-export interface TrialWords {
-  tryIt: string;
-  title: string;
-  span: string;
-  spans: Record<"1h" | "24h" | "7d", string>;
-  logOf: string;
-  thisDevice: string;
-  running: string;
-  starts: string;
-  soFar: (count: string) => string;
-  cancel: string;
-  failed: string;
-  brokeOff: string;
-
-  nothingApplied: string;
-  wouldGiveUp: (service: string, count: string) => string;
-  wouldFinish: (service: string, count: string, before: string) => string;
-  otherValues: (service: string) => string;
-  wouldGet: (service: string, count: string, before: string) => string;
-  fewerGivenUp: string;
-  nothingRan: string;
-  notAllTried: (services: string) => string;
-  alike: string;
-
-  noRuleChanged: string;
-  tried: (count: string, since: string, time: string) => string;
-  leftOut: (count: string) => string;
-  where: string;
-  pastsOf: (service: string) => string;
-  past: Record<"gone" | "added", string>;
-  eachWouldDo: string;
-  columns: [string, string, string, string];
-  same: string;
-  difference: Record<"NEW" | "MISSING" | "KEY" | "FIELD" | "GIVEN_UP" | "OTHER", OfDifference>;
-  firstAt: (time: string) => string;
-  givesUpToday: (count: string) => string;
-  takes: (time: string, before: string) => string;
-  notCompared: (count: string) => string;
-  notTried: string;
-  whyUntried: Record<UntriedReason, string>;
-  wouldLeave: string;
-  didNotRun: string;
-  asMany: (count: string) => string;
-  insteadOf: (count: string, before: string) => string;
-
-  theChange: string;
-  lookFirst: (service: string) => string;
-  back: string;
-  applyAnyway: string;
-  programsWait: (names: string) => string;
-  runPrograms: string;
-  saveAsTest: string;
-}
-
-export const trialInEnglish: TrialWords = {
+export const trialInEnglish = {
   tryIt: "Try",
   title: "Trial",
   span: "Kanban of",
@@ -66,29 +12,29 @@ export const trialInEnglish: TrialWords = {
   thisDevice: "this device",
   running: "Trying the change on the log.",
   starts: "The trial is starting.",
-  soFar: (count) => `${count} kanban so far`,
+  soFar: (count: string) => `${count} kanban so far`,
   cancel: "Cancel",
   failed: "The trial has no result.",
   brokeOff: "The connection to AION ended before the trial did.",
 
   nothingApplied: "Nothing is applied.",
-  wouldGiveUp: (service, count) => `With this change, ${service} would have given up ${count} kanban.`,
-  wouldFinish: (service, count, before) => `With this change, ${service} would have finished ${count} kanban instead of ${before}.`,
-  otherValues: (service) => `With this change, ${service} would have had other results.`,
-  wouldGet: (service, count, before) => `With this change, ${service} would have got ${count} kanban instead of ${before}.`,
+  wouldGiveUp: (service: string, count: string) => `With this change, ${service} would have given up ${count} kanban.`,
+  wouldFinish: (service: string, count: string, before: string) => `With this change, ${service} would have finished ${count} kanban instead of ${before}.`,
+  otherValues: (service: string) => `With this change, ${service} would have had other results.`,
+  wouldGet: (service: string, count: string, before: string) => `With this change, ${service} would have got ${count} kanban instead of ${before}.`,
   fewerGivenUp: "With this change, fewer kanban would have been given up.",
   nothingRan: "No kanban has tried the change.",
-  notAllTried: (services) => `The trial could not try ${services}.`,
+  notAllTried: (services: string) => `The trial could not try ${services}.`,
   alike: "All that ran would have done the same.",
 
   noRuleChanged: "The change concerns no rule, program or edge of this device.",
-  tried: (count, since, time) => `${count} kanban since ${since}, tried in ${time}.`,
-  leftOut: (count) => `${count} more are left out, because their files are gone.`,
+  tried: (count: string, since: string, time: string) => `${count} kanban since ${since}, tried in ${time}.`,
+  leftOut: (count: string) => `${count} more are left out, because their files are gone.`,
   where: "Where it differs",
-  pastsOf: (service) => `When ${service} finished kanban, and when it would have`,
+  pastsOf: (service: string) => `When ${service} finished kanban, and when it would have`,
   past: { gone: "was", added: "would be" },
   eachWouldDo: "What each microservice would have done",
-  columns: ["microservice", "finished", "would finish", "difference"],
+  columns: ["microservice", "finished", "would finish", "difference"] satisfies [string, string, string, string],
   same: "the same",
   difference: {
     NEW: (count, key) => `${count} more ${key}`,
@@ -97,11 +43,11 @@ export const trialInEnglish: TrialWords = {
     FIELD: (count, field) => `${count} with another ${field}`,
     GIVEN_UP: (count, reason) => `would give up ${count}: ${reason}`,
     OTHER: (count) => `${count} of further kinds`,
-  },
-  firstAt: (time) => `The first, at ${time}:`,
-  givesUpToday: (count) => `gives up ${count} without the change`,
-  takes: (time, before) => `${time} for each kanban instead of ${before}`,
-  notCompared: (count) => `${count} at the ends of the span not compared`,
+  } satisfies Record<"NEW" | "MISSING" | "KEY" | "FIELD" | "GIVEN_UP" | "OTHER", OfDifference>,
+  firstAt: (time: string) => `The first, at ${time}:`,
+  givesUpToday: (count: string) => `gives up ${count} without the change`,
+  takes: (time: string, before: string) => `${time} for each kanban instead of ${before}`,
+  notCompared: (count: string) => `${count} at the ends of the span not compared`,
   notTried: "Not tried",
   whyUntried: {
     READY_MADE: "It has changed, and no trial runs this ready-made.",
@@ -110,22 +56,22 @@ export const trialInEnglish: TrialWords = {
     NO_KANBAN: "No kanban of this span reached it.",
     SHORT_SPAN: "Its outputs depend on kanban outside the span. Try a longer one.",
     UNKNOWN_SENDER: "The file has no such microservice.",
-  },
+  } satisfies Record<UntriedReason, string>,
   wouldLeave: "What would have left the pipeline",
   didNotRun: "these did not run",
-  asMany: (count) => `${count} kanban, as many as before`,
-  insteadOf: (count, before) => `${count} kanban instead of ${before}`,
+  asMany: (count: string) => `${count} kanban, as many as before`,
+  insteadOf: (count: string, before: string) => `${count} kanban instead of ${before}`,
 
   theChange: "The change",
-  lookFirst: (service) => `${service} would give up kanban that it handles today. Look at them before you apply.`,
+  lookFirst: (service: string) => `${service} would give up kanban that it handles today. Look at them before you apply.`,
   back: "Back to the file",
   applyAnyway: "Apply anyway",
-  programsWait: (names) => `These programs have changed, and did not run: ${names}. In a trial they get a RabbitMQ of their own and \`AION_TRIAL=true\`. What they do elsewhere is real.`,
+  programsWait: (names: string) => `These programs have changed, and did not run: ${names}. In a trial they get a RabbitMQ of their own and \`AION_TRIAL=true\`. What they do elsewhere is real.`,
   runPrograms: "Try with these programs",
   saveAsTest: "`--save services.test.yml` turns the first difference into a test.",
 };
 
-export const trialInJapanese: TrialWords = {
+export const trialInJapanese: typeof trialInEnglish = {
   tryIt: "試す",
   title: "試行",
   span: "対象のかんばん",
