@@ -33,7 +33,6 @@ export const diskInEnglish = {
   files: (count: string) => (count === "1" ? "1 file" : `${count} files`),
   sweep: "Delete now",
   sweepAsks: (files: string, size: string) => `Delete ${files}, ${size}?`,
-  sweeping: "Deleting.",
   swept: (files: string, size: string) => `Deleted ${files}, ${size}.`,
   cancel: "Cancel",
 
@@ -85,7 +84,6 @@ export const diskInJapanese: typeof diskInEnglish = {
   files: (count) => `${count} ファイル`,
   sweep: "今すぐ削除",
   sweepAsks: (files, size) => `${files} (${size}) を削除しますか?`,
-  sweeping: "削除しています。",
   swept: (files, size) => `${files} (${size}) を削除しました。`,
   cancel: "キャンセル",
 

@@ -106,7 +106,6 @@ export const en = {
   graphOf: (device: string) => `The pipeline of ${device}`,
 
   /** The panel. */
-  toDo: "To do",
   numbers: "Numbers",
   handled: "Handled",
   finished: "Finished",

@@ -98,7 +98,6 @@ export const ja: Words = {
   zoomAll: "全体",
   graphOf: (device) => `${device} のパイプライン`,
 
-  toDo: "対処",
   numbers: "数値",
   handled: "処理",
   finished: "完了",
