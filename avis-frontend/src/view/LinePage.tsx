@@ -4,6 +4,7 @@ import type { Stretch } from "../api/records";
 import type { LineSearch } from "../model/search";
 import { NOTHING, withNewer, withOlder } from "../model/written";
 import { useWords } from "../words";
+import { Failure } from "./Failure";
 import { Lines } from "./Lines";
 import { toLine, toLogs, toPick, toPickedLine } from "./route";
 import { useTell } from "./tell";
@@ -36,11 +37,7 @@ export function LinePage({ id, search, pick }: LinePageProps) {
           {pick ? words.picks.back : words.backToSearch}
         </a>
       </p>
-      {failure && (
-        <p className="bad" role="alert">
-          {failure}
-        </p>
-      )}
+      <Failure text={failure} />
       {value && <Around key={id} id={id} first={value} search={search} pick={pick} />}
     </main>
   );
@@ -52,13 +49,9 @@ const TRIES = 4;
 /** Null where the line has gone, because the log keeps lines for a limited time. */
 async function around(id: string): Promise<Stretch | null> {
   for (let tried = 1; ; tried++) {
-    try {
-      return await calls.linesAround(id);
-    } catch (failure) {
-      if (!(failure instanceof calls.CallFailed) || failure.status !== 404) throw failure;
-      if (tried === TRIES) return null;
-      await new Promise((resolve) => window.setTimeout(resolve, 1_000));
-    }
+    const stretch = await calls.linesAround(id).catch(calls.nullIfNotFound);
+    if (stretch || tried === TRIES) return stretch;
+    await new Promise((resolve) => window.setTimeout(resolve, 1_000));
   }
 }
 

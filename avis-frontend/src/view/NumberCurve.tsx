@@ -1,12 +1,12 @@
 import { useState } from "react";
-import { CallFailed, finishedBy } from "../api/calls";
+import { finishedBy, nullIfNotFound } from "../api/calls";
 import { curve } from "../api/pages";
 import { curveOfKanban, HOUR } from "../model/curve";
 import { visible } from "../model/readable";
 import { useWords } from "../words";
+import { Commands } from "./Commands";
 import CurveChart from "./CurveChart";
 import { NoNews } from "./NoNews";
-import { Quiet } from "./Quiet";
 import { Spans } from "./Spans";
 import { useAsked } from "./useAsked";
 
@@ -21,15 +21,9 @@ export default function NumberCurve({ service, keys }: { service: string; keys: 
   const [kept, setKept] = useState(false);
   const field = keys.join(".");
   const ask = async () => {
-    try {
-      const found = await curve(service, field, span);
-      setKept(true);
-      return found;
-    } catch (reason) {
-      if (!(reason instanceof CallFailed) || reason.status !== 404) throw reason;
-      setKept(false);
-      return curveOfKanban(await finishedBy(service, KANBAN), keys);
-    }
+    const found = await curve(service, field, span).catch(nullIfNotFound);
+    setKept(found !== null);
+    return found ?? curveOfKanban(await finishedBy(service, KANBAN), keys);
   };
   const { value, failure, heard } = useAsked(`curve ${service} ${field} ${span}`, ask, EVERY);
   return (
@@ -38,7 +32,7 @@ export default function NumberCurve({ service, keys }: { service: string; keys: 
       <CurveChart curve={value} label={visible(field)} withTimes />
       {value && !kept && (
         <p className="quiet">
-          <Quiet text={words.screen.fromLog(words.format.count(value.points.length))} />
+          <Commands text={words.screen.fromLog(words.format.count(value.points.length))} />
         </p>
       )}
       <NoNews failure={failure} heard={heard} />
