@@ -11,6 +11,15 @@ import org.junit.jupiter.api.Test;
 class UsageAndFailuresTest extends CommandTest {
 
     @Test
+    void aGroupWithoutACommandNamesItsCommands() {
+        assertThat(run("dead").code()).isEqualTo(2);
+        assertThat(run("new").err()).startsWith("aionctl: a command is missing: service\n");
+        assertThat(run("web", "user").err())
+                .isEqualTo("aionctl: a command is missing: add, list or remove\nsee: aionctl web user --help\n");
+        assertThat(run("rollout").err()).contains("promote, first, undo, history or restart\n");
+    }
+
+    @Test
     void aWrongTokenIsRefusedAndNotShown() throws IOException {
         Path other = Files.writeString(home.resolve("other"), "very-secret");
         CommandResult run = run("dead", "drop", "x", "--token-file", other.toString());

@@ -6,20 +6,17 @@ import io.aion.ctl.Failure;
 import io.aion.ctl.command.CommandAliases;
 import io.aion.ctl.command.Durations;
 import io.aion.ctl.command.RootCommand;
-import io.aion.ctl.command.alarm.AlarmCommand;
 import io.aion.ctl.command.alarm.GetAlarmsCommand;
 import io.aion.ctl.command.alarm.RuleActionCommand;
 import io.aion.ctl.command.backup.BackupCommand;
 import io.aion.ctl.command.backup.RestoreCommand;
 import io.aion.ctl.command.data.EraseAgainCommand;
-import io.aion.ctl.command.data.EraseCommand;
 import io.aion.ctl.command.data.ErasePersonCommand;
 import io.aion.ctl.command.data.EraseServiceCommand;
 import io.aion.ctl.command.data.GetAuditCommand;
 import io.aion.ctl.command.data.GetErasuresCommand;
 import io.aion.ctl.command.data.GetSweepsCommand;
 import io.aion.ctl.command.data.KeepCommand;
-import io.aion.ctl.command.data.SweepCommand;
 import io.aion.ctl.command.data.SweepNowCommand;
 import io.aion.ctl.command.data.SweepPlanCommand;
 import io.aion.ctl.command.file.ApplyCommand;
@@ -27,12 +24,10 @@ import io.aion.ctl.command.file.CheckCommand;
 import io.aion.ctl.command.file.DiffCommand;
 import io.aion.ctl.command.file.GetFileCommand;
 import io.aion.ctl.command.file.GetRevisionsCommand;
-import io.aion.ctl.command.file.NewCommand;
 import io.aion.ctl.command.file.NewServiceCommand;
 import io.aion.ctl.command.file.RollbackCommand;
 import io.aion.ctl.command.fleet.DeviceAdmitCommand;
 import io.aion.ctl.command.fleet.DeviceAllowCommand;
-import io.aion.ctl.command.fleet.DeviceCommand;
 import io.aion.ctl.command.fleet.DeviceHoldCommand;
 import io.aion.ctl.command.fleet.DeviceInviteCommand;
 import io.aion.ctl.command.fleet.DeviceJoinCommand;
@@ -41,10 +36,8 @@ import io.aion.ctl.command.fleet.DeviceRemoveCommand;
 import io.aion.ctl.command.fleet.GetDevicesCommand;
 import io.aion.ctl.command.fleet.GetTransfersCommand;
 import io.aion.ctl.command.fleet.TransferCancelCommand;
-import io.aion.ctl.command.fleet.TransferCommand;
 import io.aion.ctl.command.fleet.TransferPauseCommand;
 import io.aion.ctl.command.fleet.TransferResumeCommand;
-import io.aion.ctl.command.kanban.DeadCommand;
 import io.aion.ctl.command.kanban.DeadDropCommand;
 import io.aion.ctl.command.kanban.DeadListCommand;
 import io.aion.ctl.command.kanban.DeadResendCommand;
@@ -54,7 +47,6 @@ import io.aion.ctl.command.kanban.SendCommand;
 import io.aion.ctl.command.kanban.TraceCommand;
 import io.aion.ctl.command.logs.GetPicksCommand;
 import io.aion.ctl.command.logs.LogsCommand;
-import io.aion.ctl.command.rollout.RolloutCommand;
 import io.aion.ctl.command.rollout.RolloutFirstCommand;
 import io.aion.ctl.command.rollout.RolloutPauseCommand;
 import io.aion.ctl.command.rollout.RolloutPromoteCommand;
@@ -75,7 +67,6 @@ import io.aion.ctl.command.trial.TestCommand;
 import io.aion.ctl.command.trial.TryCommand;
 import io.aion.ctl.command.web.WebCommand;
 import io.aion.ctl.command.web.WebUserAddCommand;
-import io.aion.ctl.command.web.WebUserCommand;
 import io.aion.ctl.command.web.WebUserListCommand;
 import io.aion.ctl.command.web.WebUserRemoveCommand;
 import java.io.PrintWriter;
@@ -209,13 +200,20 @@ public final class Commands {
             case "apply" -> new ApplyCommand(env);
             case "diff" -> new DiffCommand(env);
             case "rollback" -> new RollbackCommand(env);
-            case "rollout" -> new RolloutCommand();
+            case "rollout" ->
+                CommandGroup.of(
+                        "Follows and steers a change on its way through the workers. 'rollout undo' takes it back.",
+                        "undo",
+                        "history",
+                        "restart");
             case "rollout status" -> new RolloutStatusCommand(env);
             case "rollout pause" -> new RolloutPauseCommand(env);
             case "rollout resume" -> new RolloutResumeCommand(env);
             case "rollout promote" -> new RolloutPromoteCommand(env);
             case "rollout first" -> new RolloutFirstCommand(env);
-            case "get" -> new GetCommand();
+            case "get" ->
+                CommandGroup.of(
+                        "Shows services, queues, kanban, alarms, devices, transfers, the file, its revisions, sweeps, picks or erasures.");
             case "get services" -> new GetServicesCommand(env);
             case "get queues" -> new GetQueuesCommand(env);
             case "get kanban" -> new GetKanbanCommand(env);
@@ -236,23 +234,26 @@ public final class Commands {
             case "trace" -> new TraceCommand(env);
             case "logs" -> new LogsCommand(env);
             case "send" -> new SendCommand(env);
-            case "dead" -> new DeadCommand();
+            case "dead" ->
+                CommandGroup.of("Manages parked kanban: given up ('dead'), or without a next service ('unrouted').");
             case "dead list" -> new DeadListCommand(env);
             case "dead show" -> new DeadShowCommand(env);
             case "dead resend" -> new DeadResendCommand(env);
             case "dead drop" -> new DeadDropCommand(env);
             case "get alarms" -> new GetAlarmsCommand(env);
-            case "alarm" -> new AlarmCommand();
+            case "alarm" -> CommandGroup.of("Marks an alarm as seen, or shelves it for a time.");
             case "alarm seen" -> new RuleActionCommand.Seen(env);
             case "alarm shelve" -> new RuleActionCommand.Shelve(env);
             case "alarm unshelve" -> new RuleActionCommand.Unshelve(env);
             case "forget" -> new RuleActionCommand.Forget(env);
             case "drain" -> new DrainCommand(env);
-            case "sweep" -> new SweepCommand();
+            case "sweep" -> CommandGroup.of("Shows which files the data-sweeper would delete, or makes it sweep now.");
             case "sweep plan" -> new SweepPlanCommand(env);
             case "sweep now" -> new SweepNowCommand(env);
             case "keep" -> new KeepCommand(env);
-            case "device" -> new DeviceCommand();
+            case "device" ->
+                CommandGroup.of(
+                        "Joins this device with others, so that kanban can cross, says what the others may send, and holds workers.");
             case "device invite" -> new DeviceInviteCommand(env);
             case "device join" -> new DeviceJoinCommand(env);
             case "device admit" -> new DeviceAdmitCommand(env);
@@ -260,11 +261,13 @@ public final class Commands {
             case "device hold" -> new DeviceHoldCommand(env);
             case "device release" -> new DeviceReleaseCommand(env);
             case "device remove" -> new DeviceRemoveCommand(env);
-            case "transfer" -> new TransferCommand();
+            case "transfer" ->
+                CommandGroup.of("Pauses the sending to a device, lets it go on, or gives up a kanban with its files.");
             case "transfer pause" -> new TransferPauseCommand(env);
             case "transfer resume" -> new TransferResumeCommand(env);
             case "transfer cancel" -> new TransferCancelCommand(env);
-            case "erase" -> new EraseCommand();
+            case "erase" ->
+                CommandGroup.of("Erases personal data for good: of a person, or of a microservice for a span of time.");
             case "erase person" -> new ErasePersonCommand(env);
             case "erase service" -> new EraseServiceCommand(env);
             case "erase again" -> new EraseAgainCommand(env);
@@ -272,11 +275,11 @@ public final class Commands {
             case "restore" -> new RestoreCommand(env);
             case "top" -> new TopCommand(env);
             case "web" -> new WebCommand(env);
-            case "web user" -> new WebUserCommand();
+            case "web user" -> CommandGroup.of("Says who may open the web page from other machines.");
             case "web user add" -> new WebUserAddCommand(env);
             case "web user list" -> new WebUserListCommand(env);
             case "web user remove" -> new WebUserRemoveCommand(env);
-            case "new" -> new NewCommand();
+            case "new" -> CommandGroup.of("Creates a new microservice.");
             case "new service" -> new NewServiceCommand(env);
             case "completion" -> new CompletionCommand(env);
             default -> throw new IllegalArgumentException(name);

@@ -1,0 +1,34 @@
+package io.aion.ctl.main;
+
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+
+/** A command such as {@code get}, which only has others below it. Without one of them, the command line is wrong. */
+final class CommandGroup implements Runnable {
+
+    private final CommandSpec spec = CommandSpec.wrapWithoutInspection(this).mixinStandardHelpOptions(true);
+    private final List<String> aliases;
+
+    private CommandGroup(List<String> aliases) {
+        this.aliases = aliases;
+    }
+
+    /** @param aliases further words that {@code CommandAliases} takes behind it */
+    static CommandSpec of(String description, String... aliases) {
+        CommandSpec spec = new CommandGroup(List.of(aliases)).spec;
+        spec.usageMessage().description(description).synopsisSubcommandLabel("WHAT");
+        return spec;
+    }
+
+    @Override
+    public void run() {
+        List<String> names = new ArrayList<>(spec.subcommands().keySet());
+        names.addAll(aliases);
+        String last = names.removeLast();
+        throw new ParameterException(
+                spec.commandLine(),
+                "a command is missing: " + (names.isEmpty() ? "" : String.join(", ", names) + " or ") + last);
+    }
+}
