@@ -7,7 +7,6 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.api.ApiAddresses;
-import io.aion.ctl.api.ApiService;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -64,8 +63,7 @@ class SlowChangeTest {
     }
 
     private static int apply(AionApi api) {
-        return api.exchange(ApiService.BROKER, "PUT", "/api/file", "application/yaml", "")
-                .status();
+        return api.exchange("PUT", "/api/file", "application/yaml", "").status();
     }
 
     private static void answer(HttpExchange exchange) throws IOException {

@@ -85,8 +85,8 @@ public final class AionApi {
     }
 
     /** Reads. */
-    public Json get(ApiService service, String path) {
-        return json(call(service, "GET", path, null, ""));
+    public Json get(String path) {
+        return json(call("GET", path, null, ""));
     }
 
     /** Where the service broker and the web page answer. */
@@ -95,23 +95,22 @@ public final class AionApi {
     }
 
     /** Reads a text, with what only the holder of the token may see if asked for. */
-    public String text(ApiService service, String path, boolean withToken) {
+    public String text(String path, boolean withToken) {
         try {
-            return accepted(answer(reading(service, path, withToken, timeoutMillis)))
-                    .body();
+            return accepted(answer(reading(path, withToken, timeoutMillis))).body();
         } catch (IOException e) {
-            throw unreachable(service, e);
+            throw unreachable(addresses.of(path), e);
         }
     }
 
     /** Sends something and reads the answer. */
-    public Json send(ApiService service, String method, String path, String contentType, String body) {
-        return json(call(service, method, path, body, contentType));
+    public Json send(String method, String path, String contentType, String body) {
+        return json(call(method, path, body, contentType));
     }
 
     /** Sends something; an answer that a person has to read, such as faults of a file, is not a failure here. */
-    public HttpAnswer exchange(ApiService service, String method, String path, String contentType, String body) {
-        return call(service, method, path, body, contentType);
+    public HttpAnswer exchange(String method, String path, String contentType, String body) {
+        return call(method, path, body, contentType);
     }
 
     /**
@@ -119,9 +118,9 @@ public final class AionApi {
      *
      * @param forEver waits for more as long as it takes; that the connection breaks is then an end like any other
      */
-    public void stream(ApiService service, String path, boolean forEver, Consumer<String> piece) {
+    public void stream(String path, boolean forEver, Consumer<String> piece) {
         try {
-            HttpURLConnection connection = reading(service, path, false, forEver ? 0 : timeoutMillis);
+            HttpURLConnection connection = reading(path, false, forEver ? 0 : timeoutMillis);
             int status = connection.getResponseCode();
             if (status >= 300) {
                 accepted(new HttpAnswer(status, body(connection, status)));
@@ -137,14 +136,14 @@ public final class AionApi {
                 }
             }
         } catch (IOException e) {
-            throw unreachable(service, e);
+            throw unreachable(addresses.of(path), e);
         }
     }
 
     /** Reads an answer into a new file. */
-    public void download(ApiService service, String path, Path file) {
+    public void download(String path, Path file) {
         try {
-            HttpURLConnection connection = reading(service, path, false, timeoutMillis);
+            HttpURLConnection connection = reading(path, false, timeoutMillis);
             int status = connection.getResponseCode();
             if (status >= 300) {
                 accepted(new HttpAnswer(status, body(connection, status)));
@@ -155,7 +154,7 @@ public final class AionApi {
         } catch (FileSystemException e) {
             throw new Failure(ExitCode.USAGE, "'" + file + "' can't be written: " + e);
         } catch (IOException e) {
-            throw unreachable(service, e);
+            throw unreachable(addresses.of(path), e);
         }
     }
 
@@ -177,15 +176,15 @@ public final class AionApi {
         }
     }
 
-    private HttpAnswer call(ApiService service, String method, String path, @Nullable String body, String contentType) {
+    private HttpAnswer call(String method, String path, @Nullable String body, String contentType) {
         if (method.equals("GET")) {
             try {
-                return answer(reading(service, path, false, timeoutMillis));
+                return answer(reading(path, false, timeoutMillis));
             } catch (IOException e) {
-                throw unreachable(service, e);
+                throw unreachable(addresses.of(path), e);
             }
         }
-        HttpURLConnection connection = open(service, method, path);
+        HttpURLConnection connection = open(method, addresses.of(path), path);
         authorize(connection);
         // AION records who changed services.yml. Below sudo, that is the person and not root.
         String user = System.getenv().getOrDefault("SUDO_USER", System.getProperty("user.name", ""));
@@ -201,29 +200,28 @@ public final class AionApi {
         try {
             connection.getOutputStream().write((body == null ? "" : body).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw unreachable(service, e);
+            throw unreachable(addresses.of(path), e);
         }
         return slow == null
-                ? answerToChange(service, connection)
-                : slow.await(() -> answerToChange(service, connection), timeoutMillis, () -> isAlive(service));
+                ? answerToChange(path, connection)
+                : slow.await(() -> answerToChange(path, connection), timeoutMillis, () -> isAlive(path));
     }
 
-    private HttpAnswer answerToChange(ApiService service, HttpURLConnection connection) {
+    private HttpAnswer answerToChange(String path, HttpURLConnection connection) {
         try {
             return answer(connection);
         } catch (SocketTimeoutException e) {
             throw new Failure(
                     ExitCode.UNREACHABLE,
-                    "no answer from " + addresses.of(service) + " in time (--timeout). "
-                            + SlowChanges.MAY_STILL_HAPPEN);
+                    "no answer from " + addresses.of(path) + " in time (--timeout). " + SlowChanges.MAY_STILL_HAPPEN);
         } catch (IOException e) {
-            throw unreachable(service, e);
+            throw unreachable(addresses.of(path), e);
         }
     }
 
     /** Any answer counts. The machine is busy, so it gets three times the usual time. */
-    private boolean isAlive(ApiService service) {
-        HttpURLConnection probe = open(service, "GET", "/actuator/health/liveness");
+    private boolean isAlive(String path) {
+        HttpURLConnection probe = open("GET", addresses.of(path), "/actuator/health/liveness");
         probe.setReadTimeout(Math.clamp(3L * timeoutMillis, 1, Integer.MAX_VALUE));
         try {
             return probe.getResponseCode() > 0;
@@ -240,9 +238,8 @@ public final class AionApi {
     }
 
     /** An answered call. The token is shown where it is wanted, or AION asks for it. */
-    private HttpURLConnection reading(ApiService service, String path, boolean withToken, int patience)
-            throws IOException {
-        HttpURLConnection connection = open(service, "GET", path);
+    private HttpURLConnection reading(String path, boolean withToken, int patience) throws IOException {
+        HttpURLConnection connection = open("GET", addresses.of(path), path);
         connection.setReadTimeout(patience);
         if (withToken) {
             authorize(connection);
@@ -251,15 +248,14 @@ public final class AionApi {
             return connection;
         }
         connection.disconnect();
-        return reading(service, path, true, patience);
+        return reading(path, true, patience);
     }
 
     private void authorize(HttpURLConnection connection) {
         connection.setRequestProperty("Authorization", "Bearer " + token.get());
     }
 
-    private HttpURLConnection open(ApiService service, String method, String path) {
-        String address = addresses.of(service);
+    private HttpURLConnection open(String method, String address, String path) {
         try {
             HttpURLConnection connection =
                     (HttpURLConnection) new URI(address + path).toURL().openConnection(Proxy.NO_PROXY);
@@ -274,7 +270,7 @@ public final class AionApi {
         } catch (URISyntaxException | MalformedURLException | IllegalArgumentException | ClassCastException e) {
             throw new Failure(ExitCode.USAGE, "'" + address + "' is not an address such as http://127.0.0.1:11080");
         } catch (IOException e) {
-            throw unreachable(service, e);
+            throw unreachable(address, e);
         }
     }
 
@@ -306,11 +302,10 @@ public final class AionApi {
         };
     }
 
-    private Failure unreachable(ApiService service, IOException e) {
+    private Failure unreachable(String address, IOException e) {
         String reason = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
         return new Failure(
                 ExitCode.UNREACHABLE,
-                "no answer from " + addresses.of(service) + ": " + reason
-                        + "; is AION running there? (--url, AION_URL)");
+                "no answer from " + address + ": " + reason + "; is AION running there? (--url, AION_URL)");
     }
 }

@@ -9,13 +9,12 @@ public record ApiAddresses(String broker, String status, String log) {
         log = plain(log);
     }
 
-    /** The address of a service. */
-    public String of(ApiService service) {
-        return switch (service) {
-            case BROKER -> broker;
-            case STATUS -> status;
-            case LOG -> log;
-        };
+    /** The address of the service that answers a call. Those that are neither the board's nor the log's go to the service broker. */
+    String of(String path) {
+        if (path.matches("/api/(board|services/[^/]+/[^/]+/kanban)([/?].*)?")) {
+            return status;
+        }
+        return path.matches("/api/(kanban|trace)([/?].*)?") ? log : broker;
     }
 
     private static String plain(String url) {

@@ -3,7 +3,6 @@ package io.aion.ctl.command;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.api.HttpAnswer;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.HealthText;
@@ -30,7 +29,7 @@ public record DeviceAnswers(List<Json> all, String failure) {
     public static DeviceAnswers ask(AionApi api, String path) {
         HttpAnswer answer;
         try {
-            answer = api.exchange(ApiService.BROKER, "GET", "/api/workers/*" + path, "", "");
+            answer = api.exchange("GET", "/api/workers/*" + path, "", "");
         } catch (Failure e) {
             // Without the token, a caller from another machine may still read the device itself.
             if (e.isDenied()) {
@@ -49,7 +48,7 @@ public record DeviceAnswers(List<Json> all, String failure) {
     /** False also if AION does not say. */
     public static boolean hasWorkers(AionApi api) {
         try {
-            return !api.get(ApiService.BROKER, "/api/workers").items().isEmpty();
+            return !api.get("/api/workers").items().isEmpty();
         } catch (Failure e) {
             return false;
         }

@@ -2,7 +2,6 @@ package io.aion.ctl.command.alarm;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.DeviceAnswers;
 import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.command.ShowCommand;
@@ -41,7 +40,7 @@ public final class GetAlarmsCommand extends ShowCommand {
     protected Json ask(AionApi api) {
         devices = device.askAll(api, PATH);
         Stream<Json> alarms = devices.isEmpty()
-                ? device.of(api).get(ApiService.STATUS, PATH).items().stream()
+                ? device.of(api).get(PATH).items().stream()
                 : devices.found()
                         .flatMap(answer -> answer.at("body").items().stream()
                                 .map(alarm -> alarm.with("device", answer.at("device"))));

@@ -3,7 +3,6 @@ package io.aion.ctl.command.alarm;
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.json.Json;
@@ -50,12 +49,7 @@ public abstract class RuleActionCommand extends AionCommand {
         Json request = new Json.Obj(Map.of("service", Json.of(rule)))
                 .with("value", value == null ? Json.NULL : Json.of(value));
         device.of(api)
-                .send(
-                        ApiService.STATUS,
-                        "POST",
-                        "/api/board/alarms/" + action,
-                        "application/json",
-                        JsonWriter.line(completed(request)));
+                .send("POST", "/api/board/alarms/" + action, "application/json", JsonWriter.line(completed(request)));
         env().out().println("sent to " + rule + ": " + action + (value == null ? "" : " " + value));
         return ExitCode.OK;
     }

@@ -3,7 +3,6 @@ package io.aion.ctl.command.data;
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import picocli.CommandLine.Command;
 
@@ -20,9 +19,8 @@ public final class EraseAgainCommand extends AionCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        String begun = api.send(ApiService.BROKER, "POST", "/api/erasures/again", "", "")
-                .at("erasures")
-                .text();
+        String begun =
+                api.send("POST", "/api/erasures/again", "", "").at("erasures").text();
         env().out().println(begun + " erasures begin again; 'aionctl get erasures' shows how far they are");
         return ExitCode.OK;
     }

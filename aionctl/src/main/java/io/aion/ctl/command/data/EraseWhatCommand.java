@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.OutputOption;
 import io.aion.ctl.command.StandardInput;
@@ -65,8 +64,7 @@ abstract class EraseWhatCommand extends AionCommand {
     private static Json call(AionApi api, Map<String, Json> what, boolean dryRun) {
         Map<String, Json> request = new LinkedHashMap<>(what);
         request.put("dryRun", new Json.Bool(dryRun));
-        return api.send(
-                ApiService.BROKER, "POST", "/api/erasures", "application/json", JsonWriter.line(new Json.Obj(request)));
+        return api.send("POST", "/api/erasures", "application/json", JsonWriter.line(new Json.Obj(request)));
     }
 
     private static List<String> lines(String beginning, Json erasure) {

@@ -2,7 +2,6 @@ package io.aion.ctl.command.data;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.command.Moments;
 import io.aion.ctl.command.ShowCommand;
@@ -52,7 +51,7 @@ public final class GetAuditCommand extends ShowCommand {
     protected Json ask(AionApi api) {
         String path = "/api/audit?action=" + AionApi.escaped(action) + "&person=" + AionApi.escaped(person)
                 + time("since", since) + time("until", until);
-        return JsonReader.read(device.of(api).text(ApiService.BROKER, path, true));
+        return JsonReader.read(device.of(api).text(path, true));
     }
 
     @Override

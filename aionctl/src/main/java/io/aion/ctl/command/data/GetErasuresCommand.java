@@ -2,7 +2,6 @@ package io.aion.ctl.command.data;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Ages;
@@ -25,7 +24,7 @@ public final class GetErasuresCommand extends ShowCommand {
 
     @Override
     protected Json ask(AionApi api) {
-        return api.get(ApiService.BROKER, "/api/erasures");
+        return api.get("/api/erasures");
     }
 
     @Override

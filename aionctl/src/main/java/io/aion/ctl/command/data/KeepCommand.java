@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.json.Json;
 import java.nio.file.Files;
@@ -43,18 +42,12 @@ public final class KeepCommand extends AionCommand {
             if (release) {
                 throw new Failure(ExitCode.USAGE, "--release needs a file; 'aionctl keep' lists what is kept");
             }
-            api.get(ApiService.BROKER, "/api/sweeps/kept").items().stream()
-                    .map(Json::text)
-                    .forEach(env().out()::println);
+            api.get("/api/sweeps/kept").items().stream().map(Json::text).forEach(env().out()::println);
             return ExitCode.OK;
         }
         for (String file : files) {
             Json changed = api.send(
-                    ApiService.BROKER,
-                    release ? "DELETE" : "PUT",
-                    "/api/sweeps/kept?path=" + AionApi.escaped(path(file)),
-                    "",
-                    "");
+                    release ? "DELETE" : "PUT", "/api/sweeps/kept?path=" + AionApi.escaped(path(file)), "", "");
             env().out()
                     .println((release ? "released " : "kept ")
                             + changed.at("path").text());

@@ -3,7 +3,6 @@ package io.aion.ctl.command.data;
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.OutputOption;
 import io.aion.ctl.json.Json;
@@ -28,7 +27,7 @@ public final class SweepNowCommand extends AionCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        Json swept = api.send(ApiService.BROKER, "POST", "/api/sweeps", "", "");
+        Json swept = api.send("POST", "/api/sweeps", "", "");
         output.show(
                 env(),
                 swept,

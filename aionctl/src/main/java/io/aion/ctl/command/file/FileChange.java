@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.api.HttpAnswer;
 import io.aion.ctl.command.OutputOption;
 import io.aion.ctl.json.Json;
@@ -63,8 +62,7 @@ public final class FileChange {
     public FileAnswer answer(AionApi api, String method, String path) {
         String query = upload.map(files -> (path.contains("?") ? "&" : "?") + "upload=" + files.id())
                 .orElse("");
-        HttpAnswer raw =
-                api.waitingFor(SLOW).exchange(ApiService.BROKER, method, path + query, "application/yaml", text);
+        HttpAnswer raw = api.waitingFor(SLOW).exchange(method, path + query, "application/yaml", text);
         return new FileAnswer(
                 raw.status() == UNPROCESSABLE && hasFaults(raw) ? JsonReader.read(raw.body()) : api.json(raw), name);
     }

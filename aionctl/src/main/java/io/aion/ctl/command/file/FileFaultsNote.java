@@ -2,7 +2,6 @@ package io.aion.ctl.command.file;
 
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.json.Json;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -19,7 +18,7 @@ public final class FileFaultsNote {
     public static String ask(AionApi api) {
         List<Json> faults;
         try {
-            faults = api.get(ApiService.BROKER, "/api/file/faults").items();
+            faults = api.get("/api/file/faults").items();
         } catch (Failure e) {
             return "";
         }

@@ -3,7 +3,6 @@ package io.aion.ctl.command.file;
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -24,7 +23,7 @@ public final class GetFileCommand extends AionCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        String text = api.text(ApiService.BROKER, "/api/file", secrets);
+        String text = api.text("/api/file", secrets);
         env().out().print(text.endsWith("\n") || text.isEmpty() ? text : text + "\n");
         return ExitCode.OK;
     }

@@ -2,7 +2,6 @@ package io.aion.ctl.command.file;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;
@@ -21,7 +20,7 @@ public final class GetRevisionsCommand extends ShowCommand {
 
     @Override
     protected Json ask(AionApi api) {
-        return api.get(ApiService.BROKER, "/api/file/revisions");
+        return api.get("/api/file/revisions");
     }
 
     @Override

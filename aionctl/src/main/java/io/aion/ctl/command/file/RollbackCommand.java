@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.CommandAliases;
 import io.aion.ctl.command.OutputOption;
@@ -40,11 +39,11 @@ public final class RollbackCommand extends AionCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        List<String> ids = api.get(ApiService.BROKER, "/api/file/revisions").items().stream()
+        List<String> ids = api.get("/api/file/revisions").items().stream()
                 .map(one -> one.at("id").text())
                 .toList();
         String id = revision.isEmpty() ? beforeRollout(api, ids).orElseGet(() -> chosen(ids)) : chosen(ids);
-        String text = api.text(ApiService.BROKER, "/api/file/revisions/" + id, true);
+        String text = api.text("/api/file/revisions/" + id, true);
         FileChange change = new FileChange(env(), output, "revision " + id, text, Optional.empty());
         replacement.run(env(), api, change, true, "applied revision " + id);
         return ExitCode.OK;

@@ -2,7 +2,6 @@ package io.aion.ctl.command.file;
 
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.CycleText;
 import io.aion.ctl.output.Table;
@@ -39,7 +38,7 @@ final class UnprovenCycles {
                 .orElse(ServicesFile.empty());
         List<Json> kept;
         try {
-            kept = api.get(ApiService.STATUS, "/api/board/cycles/kept").items();
+            kept = api.get("/api/board/cycles/kept").items();
         } catch (Failure e) {
             return List.of();
         }

@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.api.HttpAnswer;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;
@@ -46,7 +45,7 @@ record Upload(Path folder, String id, List<ProgramFile> lacking) {
         if (!MAY_NAME_FILES.matcher(text).find()) {
             return Optional.empty();
         }
-        HttpAnswer answer = api.exchange(ApiService.BROKER, "POST", "/api/file/wanted", "application/yaml", text);
+        HttpAnswer answer = api.exchange("POST", "/api/file/wanted", "application/yaml", text);
         if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND
                 || answer.status() == HttpURLConnection.HTTP_BAD_METHOD) {
             return Optional.empty();
@@ -67,12 +66,7 @@ record Upload(Path folder, String id, List<ProgramFile> lacking) {
             return Optional.empty();
         }
         Set<String> hashes = api
-                .send(
-                        ApiService.BROKER,
-                        "POST",
-                        "/api/file/uploads",
-                        "text/plain",
-                        new String(manifest.text(), StandardCharsets.UTF_8))
+                .send("POST", "/api/file/uploads", "text/plain", new String(manifest.text(), StandardCharsets.UTF_8))
                 .items()
                 .stream()
                 .map(Json::text)
@@ -91,12 +85,7 @@ record Upload(Path folder, String id, List<ProgramFile> lacking) {
             try (InputStream in = Files.newInputStream(folder.resolve(file.path()))) {
                 for (long from = 0; from == 0 || from < file.size(); from += PIECE) {
                     String path = "/api/file/uploads/" + file.hash() + "?from=" + from + "&size=" + file.size();
-                    api.send(
-                            ApiService.BROKER,
-                            "PUT",
-                            path,
-                            "text/plain",
-                            Base64.getEncoder().encodeToString(in.readNBytes(PIECE)));
+                    api.send("PUT", path, "text/plain", Base64.getEncoder().encodeToString(in.readNBytes(PIECE)));
                 }
             } catch (IOException e) {
                 throw new Failure(ExitCode.WRONG_FILE, file.path() + " can't be read; nothing was changed: " + e);

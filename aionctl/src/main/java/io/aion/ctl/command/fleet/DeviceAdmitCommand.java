@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.json.JsonWriter;
@@ -34,12 +33,11 @@ public final class DeviceAdmitCommand extends AionCommand {
     @Override
     protected ExitCode run(AionApi api) {
         if (id.isEmpty()) {
-            list(api.get(ApiService.BROKER, PATH).items());
+            list(api.get(PATH).items());
         } else if (name.isEmpty()) {
             throw new Failure(ExitCode.USAGE, "the device needs a name: aionctl device admit " + id + " NAME");
         } else {
             api.send(
-                    ApiService.BROKER,
                     "PUT",
                     PATH + "/" + AionApi.escaped(id),
                     "application/json",

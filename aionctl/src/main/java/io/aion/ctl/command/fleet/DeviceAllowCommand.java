@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.json.JsonWriter;
@@ -61,11 +60,7 @@ public final class DeviceAllowCommand extends AionCommand {
             body.put("manage", new Json.Bool(manage));
         }
         Json device = api.send(
-                ApiService.BROKER,
-                "PUT",
-                "/api/trust/" + AionApi.escaped(name),
-                "application/json",
-                JsonWriter.line(new Json.Obj(body)));
+                "PUT", "/api/trust/" + AionApi.escaped(name), "application/json", JsonWriter.line(new Json.Obj(body)));
         if (sending) {
             env().out().println(AllowOption.describe(device));
         }

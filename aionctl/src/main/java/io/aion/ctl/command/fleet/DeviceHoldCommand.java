@@ -3,7 +3,6 @@ package io.aion.ctl.command.fleet;
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.rollout.PartDelivery;
 import io.aion.ctl.output.Table;
@@ -28,8 +27,8 @@ public final class DeviceHoldCommand extends AionCommand {
     protected ExitCode run(AionApi api) {
         String path = "/api/workers/" + AionApi.escaped(name) + "/hold";
         env().out()
-                .println(Table.printable(name + ": "
-                        + PartDelivery.outcome(api.send(ApiService.BROKER, "POST", path, "application/json", ""))));
+                .println(Table.printable(
+                        name + ": " + PartDelivery.outcome(api.send("POST", path, "application/json", ""))));
         return ExitCode.OK;
     }
 }

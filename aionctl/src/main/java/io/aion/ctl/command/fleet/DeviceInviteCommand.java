@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.json.JsonWriter;
@@ -59,11 +58,7 @@ public final class DeviceInviteCommand extends AionCommand {
                     ExitCode.USAGE, "a code for a disk image needs both --devices and --days, and takes no --allow");
         }
         String code = api.send(
-                        ApiService.BROKER,
-                        "POST",
-                        "/api/trust/invitations",
-                        "application/json",
-                        JsonWriter.line(new Json.Obj(body)))
+                        "POST", "/api/trust/invitations", "application/json", JsonWriter.line(new Json.Obj(body)))
                 .at("code")
                 .text();
         env().out().println(code);

@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.OutputOption;
 import io.aion.ctl.command.file.FileAnswer;
@@ -59,8 +58,7 @@ public final class DeviceJoinCommand extends AionCommand {
         if (manage) {
             body.put("manage", new Json.Bool(true));
         }
-        Json device = api.send(
-                ApiService.BROKER, "POST", "/api/trust", "application/json", JsonWriter.line(new Json.Obj(body)));
+        Json device = api.send("POST", "/api/trust", "application/json", JsonWriter.line(new Json.Obj(body)));
         env().out().println("joined " + device.at("name").text());
         if (manage) {
             AllowOption.describeManaging(env(), device);
@@ -71,7 +69,7 @@ public final class DeviceJoinCommand extends AionCommand {
     }
 
     private void giveName(AionApi api) {
-        if (!api.get(ApiService.BROKER, "/api/services").items().isEmpty()) {
+        if (!api.get("/api/services").items().isEmpty()) {
             throw new Failure(
                     ExitCode.REFUSED,
                     "this device runs microservices, so --name leaves its services.yml alone. Write deviceName into it,"

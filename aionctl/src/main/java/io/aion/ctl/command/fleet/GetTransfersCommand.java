@@ -2,7 +2,6 @@ package io.aion.ctl.command.fleet;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.NamedEntries;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
@@ -32,7 +31,7 @@ public final class GetTransfersCommand extends ShowCommand {
 
     @Override
     protected Json ask(AionApi api) {
-        return named.of(api.get(ApiService.BROKER, "/api/transfers"), "device", "get transfers");
+        return named.of(api.get("/api/transfers"), "device", "get transfers");
     }
 
     @Override

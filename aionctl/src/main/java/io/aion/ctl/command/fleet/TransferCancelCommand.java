@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.api.HttpAnswer;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.json.Json;
@@ -31,9 +30,9 @@ public final class TransferCancelCommand extends AionCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        for (String device : devices(api.get(ApiService.BROKER, "/api/transfers"))) {
+        for (String device : devices(api.get("/api/transfers"))) {
             String path = "/api/transfers/" + AionApi.escaped(device) + "/" + AionApi.escaped(kanban);
-            HttpAnswer answer = api.exchange(ApiService.BROKER, "DELETE", path, "", "");
+            HttpAnswer answer = api.exchange("DELETE", path, "", "");
             if (answer.status() != NOT_FOUND) {
                 api.json(answer);
                 env().out().println("cancelled " + kanban + " for " + device);

@@ -3,7 +3,6 @@ package io.aion.ctl.command.fleet;
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -32,11 +31,6 @@ public final class TransferPauseCommand extends AionCommand {
     }
 
     static void steer(AionApi api, String device, boolean paused) {
-        api.send(
-                ApiService.BROKER,
-                "PUT",
-                "/api/transfers/" + AionApi.escaped(device),
-                "application/json",
-                "{\"paused\":" + paused + "}");
+        api.send("PUT", "/api/transfers/" + AionApi.escaped(device), "application/json", "{\"paused\":" + paused + "}");
     }
 }

@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.DeviceAnswers;
 import io.aion.ctl.command.DeviceOption;
@@ -103,6 +102,6 @@ abstract class DeadChangeCommand extends AionCommand {
     }
 
     final Json call(AionApi api, String method, String path) {
-        return api.send(ApiService.BROKER, method, path, "", "");
+        return api.send(method, path, "", "");
     }
 }

@@ -1,7 +1,6 @@
 package io.aion.ctl.command.kanban;
 
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.json.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,8 +20,7 @@ enum DeadQueue {
         List<Json> letters = new ArrayList<>();
         for (DeadQueue queue : values()) {
             if (only == null || only == queue) {
-                for (Json letter :
-                        api.get(ApiService.BROKER, "/api/dead?queue=" + queue).items()) {
+                for (Json letter : api.get("/api/dead?queue=" + queue).items()) {
                     Map<String, Json> fields = new LinkedHashMap<>(letter.fields());
                     fields.putIfAbsent("queue", Json.of(queue.name()));
                     letters.add(new Json.Obj(fields));

@@ -2,7 +2,6 @@ package io.aion.ctl.command.kanban;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.DeviceAnswers;
 import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.command.ShowCommand;
@@ -31,7 +30,7 @@ public final class DeadShowCommand extends ShowCommand {
     @Override
     protected Json ask(AionApi api) {
         String path = "/api/dead/" + AionApi.escaped(id);
-        return DeviceAnswers.whereParked(api, device, path, there -> there.get(ApiService.BROKER, path));
+        return DeviceAnswers.whereParked(api, device, path, there -> there.get(path));
     }
 
     @Override

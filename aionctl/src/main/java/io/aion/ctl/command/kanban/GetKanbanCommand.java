@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.CommandAliases;
 import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.command.Moments;
@@ -113,7 +112,7 @@ public final class GetKanbanCommand extends ShowCommand {
                 query.isEmpty() ? "" : "&" + text(query),
                 from == null ? Instant.EPOCH : Moments.parse("--from", from, now),
                 to == null ? now : Moments.parse("--to", to, now));
-        byte[] inEffect = api.text(ApiService.BROKER, "/api/file", false).getBytes(StandardCharsets.UTF_8);
+        byte[] inEffect = api.text("/api/file", false).getBytes(StandardCharsets.UTF_8);
         RecordingWriter writer = new RecordingWriter(span, file, withFiles);
         writer.write();
         env().say("saved " + Report.number(writer.written()) + " kanban to " + file);

@@ -3,7 +3,6 @@ package io.aion.ctl.command.kanban;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;
 
@@ -15,8 +14,7 @@ public final class LogLagNote {
     /** One sentence; empty while the log is current, or if AION does not say. */
     public static String ask(AionApi api) {
         try {
-            return Table.printable(
-                    api.get(ApiService.LOG, "/api/kanban/lag").at("message").text());
+            return Table.printable(api.get("/api/kanban/lag").at("message").text());
         } catch (Failure e) {
             return "";
         }
@@ -25,7 +23,7 @@ public final class LogLagNote {
     /** Asks the log. If its store is too slow to answer, the failure says that, and not that AION is away. */
     static Json get(AionApi api, String path) {
         try {
-            return api.get(ApiService.LOG, path);
+            return api.get(path);
         } catch (Failure e) {
             String lag = e.exit() == ExitCode.UNREACHABLE ? ask(api) : "";
             throw lag.isEmpty() || String.valueOf(e.getMessage()).contains(" behind: ")

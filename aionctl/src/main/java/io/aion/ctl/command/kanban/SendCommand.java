@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.CommandAliases;
 import io.aion.ctl.command.InputFile;
@@ -69,8 +68,7 @@ public final class SendCommand extends AionCommand {
         }
         kanban.put("metadata", metadata());
         String path = "/api/services/" + AionApi.escaped(CommandAliases.service(service)) + "/" + number + "/kanban";
-        Json answer =
-                api.send(ApiService.STATUS, "POST", path, "application/json", JsonWriter.line(new Json.Obj(kanban)));
+        Json answer = api.send("POST", path, "application/json", JsonWriter.line(new Json.Obj(kanban)));
         output.show(env(), answer, width -> {
             Table table = new Table("ID", "FLOW");
             table.row(answer.at("id").text(), answer.at("flow").text());

@@ -3,7 +3,6 @@ package io.aion.ctl.command.kanban;
 import io.aion.ctl.Env;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.api.HttpAnswer;
 import io.aion.ctl.command.DeviceAnswers;
 import io.aion.ctl.command.DeviceOption;
@@ -53,8 +52,7 @@ public final class TraceCommand extends ShowCommand {
     protected Json ask(AionApi master) {
         devices = DeviceAnswers.NONE;
         if (device.name().isEmpty() && DeviceAnswers.hasWorkers(master)) {
-            HttpAnswer answer =
-                    master.exchange(ApiService.BROKER, "GET", "/api/workers/trace/" + AionApi.escaped(flow), "", "");
+            HttpAnswer answer = master.exchange("GET", "/api/workers/trace/" + AionApi.escaped(flow), "", "");
             if (answer.status() == OK) {
                 Json way = master.json(answer);
                 devices = new DeviceAnswers(way.at("missing").items(), "");
@@ -79,7 +77,7 @@ public final class TraceCommand extends ShowCommand {
                 .collect(Collectors.toSet());
         try {
             return new Json.Arr(Stream.of("dead", "unrouted")
-                    .flatMap(queue -> api.get(ApiService.BROKER, "/api/dead?queue=" + queue).items().stream())
+                    .flatMap(queue -> api.get("/api/dead?queue=" + queue).items().stream())
                     .filter(one -> one.at("trail", "flow").text().equals(flow)
                             || ids.contains(one.at("trail", "id").text()))
                     .toList());

@@ -2,7 +2,6 @@ package io.aion.ctl.command.logs;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.CycleText;
@@ -20,7 +19,7 @@ public final class GetPicksCommand extends ShowCommand {
 
     @Override
     protected Json ask(AionApi api) {
-        return api.get(ApiService.BROKER, "/api/picks");
+        return api.get("/api/picks");
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.CommandAliases;
 import io.aion.ctl.command.DeviceAnswers;
@@ -238,13 +237,12 @@ public final class LogsCommand extends AionCommand {
     }
 
     private static List<Integer> numbersOf(AionApi api, String name) {
-        List<Integer> numbers =
-                api.get(ApiService.BROKER, "/api/services/" + AionApi.escaped(name)).at("instances").items().stream()
-                        .map(instance -> (int) instance.at("number").number(0))
-                        .filter(each -> each > 0)
-                        .distinct()
-                        .sorted()
-                        .toList();
+        List<Integer> numbers = api.get("/api/services/" + AionApi.escaped(name)).at("instances").items().stream()
+                .map(instance -> (int) instance.at("number").number(0))
+                .filter(each -> each > 0)
+                .distinct()
+                .sorted()
+                .toList();
         if (numbers.isEmpty()) {
             throw new Failure(ExitCode.REFUSED, "'" + name + "' has no instance");
         }
@@ -280,7 +278,7 @@ public final class LogsCommand extends AionCommand {
     private void print(AionApi api, int each, int last, InterleavedOutput.Source source) {
         String path = "/api/services/" + AionApi.escaped(name) + "/" + each
                 + (previous ? "/log/previous?lines=" + last : "/log?lines=" + last + "&follow=" + follow);
-        api.stream(ApiService.BROKER, path, follow, piece -> {
+        api.stream(path, follow, piece -> {
             source.add(piece);
             if (follow && env().out().checkError()) {
                 throw new Failure(ExitCode.OK, "");

@@ -3,7 +3,6 @@ package io.aion.ctl.command.logs;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.json.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +30,7 @@ final class StoredLogs {
         List<Json> lines = new ArrayList<>();
         String page = "";
         while (lines.size() < most) {
-            Json answer = api.get(ApiService.BROKER, query + "&limit=" + Math.min(PAGE, most - lines.size()) + page);
+            Json answer = api.get(query + "&limit=" + Math.min(PAGE, most - lines.size()) + page);
             lines.addAll(answer.at("lines").items());
             if (answer.at("next").isNull()) {
                 break;

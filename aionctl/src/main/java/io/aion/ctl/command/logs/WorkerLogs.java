@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.DeviceAnswers;
 import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.command.Pause;
@@ -113,11 +112,11 @@ final class WorkerLogs {
 
     private List<Json> ask(String path) {
         if (device.name().isPresent()) {
-            Json body = device.of(api).get(ApiService.BROKER, path);
+            Json body = device.of(api).get(path);
             return List.of(
                     new Json.Obj(Map.of("device", Json.of(device.name().get()), "status", Json.of(200), "body", body)));
         }
-        return api.get(ApiService.BROKER, "/api/workers/*" + path).items();
+        return api.get("/api/workers/*" + path).items();
     }
 
     private void print(List<Json> lines) {

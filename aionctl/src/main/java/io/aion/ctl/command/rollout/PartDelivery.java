@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.Pause;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;
@@ -33,7 +32,7 @@ public final class PartDelivery {
         long end = System.nanoTime() + WAIT.toNanos();
         List<Json> workers;
         do {
-            workers = api.get(ApiService.BROKER, "/api/workers").items().stream()
+            workers = api.get("/api/workers").items().stream()
                     .filter(worker -> changed.contains(worker.at("name").text()))
                     .toList();
         } while (any(workers, "pending") && Pause.until(end, EVERY));

@@ -3,7 +3,6 @@ package io.aion.ctl.command.rollout;
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.output.Table;
 import picocli.CommandLine.Command;
@@ -25,12 +24,7 @@ public final class RolloutFirstCommand extends AionCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        api.send(
-                ApiService.BROKER,
-                "POST",
-                "/api/rollout/first?worker=" + AionApi.escaped(name),
-                "application/json",
-                "");
+        api.send("POST", "/api/rollout/first?worker=" + AionApi.escaped(name), "application/json", "");
         env().out()
                 .println(
                         name.isEmpty()

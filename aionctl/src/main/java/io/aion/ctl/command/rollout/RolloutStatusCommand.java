@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.OutputOption;
 import io.aion.ctl.command.Pause;
@@ -44,7 +43,7 @@ public final class RolloutStatusCommand extends AionCommand {
     /** The master's answer; {@link Json#NULL} from an AION without roll-outs. */
     public static Json ask(AionApi api) {
         try {
-            return api.get(ApiService.BROKER, "/api/rollout");
+            return api.get("/api/rollout");
         } catch (Failure e) {
             if (e.exit() != ExitCode.REFUSED || e.isDenied()) {
                 throw e;

@@ -3,7 +3,6 @@ package io.aion.ctl.command.rollout;
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;
@@ -22,7 +21,7 @@ abstract class RolloutSteerCommand extends AionCommand {
 
     @Override
     protected final ExitCode run(AionApi api) {
-        Json rollout = api.send(ApiService.BROKER, "POST", "/api/rollout/" + call, "application/json", "");
+        Json rollout = api.send("POST", "/api/rollout/" + call, "application/json", "");
         env().out().println(Table.printable(rollout.at("summary").text()));
         return ExitCode.OK;
     }

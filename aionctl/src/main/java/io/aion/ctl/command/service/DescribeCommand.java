@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.CommandAliases;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
@@ -48,7 +47,7 @@ public final class DescribeCommand extends ShowCommand {
     @Override
     protected Json ask(AionApi api) {
         String name = name();
-        Json service = api.get(ApiService.BROKER, "/api/services/" + AionApi.escaped(name));
+        Json service = api.get("/api/services/" + AionApi.escaped(name));
         Map<String, Json> all =
                 new LinkedHashMap<>(InstanceCycles.ask(api).addTo(service).fields());
         all.put("queues", queues(api, name));
@@ -73,7 +72,7 @@ public final class DescribeCommand extends ShowCommand {
 
     private Json queues(AionApi api, String name) {
         try {
-            return new Json.Arr(Edges.of(api.get(ApiService.BROKER, "/api/queues"), name));
+            return new Json.Arr(Edges.of(api.get("/api/queues"), name));
         } catch (Failure e) {
             env().say("aionctl: the queues named in env are missing: " + e.getMessage());
             return Json.NULL;
@@ -83,7 +82,7 @@ public final class DescribeCommand extends ShowCommand {
     /** Other microservices that the file no longer has, while their kanban wait. They may have come from this one. */
     private static Json removed(AionApi api, String name) {
         try {
-            return new Json.Arr(api.get(ApiService.BROKER, "/api/services").items().stream()
+            return new Json.Arr(api.get("/api/services").items().stream()
                     .filter(other ->
                             isRemoved(other) && !other.at("name").text().equals(name))
                     .toList());
@@ -99,7 +98,7 @@ public final class DescribeCommand extends ShowCommand {
     /** Null where status-kanban can't say. */
     private static Json kept(AionApi api, String name) {
         try {
-            return api.get(ApiService.STATUS, "/api/board/kept/" + AionApi.escaped(name));
+            return api.get("/api/board/kept/" + AionApi.escaped(name));
         } catch (Failure e) {
             return Json.NULL;
         }
@@ -108,7 +107,7 @@ public final class DescribeCommand extends ShowCommand {
     /** What flows is worth a look, but not worth a failure. */
     private Json board(AionApi api, String name) {
         try {
-            return new Json.Arr(api.get(ApiService.STATUS, "/api/board").at("services").items().stream()
+            return new Json.Arr(api.get("/api/board").at("services").items().stream()
                     .filter(line -> line.at("service").text().equals(name))
                     .toList());
         } catch (Failure e) {

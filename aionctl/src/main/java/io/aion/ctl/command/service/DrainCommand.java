@@ -3,7 +3,6 @@ package io.aion.ctl.command.service;
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.CommandAliases;
 import io.aion.ctl.command.Pause;
@@ -56,7 +55,7 @@ public final class DrainCommand extends AionCommand {
         while (more) {
             troubles.clear();
             int now = 0;
-            Json answer = api.send(ApiService.BROKER, "POST", path, "", "");
+            Json answer = api.send("POST", path, "", "");
             for (Json queue : answer.at("queues").items()) {
                 int count = (int) queue.at("moved").number(0);
                 now += count;

@@ -3,7 +3,6 @@ package io.aion.ctl.command.service;
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.json.Json;
 import picocli.CommandLine.Command;
@@ -35,7 +34,7 @@ public final class EnvCommand extends AionCommand {
     @Override
     protected ExitCode run(AionApi api) {
         String path = "/api/services/" + AionApi.escaped(name);
-        Json answer = api.send(ApiService.BROKER, "POST", path + "/" + number + "/environment", "", "");
+        Json answer = api.send("POST", path + "/" + number + "/environment", "", "");
         answer.at("variables").fields().forEach((key, value) -> {
             // A shell would run any other name as a command.
             if (key.matches("[A-Za-z_]\\w*")) {
@@ -48,7 +47,7 @@ public final class EnvCommand extends AionCommand {
         answer.at("withheld")
                 .items()
                 .forEach(key -> env().say("aionctl: set " + key.text() + " yourself: it is confidential"));
-        if (api.get(ApiService.BROKER, path).at("instances").items().stream()
+        if (api.get(path).at("instances").items().stream()
                 .anyMatch(one -> one.at("number").number(0) == number
                         && !one.at("state").text().equals("no-command"))) {
             env().say(

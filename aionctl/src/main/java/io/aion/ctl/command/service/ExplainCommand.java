@@ -3,7 +3,6 @@ package io.aion.ctl.command.service;
 import io.aion.ctl.Env;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.CommandAliases;
 import io.aion.ctl.command.DeviceAnswers;
 import io.aion.ctl.command.DeviceOption;
@@ -46,7 +45,7 @@ public final class ExplainCommand extends ShowCommand {
         Json answer = instances(api);
         try {
             // Also those of the whole device, which may be the cause.
-            List<Json> troubles = device.of(api).get(ApiService.BROKER, "/api/health").at("troubles").items().stream()
+            List<Json> troubles = device.of(api).get("/api/health").at("troubles").items().stream()
                     .filter(one -> one.at("subject").equals(answer.at("name"))
                             || (one.at("worker").text().isEmpty()
                                     && (one.at("subject").text().isEmpty()
@@ -63,7 +62,7 @@ public final class ExplainCommand extends ShowCommand {
         String path = "/api/services/" + AionApi.escaped(CommandAliases.service(name)) + "/explain";
         devices = device.askAll(api, path);
         if (devices.isEmpty()) {
-            Json answer = device.of(api).get(ApiService.BROKER, path);
+            Json answer = device.of(api).get(path);
             return withUnreported(
                     device.of(api), InstanceCycles.ask(device.of(api)).addTo(answer));
         }
@@ -85,7 +84,7 @@ public final class ExplainCommand extends ShowCommand {
 
     private static Json withUnreported(AionApi api, Json answer) {
         try {
-            List<Json> lines = api.get(ApiService.STATUS, "/api/board/glance").at("services").items().stream()
+            List<Json> lines = api.get("/api/board/glance").at("services").items().stream()
                     .filter(line -> line.at("service").equals(answer.at("name"))
                             && line.at("unreported").number(0) > 0)
                     .toList();

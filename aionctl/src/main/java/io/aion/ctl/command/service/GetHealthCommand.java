@@ -2,7 +2,6 @@ package io.aion.ctl.command.service;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
@@ -30,7 +29,7 @@ public final class GetHealthCommand extends ShowCommand {
 
     @Override
     protected Json ask(AionApi api) {
-        return device.of(api).get(ApiService.BROKER, "/api/health");
+        return device.of(api).get("/api/health");
     }
 
     /** No table, which would cut off the cure. */

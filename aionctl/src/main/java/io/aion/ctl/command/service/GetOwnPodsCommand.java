@@ -2,7 +2,6 @@ package io.aion.ctl.command.service;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
@@ -26,7 +25,7 @@ public final class GetOwnPodsCommand extends ShowCommand {
 
     @Override
     protected Json ask(AionApi api) {
-        return device.of(api).get(ApiService.BROKER, "/api/pods");
+        return device.of(api).get("/api/pods");
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.aion.ctl.command.service;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.NamedEntries;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
@@ -29,7 +28,7 @@ public final class GetQueuesCommand extends ShowCommand {
 
     @Override
     protected Json ask(AionApi api) {
-        return named.of(api.get(ApiService.BROKER, "/api/queues"), "queue", "get queues");
+        return named.of(api.get("/api/queues"), "queue", "get queues");
     }
 
     @Override

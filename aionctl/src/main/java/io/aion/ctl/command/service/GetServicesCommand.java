@@ -2,7 +2,6 @@ package io.aion.ctl.command.service;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.DeviceAnswers;
 import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.command.NamedEntries;
@@ -50,7 +49,7 @@ public final class GetServicesCommand extends ShowCommand {
                     "name",
                     "get services");
         }
-        Json services = device.of(api).get(ApiService.BROKER, "/api/services");
+        Json services = device.of(api).get("/api/services");
         InstanceCycles cycles = InstanceCycles.ask(device.of(api));
         return named.of(
                 new Json.Arr(services.items().stream().map(cycles::addTo).toList()), "name", "get services");

@@ -2,7 +2,6 @@ package io.aion.ctl.command.service;
 
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.DeviceAnswers;
 import io.aion.ctl.json.Json;
 import java.util.List;
@@ -19,8 +18,7 @@ final class InstanceCycles {
     /** None if status-kanban does not answer: the states of the instances matter most then. */
     static InstanceCycles ask(AionApi api) {
         try {
-            return new InstanceCycles(
-                    api.get(ApiService.STATUS, "/api/board/cycles").items());
+            return new InstanceCycles(api.get("/api/board/cycles").items());
         } catch (Failure e) {
             return new InstanceCycles(List.of());
         }

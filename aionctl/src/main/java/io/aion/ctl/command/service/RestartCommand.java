@@ -3,7 +3,6 @@ package io.aion.ctl.command.service;
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.CommandAliases;
 import io.aion.ctl.command.DeviceOption;
@@ -54,11 +53,10 @@ public final class RestartCommand extends AionCommand {
     protected ExitCode run(AionApi master) {
         AionApi api = device.of(master);
         String path = "/api/services/" + AionApi.escaped(CommandAliases.service(name));
-        Json service = api.send(
-                ApiService.BROKER, "POST", path + "/restart" + (number == null ? "" : "?number=" + number), "", "");
+        Json service = api.send("POST", path + "/restart" + (number == null ? "" : "?number=" + number), "", "");
         long end = System.nanoTime() + LIMIT.toNanos();
         while (instances(service).anyMatch(RestartCommand::changes) && Pause.until(end, EVERY)) {
-            service = api.get(ApiService.BROKER, path);
+            service = api.get(path);
         }
         for (Json instance : instances(service).toList()) {
             String reason = instance.at("reason").text();

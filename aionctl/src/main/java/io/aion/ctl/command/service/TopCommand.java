@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.Pause;
 import io.aion.ctl.command.kanban.LogLagNote;
@@ -98,7 +97,7 @@ public final class TopCommand extends AionCommand {
 
     private void look(AionApi api, int round) {
         try {
-            board = api.get(ApiService.STATUS, "/api/board");
+            board = api.get("/api/board");
             said = "";
         } catch (Failure e) {
             trouble(e);
@@ -158,7 +157,7 @@ public final class TopCommand extends AionCommand {
             StringBuilder line = new StringBuilder();
             try {
                 String path = "/api/services/" + AionApi.escaped(service) + "/" + number + "/log?lines=1";
-                api.stream(ApiService.BROKER, path, false, line::append);
+                api.stream(path, false, line::append);
                 return line.toString();
             } catch (Failure e) {
                 return ""; // it may have been removed meanwhile
@@ -209,7 +208,7 @@ public final class TopCommand extends AionCommand {
 
     private static Json broker(AionApi api, String path) {
         try {
-            return api.get(ApiService.BROKER, path);
+            return api.get(path);
         } catch (Failure e) {
             // Flow and states come from two services; the view goes on with the one that answers.
             return Json.NULL;

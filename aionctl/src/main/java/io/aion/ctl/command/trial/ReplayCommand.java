@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.StandardInput;
 import io.aion.ctl.output.Table;
@@ -70,10 +69,9 @@ public final class ReplayCommand extends AionCommand {
     protected ExitCode run(AionApi api) {
         String text = Trials.textInEffect(api);
         Wiring wiring = Trials.inEffect(text, Optional.empty())
-                .withLimits(
-                        () -> Path.of(api.send(ApiService.BROKER, "POST", "/api/file/wanted", "application/yaml", text)
-                                .at("folder")
-                                .text()));
+                .withLimits(() -> Path.of(api.send("POST", "/api/file/wanted", "application/yaml", text)
+                        .at("folder")
+                        .text()));
         Trials.requireKnown(targets, wiring);
         ReplayWay way = ReplayWay.to(targets, wiring);
         Set<String> runs = Set.copyOf(way.runs());
@@ -91,7 +89,7 @@ public final class ReplayCommand extends AionCommand {
         }
         ask(way, wiring, from);
         Recording recording = new LogSpan(api, "", start.readFrom(), to);
-        Path folder = Path.of(api.send(ApiService.BROKER, "POST", "/api/file/diff", "application/yaml", text)
+        Path folder = Path.of(api.send("POST", "/api/file/diff", "application/yaml", text)
                 .at("servicesDir", "folder")
                 .text());
         try (Programs programs = wait.programs(env(), wiring, folder.toAbsolutePath())) {
@@ -166,7 +164,7 @@ public final class ReplayCommand extends AionCommand {
                 String path = "/api/services/" + AionApi.escaped(receiver.service()) + "/" + receiver.number()
                         + "/kanban?replayOf=" + AionApi.escaped(kanban.flow());
                 String body = new String(KanbanCodec.toJson(content), StandardCharsets.UTF_8);
-                api.send(ApiService.STATUS, "POST", path, "application/json", body);
+                api.send("POST", path, "application/json", body);
                 count("sent to " + receiver.service());
             } else {
                 count("not sent, because their payloads are gone, or their files exist only during the replay");

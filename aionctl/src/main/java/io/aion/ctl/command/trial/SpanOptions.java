@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.Moments;
 import io.aion.ctl.json.Json;
 import java.time.Instant;
@@ -42,7 +41,7 @@ final class SpanOptions {
         if (since == null) {
             throw new Failure(ExitCode.USAGE, "--since is missing, as in: --since 1h");
         }
-        Json lag = api.get(ApiService.LOG, "/api/kanban/lag");
+        Json lag = api.get("/api/kanban/lag");
         if (lag.at("behind").isTrue()) {
             env.say(lag.at("message").text());
         }

@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.trial.engine.Wiring;
 import io.aion.ctl.trial.recording.SpanStart;
 import io.aion.services.DevicePart;
@@ -26,7 +25,7 @@ final class Trials {
 
     /** The file in effect. Without the token its secrets would be hidden, and so look changed. */
     static String textInEffect(AionApi api) {
-        return api.text(ApiService.BROKER, "/api/file", true);
+        return api.text("/api/file", true);
     }
 
     /** What one device runs of that file. */

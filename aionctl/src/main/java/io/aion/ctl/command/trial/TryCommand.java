@@ -3,7 +3,6 @@ package io.aion.ctl.command.trial;
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.command.StandardInput;
@@ -172,7 +171,7 @@ public final class TryCommand extends AionCommand {
     /** A recording does not say which file has made it. */
     private Optional<String> earlierText(AionApi api) {
         if (revision != null) {
-            return Optional.of(api.text(ApiService.BROKER, "/api/file/revisions/" + AionApi.escaped(revision), true));
+            return Optional.of(api.text("/api/file/revisions/" + AionApi.escaped(revision), true));
         }
         return recordingFile == null ? Optional.of(Trials.textInEffect(api)) : Optional.empty();
     }

@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.cluster.Kubectl;
 import io.aion.ctl.command.AionCommand;
 import picocli.CommandLine.Command;
@@ -22,9 +21,7 @@ public final class WebCommand extends AionCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        String code = api.send(ApiService.BROKER, "POST", "/api/page/codes", "", "")
-                .at("code")
-                .text();
+        String code = api.send("POST", "/api/page/codes", "", "").at("code").text();
         if (code.isEmpty()) {
             throw new Failure(ExitCode.FAILED, "AION's answer has no code");
         }

@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.StandardInput;
 import io.aion.ctl.json.Json;
@@ -46,12 +45,7 @@ public final class WebUserAddCommand extends AionCommand {
             throw new Failure(ExitCode.USAGE, "the password is empty; type it, or send it to standard input");
         }
         Json body = new Json.Obj(Map.of("role", Json.of(role), "password", Json.of(password)));
-        api.send(
-                ApiService.BROKER,
-                "PUT",
-                "/api/users/" + AionApi.escaped(name),
-                "application/json",
-                JsonWriter.line(body));
+        api.send("PUT", "/api/users/" + AionApi.escaped(name), "application/json", JsonWriter.line(body));
         env().out().println(name + " may sign in as " + role);
         return ExitCode.OK;
     }

@@ -2,7 +2,6 @@ package io.aion.ctl.command.web;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;
@@ -19,7 +18,7 @@ public final class WebUserListCommand extends ShowCommand {
 
     @Override
     protected Json ask(AionApi api) {
-        return api.get(ApiService.BROKER, "/api/users");
+        return api.get("/api/users");
     }
 
     @Override

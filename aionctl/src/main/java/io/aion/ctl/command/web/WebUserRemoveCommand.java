@@ -3,7 +3,6 @@ package io.aion.ctl.command.web;
 import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -22,7 +21,7 @@ public final class WebUserRemoveCommand extends AionCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        api.send(ApiService.BROKER, "DELETE", "/api/users/" + AionApi.escaped(name), "", "");
+        api.send("DELETE", "/api/users/" + AionApi.escaped(name), "", "");
         env().out().println("removed " + name);
         return ExitCode.OK;
     }

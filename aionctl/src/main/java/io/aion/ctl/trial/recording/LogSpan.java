@@ -3,7 +3,6 @@ package io.aion.ctl.trial.recording;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,7 +87,6 @@ public final class LogSpan implements Recording {
         List<String> names = Entries.fileNames(entry);
         try {
             List<Json> files = api.get(
-                            ApiService.LOG,
                             "/api/kanban/" + AionApi.escaped(entry.at("id").text()))
                     .at("files")
                     .items();
@@ -98,7 +96,7 @@ public final class LogSpan implements Recording {
             for (int i = 0; i < files.size(); i++) {
                 Path file = folder.resolve(names.get(i));
                 Files.createDirectories(file.getParent());
-                api.download(ApiService.BROKER, files.get(i).at("link").text(), file);
+                api.download(files.get(i).at("link").text(), file);
             }
             return Optional.of(names);
         } catch (Failure e) {
@@ -122,14 +120,14 @@ public final class LogSpan implements Recording {
 
     private Json page(String query) {
         try {
-            return api.get(ApiService.LOG, query + withoutReceipts);
+            return api.get(query + withoutReceipts);
         } catch (Failure e) {
             if (withoutReceipts.isEmpty() || !String.valueOf(e.getMessage()).contains("no condition \"receipts\"")) {
                 throw e;
             }
             // A device with an earlier AION.
             withoutReceipts = "";
-            return api.get(ApiService.LOG, query);
+            return api.get(query);
         }
     }
 

@@ -3,7 +3,6 @@ package io.aion.ctl.trial.recording;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.json.PlainValues;
 import io.aion.ctl.trial.engine.StartState;
@@ -59,7 +58,7 @@ public record SpanStart(boolean known, StartState state, Instant readFrom, Optio
 
     private static List<Json> snapshots(AionApi api) {
         try {
-            return api.get(ApiService.STATUS, SNAPSHOTS).items();
+            return api.get(SNAPSHOTS).items();
         } catch (Failure e) {
             // An earlier AION has none, and the log alone allows a trial while Redis is away.
             if (e.exit() == ExitCode.INTERRUPTED) {
@@ -70,16 +69,12 @@ public record SpanStart(boolean known, StartState state, Instant readFrom, Optio
     }
 
     private static boolean logReaches(AionApi api, Instant time) {
-        return !api.get(ApiService.LOG, "/api/kanban?limit=1&to=" + time)
-                .at("kanban")
-                .items()
-                .isEmpty();
+        return !api.get("/api/kanban?limit=1&to=" + time).at("kanban").items().isEmpty();
     }
 
     private static StartState read(AionApi api, Instant at) {
         Map<Instance, StartState.OfRule> rules = new HashMap<>();
-        for (Json rule :
-                api.get(ApiService.STATUS, SNAPSHOTS + "/" + at.toEpochMilli()).items()) {
+        for (Json rule : api.get(SNAPSHOTS + "/" + at.toEpochMilli()).items()) {
             Map<String, StateEntry> entries = new HashMap<>();
             rule.at("entries")
                     .fields()

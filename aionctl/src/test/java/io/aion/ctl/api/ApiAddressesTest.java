@@ -1,0 +1,33 @@
+package io.aion.ctl.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ApiAddressesTest {
+
+    private final ApiAddresses addresses = new ApiAddresses("broker", "status", "log");
+
+    @Test
+    void eachCallGoesToTheServiceThatAnswersIt() {
+        assertGoTo(
+                "status",
+                "/api/board",
+                "/api/board/alarms?all=true",
+                "/api/services/a/1/kanban",
+                "/api/services/a/1/kanban?replayOf=f");
+        assertGoTo("log", "/api/kanban?limit=1", "/api/kanban/lag", "/api/trace/f");
+        assertGoTo(
+                "broker",
+                "/api/services/kanban",
+                "/api/services/board/1/log",
+                "/api/workers/*/api/board/cycles",
+                "/api/workers/trace/f",
+                "/api/data?path=a/1/kanban");
+    }
+
+    private void assertGoTo(String address, String... paths) {
+        assertThat(Stream.of(paths).map(addresses::of)).containsOnly(address);
+    }
+}
