@@ -4,6 +4,7 @@ import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.json.JsonReader;
+import io.aion.ctl.json.JsonWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -86,7 +87,21 @@ public final class AionApi {
 
     /** Reads. */
     public Json get(String path) {
-        return json(call("GET", path, null, ""));
+        return json(ask(path));
+    }
+
+    /** Reads what a command can do without; {@link Json#NULL} after any failure. */
+    public Json getOrNull(String path) {
+        try {
+            return get(path);
+        } catch (Failure e) {
+            return Json.NULL;
+        }
+    }
+
+    /** Reads; a refusal is not a failure here. */
+    public HttpAnswer ask(String path) {
+        return ask(path, false);
     }
 
     /** Where the service broker and the web page answer. */
@@ -96,21 +111,22 @@ public final class AionApi {
 
     /** Reads a text, with what only the holder of the token may see if asked for. */
     public String text(String path, boolean withToken) {
-        try {
-            return accepted(answer(reading(path, withToken, timeoutMillis))).body();
-        } catch (IOException e) {
-            throw unreachable(addresses.of(path), e);
-        }
+        return accepted(ask(path, withToken)).body();
     }
 
     /** Sends something and reads the answer. */
     public Json send(String method, String path, String contentType, String body) {
-        return json(call(method, path, body, contentType));
+        return json(exchange(method, path, contentType, body));
     }
 
-    /** Sends something; an answer that a person has to read, such as faults of a file, is not a failure here. */
-    public HttpAnswer exchange(String method, String path, String contentType, String body) {
-        return call(method, path, body, contentType);
+    /** The same with JSON. */
+    public Json send(String method, String path, Json body) {
+        return send(method, path, "application/json", JsonWriter.line(body));
+    }
+
+    /** The same without a body. */
+    public Json send(String method, String path) {
+        return send(method, path, "", "");
     }
 
     /**
@@ -120,12 +136,8 @@ public final class AionApi {
      */
     public void stream(String path, boolean forEver, Consumer<String> piece) {
         try {
-            HttpURLConnection connection = reading(path, false, forEver ? 0 : timeoutMillis);
-            int status = connection.getResponseCode();
-            if (status >= 300) {
-                accepted(new HttpAnswer(status, body(connection, status)));
-            }
-            try (Reader reader = new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8)) {
+            InputStream in = content(path, forEver ? 0 : timeoutMillis);
+            try (Reader reader = new InputStreamReader(in, StandardCharsets.UTF_8)) {
                 char[] buffer = new char[PIECE];
                 for (int read = reader.read(buffer); read >= 0; read = reader.read(buffer)) {
                     piece.accept(new String(buffer, 0, read));
@@ -142,15 +154,8 @@ public final class AionApi {
 
     /** Reads an answer into a new file. */
     public void download(String path, Path file) {
-        try {
-            HttpURLConnection connection = reading(path, false, timeoutMillis);
-            int status = connection.getResponseCode();
-            if (status >= 300) {
-                accepted(new HttpAnswer(status, body(connection, status)));
-            }
-            try (InputStream in = connection.getInputStream()) {
-                Files.copy(in, file, StandardCopyOption.REPLACE_EXISTING);
-            }
+        try (InputStream in = content(path, timeoutMillis)) {
+            Files.copy(in, file, StandardCopyOption.REPLACE_EXISTING);
         } catch (FileSystemException e) {
             throw new Failure(ExitCode.USAGE, "'" + file + "' can't be written: " + e);
         } catch (IOException e) {
@@ -176,14 +181,8 @@ public final class AionApi {
         }
     }
 
-    private HttpAnswer call(String method, String path, @Nullable String body, String contentType) {
-        if (method.equals("GET")) {
-            try {
-                return answer(reading(path, false, timeoutMillis));
-            } catch (IOException e) {
-                throw unreachable(addresses.of(path), e);
-            }
-        }
+    /** Sends something; an answer that a person has to read, such as faults of a file, is not a failure here. */
+    public HttpAnswer exchange(String method, String path, String contentType, String body) {
         HttpURLConnection connection = open(method, addresses.of(path), path);
         authorize(connection);
         // AION records who changed services.yml. Below sudo, that is the person and not root.
@@ -198,13 +197,21 @@ public final class AionApi {
             connection.setReadTimeout((int) SlowChanges.LONGEST.toMillis());
         }
         try {
-            connection.getOutputStream().write((body == null ? "" : body).getBytes(StandardCharsets.UTF_8));
+            connection.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw unreachable(addresses.of(path), e);
         }
         return slow == null
                 ? answerToChange(path, connection)
                 : slow.await(() -> answerToChange(path, connection), timeoutMillis, () -> isAlive(path));
+    }
+
+    private HttpAnswer ask(String path, boolean withToken) {
+        try {
+            return answer(reading(path, withToken, timeoutMillis));
+        } catch (IOException e) {
+            throw unreachable(addresses.of(path), e);
+        }
     }
 
     private HttpAnswer answerToChange(String path, HttpURLConnection connection) {
@@ -232,9 +239,12 @@ public final class AionApi {
         }
     }
 
-    private static HttpAnswer answer(HttpURLConnection connection) throws IOException {
-        int status = connection.getResponseCode();
-        return new HttpAnswer(status, body(connection, status));
+    private InputStream content(String path, int patience) throws IOException {
+        HttpURLConnection connection = reading(path, false, patience);
+        if (connection.getResponseCode() >= 300) {
+            accepted(answer(connection));
+        }
+        return connection.getInputStream();
     }
 
     /** An answered call. The token is shown where it is wanted, or AION asks for it. */
@@ -274,10 +284,11 @@ public final class AionApi {
         }
     }
 
-    private static String body(HttpURLConnection connection, int status) throws IOException {
+    private static HttpAnswer answer(HttpURLConnection connection) throws IOException {
+        int status = connection.getResponseCode();
         InputStream stream = status >= 400 ? connection.getErrorStream() : connection.getInputStream();
         if (stream == null) {
-            return "";
+            return new HttpAnswer(status, "");
         }
         try (stream) {
             byte[] bytes = stream.readNBytes(MAX_ANSWER + 1);
@@ -285,7 +296,7 @@ public final class AionApi {
                 throw new Failure(
                         ExitCode.FAILED, "AION's answer has more than " + MAX_ANSWER + " bytes; narrow the request");
             }
-            return new String(bytes, StandardCharsets.UTF_8);
+            return new HttpAnswer(status, new String(bytes, StandardCharsets.UTF_8));
         }
     }
 

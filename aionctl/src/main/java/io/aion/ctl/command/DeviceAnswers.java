@@ -29,7 +29,7 @@ public record DeviceAnswers(List<Json> all, String failure) {
     public static DeviceAnswers ask(AionApi api, String path) {
         HttpAnswer answer;
         try {
-            answer = api.exchange("GET", "/api/workers/*" + path, "", "");
+            answer = api.ask("/api/workers/*" + path);
         } catch (Failure e) {
             // Without the token, a caller from another machine may still read the device itself.
             if (e.isDenied()) {
@@ -47,11 +47,7 @@ public record DeviceAnswers(List<Json> all, String failure) {
 
     /** False also if AION does not say. */
     public static boolean hasWorkers(AionApi api) {
-        try {
-            return !api.get("/api/workers").items().isEmpty();
-        } catch (Failure e) {
-            return false;
-        }
+        return !api.getOrNull("/api/workers").items().isEmpty();
     }
 
     /**

@@ -6,7 +6,6 @@ import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.json.Json;
-import io.aion.ctl.json.JsonWriter;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -48,8 +47,7 @@ public abstract class RuleActionCommand extends AionCommand {
     protected ExitCode run(AionApi api) {
         Json request = new Json.Obj(Map.of("service", Json.of(rule)))
                 .with("value", value == null ? Json.NULL : Json.of(value));
-        device.of(api)
-                .send("POST", "/api/board/alarms/" + action, "application/json", JsonWriter.line(completed(request)));
+        device.of(api).send("POST", "/api/board/alarms/" + action, completed(request));
         env().out().println("sent to " + rule + ": " + action + (value == null ? "" : " " + value));
         return ExitCode.OK;
     }

@@ -19,8 +19,7 @@ public final class EraseAgainCommand extends AionCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        String begun =
-                api.send("POST", "/api/erasures/again", "", "").at("erasures").text();
+        String begun = api.send("POST", "/api/erasures/again").at("erasures").text();
         env().out().println(begun + " erasures begin again; 'aionctl get erasures' shows how far they are");
         return ExitCode.OK;
     }

@@ -8,7 +8,6 @@ import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.OutputOption;
 import io.aion.ctl.command.StandardInput;
 import io.aion.ctl.json.Json;
-import io.aion.ctl.json.JsonWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +63,7 @@ abstract class EraseWhatCommand extends AionCommand {
     private static Json call(AionApi api, Map<String, Json> what, boolean dryRun) {
         Map<String, Json> request = new LinkedHashMap<>(what);
         request.put("dryRun", new Json.Bool(dryRun));
-        return api.send("POST", "/api/erasures", "application/json", JsonWriter.line(new Json.Obj(request)));
+        return api.send("POST", "/api/erasures", new Json.Obj(request));
     }
 
     private static List<String> lines(String beginning, Json erasure) {

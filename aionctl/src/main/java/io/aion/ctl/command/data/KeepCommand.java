@@ -46,8 +46,7 @@ public final class KeepCommand extends AionCommand {
             return ExitCode.OK;
         }
         for (String file : files) {
-            Json changed = api.send(
-                    release ? "DELETE" : "PUT", "/api/sweeps/kept?path=" + AionApi.escaped(path(file)), "", "");
+            Json changed = api.send(release ? "DELETE" : "PUT", "/api/sweeps/kept?path=" + AionApi.escaped(path(file)));
             env().out()
                     .println((release ? "released " : "kept ")
                             + changed.at("path").text());

@@ -27,7 +27,7 @@ public final class SweepNowCommand extends AionCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        Json swept = api.send("POST", "/api/sweeps", "", "");
+        Json swept = api.send("POST", "/api/sweeps");
         output.show(
                 env(),
                 swept,

@@ -1,6 +1,5 @@
 package io.aion.ctl.command.file;
 
-import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.json.Json;
 import java.util.List;
@@ -16,12 +15,7 @@ public final class FileFaultsNote {
 
     /** Empty where the file is in effect and has ended nothing, or AION does not say. */
     public static String ask(AionApi api) {
-        List<Json> faults;
-        try {
-            faults = api.get("/api/file/faults").items();
-        } catch (Failure e) {
-            return "";
-        }
+        List<Json> faults = api.getOrNull("/api/file/faults").items();
         String lines = faults.stream()
                 .filter(fault ->
                         FileAnswer.isError(fault) || fault.at("message").text().contains(ENDS_EVERYTHING))

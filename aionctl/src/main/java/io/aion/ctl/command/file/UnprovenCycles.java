@@ -1,6 +1,5 @@
 package io.aion.ctl.command.file;
 
-import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.CycleText;
@@ -36,17 +35,15 @@ final class UnprovenCycles {
         ServicesFile file = ServicesParser.parse(text.getBytes(StandardCharsets.UTF_8), name)
                 .file()
                 .orElse(ServicesFile.empty());
-        List<Json> kept;
-        try {
-            kept = api.get("/api/board/cycles/kept").items();
-        } catch (Failure e) {
+        Json kept = api.getOrNull("/api/board/cycles/kept");
+        if (kept.isNull()) {
             return List.of();
         }
         List<String> lines = new ArrayList<>();
         for (Microservice service : file.microservices().values()) {
             boolean receives = InstanceRoutes.of(file).receives(service);
             service.cycle()
-                    .flatMap(cycle -> doubt(cycle, !receives, kept)
+                    .flatMap(cycle -> doubt(cycle, !receives, kept.items())
                             .map(doubt -> receives && !service.inMemory() && cycle.micros() < NEEDS_MEMORY_MICROS
                                     ? doubt + IN_MEMORY
                                     : doubt))

@@ -6,7 +6,6 @@ import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.json.Json;
-import io.aion.ctl.json.JsonWriter;
 import io.aion.ctl.output.Table;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -37,11 +36,7 @@ public final class DeviceAdmitCommand extends AionCommand {
         } else if (name.isEmpty()) {
             throw new Failure(ExitCode.USAGE, "the device needs a name: aionctl device admit " + id + " NAME");
         } else {
-            api.send(
-                    "PUT",
-                    PATH + "/" + AionApi.escaped(id),
-                    "application/json",
-                    JsonWriter.line(Json.NULL.with("name", Json.of(name))));
+            api.send("PUT", PATH + "/" + AionApi.escaped(id), Json.NULL.with("name", Json.of(name)));
             env().out().println("admitted " + name + "; it joins within 10 s");
         }
         return ExitCode.OK;

@@ -6,7 +6,6 @@ import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.json.Json;
-import io.aion.ctl.json.JsonWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,8 +58,7 @@ public final class DeviceAllowCommand extends AionCommand {
         if (manage || noManage) {
             body.put("manage", new Json.Bool(manage));
         }
-        Json device = api.send(
-                "PUT", "/api/trust/" + AionApi.escaped(name), "application/json", JsonWriter.line(new Json.Obj(body)));
+        Json device = api.send("PUT", "/api/trust/" + AionApi.escaped(name), new Json.Obj(body));
         if (sending) {
             env().out().println(AllowOption.describe(device));
         }

@@ -6,7 +6,6 @@ import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.json.Json;
-import io.aion.ctl.json.JsonWriter;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -57,8 +56,7 @@ public final class DeviceInviteCommand extends AionCommand {
             throw new Failure(
                     ExitCode.USAGE, "a code for a disk image needs both --devices and --days, and takes no --allow");
         }
-        String code = api.send(
-                        "POST", "/api/trust/invitations", "application/json", JsonWriter.line(new Json.Obj(body)))
+        String code = api.send("POST", "/api/trust/invitations", new Json.Obj(body))
                 .at("code")
                 .text();
         env().out().println(code);

@@ -58,7 +58,7 @@ public final class DeviceJoinCommand extends AionCommand {
         if (manage) {
             body.put("manage", new Json.Bool(true));
         }
-        Json device = api.send("POST", "/api/trust", "application/json", JsonWriter.line(new Json.Obj(body)));
+        Json device = api.send("POST", "/api/trust", new Json.Obj(body));
         env().out().println("joined " + device.at("name").text());
         if (manage) {
             AllowOption.describeManaging(env(), device);

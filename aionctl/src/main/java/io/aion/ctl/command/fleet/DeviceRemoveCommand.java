@@ -23,7 +23,7 @@ public final class DeviceRemoveCommand extends AionCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        api.send("DELETE", "/api/trust/" + AionApi.escaped(name), "", "");
+        api.send("DELETE", "/api/trust/" + AionApi.escaped(name));
         env().out().println("removed " + name);
         env().say("If " + name + " still runs, remove this device there too.");
         env().say("Kanban that wait for it stay here. Once services.yml no longer sends to it, 'aionctl drain SERVICE'"

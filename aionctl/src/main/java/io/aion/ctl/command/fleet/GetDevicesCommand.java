@@ -49,7 +49,7 @@ public final class GetDevicesCommand extends ShowCommand {
     protected Json ask(AionApi api) {
         // Where the services are processes of their own, each knows one half.
         unknown = "";
-        HttpAnswer listed = api.exchange("GET", "/api/devices", "", "");
+        HttpAnswer listed = api.ask("/api/devices");
         Optional<Json> trusted = ofSendAnything(api, "/api/trust");
         Json all = trusted.isEmpty()
                 ? api.json(listed)
@@ -57,14 +57,14 @@ public final class GetDevicesCommand extends ShowCommand {
         Json known = ofSendAnything(api, "/api/transfers")
                 .map(transfers -> withSending(all, transfers))
                 .orElse(all);
-        HttpAnswer workers = api.exchange("GET", "/api/workers", "", "");
+        HttpAnswer workers = api.ask("/api/workers");
         // An older AION has none, and a service broker that stands by does not know.
         return named.of(workers.status() == OK ? withWorkers(known, api.json(workers)) : known, "name", "get devices");
     }
 
     /** The devices of the file are worth seeing without it, too. */
     private Optional<Json> ofSendAnything(AionApi api, String path) {
-        HttpAnswer answer = api.exchange("GET", path, "", "");
+        HttpAnswer answer = api.ask(path);
         if (AWAY.contains(answer.status())) {
             unknown = answer.problem();
         }

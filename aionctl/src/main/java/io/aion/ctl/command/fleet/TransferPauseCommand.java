@@ -4,6 +4,7 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.json.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -31,6 +32,6 @@ public final class TransferPauseCommand extends AionCommand {
     }
 
     static void steer(AionApi api, String device, boolean paused) {
-        api.send("PUT", "/api/transfers/" + AionApi.escaped(device), "application/json", "{\"paused\":" + paused + "}");
+        api.send("PUT", "/api/transfers/" + AionApi.escaped(device), Json.NULL.with("paused", new Json.Bool(paused)));
     }
 }

@@ -7,7 +7,6 @@ import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.DeviceAnswers;
 import io.aion.ctl.command.DeviceOption;
-import io.aion.ctl.json.Json;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -99,9 +98,5 @@ abstract class DeadChangeCommand extends AionCommand {
 
     private static String path(String id) {
         return "/api/dead/" + AionApi.escaped(id);
-    }
-
-    final Json call(AionApi api, String method, String path) {
-        return api.send(method, path, "", "");
     }
 }

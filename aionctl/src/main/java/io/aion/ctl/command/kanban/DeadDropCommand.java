@@ -14,7 +14,7 @@ public final class DeadDropCommand extends DeadChangeCommand {
 
     @Override
     String changed(AionApi api, String path) {
-        call(api, "DELETE", path);
+        api.send("DELETE", path);
         return "dropped";
     }
 }

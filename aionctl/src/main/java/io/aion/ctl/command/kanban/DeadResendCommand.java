@@ -14,7 +14,7 @@ public final class DeadResendCommand extends DeadChangeCommand {
 
     @Override
     String changed(AionApi api, String path) {
-        String to = call(api, "POST", path + "/resend").at("to").text();
+        String to = api.send("POST", path + "/resend").at("to").text();
         return to.isEmpty() ? "resent" : "resent to " + to;
     }
 }

@@ -13,11 +13,7 @@ public final class LogLagNote {
 
     /** One sentence; empty while the log is current, or if AION does not say. */
     public static String ask(AionApi api) {
-        try {
-            return Table.printable(api.get("/api/kanban/lag").at("message").text());
-        } catch (Failure e) {
-            return "";
-        }
+        return Table.printable(api.getOrNull("/api/kanban/lag").at("message").text());
     }
 
     /** Asks the log. If its store is too slow to answer, the failure says that, and not that AION is away. */

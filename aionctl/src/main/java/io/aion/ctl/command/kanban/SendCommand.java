@@ -10,7 +10,6 @@ import io.aion.ctl.command.InputFile;
 import io.aion.ctl.command.OutputOption;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.json.JsonReader;
-import io.aion.ctl.json.JsonWriter;
 import io.aion.ctl.output.Table;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -68,7 +67,7 @@ public final class SendCommand extends AionCommand {
         }
         kanban.put("metadata", metadata());
         String path = "/api/services/" + AionApi.escaped(CommandAliases.service(service)) + "/" + number + "/kanban";
-        Json answer = api.send("POST", path, "application/json", JsonWriter.line(new Json.Obj(kanban)));
+        Json answer = api.send("POST", path, new Json.Obj(kanban));
         output.show(env(), answer, width -> {
             Table table = new Table("ID", "FLOW");
             table.row(answer.at("id").text(), answer.at("flow").text());

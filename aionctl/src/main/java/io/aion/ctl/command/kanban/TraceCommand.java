@@ -52,7 +52,7 @@ public final class TraceCommand extends ShowCommand {
     protected Json ask(AionApi master) {
         devices = DeviceAnswers.NONE;
         if (device.name().isEmpty() && DeviceAnswers.hasWorkers(master)) {
-            HttpAnswer answer = master.exchange("GET", "/api/workers/trace/" + AionApi.escaped(flow), "", "");
+            HttpAnswer answer = master.ask("/api/workers/trace/" + AionApi.escaped(flow));
             if (answer.status() == OK) {
                 Json way = master.json(answer);
                 devices = new DeviceAnswers(way.at("missing").items(), "");

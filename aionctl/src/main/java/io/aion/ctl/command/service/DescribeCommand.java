@@ -53,7 +53,7 @@ public final class DescribeCommand extends ShowCommand {
         all.put("queues", queues(api, name));
         all.put("board", board(api, name));
         all.put("removedServices", removed(api, name));
-        all.put("kept", kept(api, name));
+        all.put("kept", api.getOrNull("/api/board/kept/" + AionApi.escaped(name)));
         return new Json.Obj(all);
     }
 
@@ -93,15 +93,6 @@ public final class DescribeCommand extends ShowCommand {
 
     private static boolean isRemoved(Json service) {
         return service.at("removed") instanceof Json.Bool(boolean removed) && removed;
-    }
-
-    /** Null where status-kanban can't say. */
-    private static Json kept(AionApi api, String name) {
-        try {
-            return api.get("/api/board/kept/" + AionApi.escaped(name));
-        } catch (Failure e) {
-            return Json.NULL;
-        }
     }
 
     /** What flows is worth a look, but not worth a failure. */

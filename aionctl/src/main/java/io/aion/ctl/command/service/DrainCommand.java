@@ -55,7 +55,7 @@ public final class DrainCommand extends AionCommand {
         while (more) {
             troubles.clear();
             int now = 0;
-            Json answer = api.send("POST", path, "", "");
+            Json answer = api.send("POST", path);
             for (Json queue : answer.at("queues").items()) {
                 int count = (int) queue.at("moved").number(0);
                 now += count;

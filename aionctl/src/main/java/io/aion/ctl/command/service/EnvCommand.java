@@ -34,7 +34,7 @@ public final class EnvCommand extends AionCommand {
     @Override
     protected ExitCode run(AionApi api) {
         String path = "/api/services/" + AionApi.escaped(name);
-        Json answer = api.send("POST", path + "/" + number + "/environment", "", "");
+        Json answer = api.send("POST", path + "/" + number + "/environment");
         answer.at("variables").fields().forEach((key, value) -> {
             // A shell would run any other name as a command.
             if (key.matches("[A-Za-z_]\\w*")) {

@@ -83,15 +83,11 @@ public final class ExplainCommand extends ShowCommand {
     }
 
     private static Json withUnreported(AionApi api, Json answer) {
-        try {
-            List<Json> lines = api.get("/api/board/glance").at("services").items().stream()
-                    .filter(line -> line.at("service").equals(answer.at("name"))
-                            && line.at("unreported").number(0) > 0)
-                    .toList();
-            return lines.isEmpty() ? answer : answer.with("board", new Json.Arr(lines));
-        } catch (Failure e) {
-            return answer;
-        }
+        List<Json> lines = api.getOrNull("/api/board/glance").at("services").items().stream()
+                .filter(line -> line.at("service").equals(answer.at("name"))
+                        && line.at("unreported").number(0) > 0)
+                .toList();
+        return lines.isEmpty() ? answer : answer.with("board", new Json.Arr(lines));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.aion.ctl.command.service;
 
-import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.DeviceAnswers;
 import io.aion.ctl.json.Json;
@@ -17,11 +16,7 @@ final class InstanceCycles {
 
     /** None if status-kanban does not answer: the states of the instances matter most then. */
     static InstanceCycles ask(AionApi api) {
-        try {
-            return new InstanceCycles(api.get("/api/board/cycles").items());
-        } catch (Failure e) {
-            return new InstanceCycles(List.of());
-        }
+        return new InstanceCycles(api.getOrNull("/api/board/cycles").items());
     }
 
     /** Those of one device, from all devices' answers to {@code GET /api/board/cycles}. */

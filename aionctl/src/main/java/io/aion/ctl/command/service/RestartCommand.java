@@ -53,7 +53,7 @@ public final class RestartCommand extends AionCommand {
     protected ExitCode run(AionApi master) {
         AionApi api = device.of(master);
         String path = "/api/services/" + AionApi.escaped(CommandAliases.service(name));
-        Json service = api.send("POST", path + "/restart" + (number == null ? "" : "?number=" + number), "", "");
+        Json service = api.send("POST", path + "/restart" + (number == null ? "" : "?number=" + number));
         long end = System.nanoTime() + LIMIT.toNanos();
         while (instances(service).anyMatch(RestartCommand::changes) && Pause.until(end, EVERY)) {
             service = api.get(path);

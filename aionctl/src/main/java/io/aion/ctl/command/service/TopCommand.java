@@ -103,11 +103,12 @@ public final class TopCommand extends AionCommand {
             trouble(e);
             return;
         }
+        // Flow and states come from two services; the view goes on with the one that answers.
         if (!env().errIsTerminal()) {
             if (round % PLAIN == 0) {
-                String full = broker(api, "/api/topology").at("alarm").text();
+                String full = api.getOrNull("/api/topology").at("alarm").text();
                 env().say(BoardView.line(board) + (full.isEmpty() ? "" : "  " + full));
-                services = broker(api, "/api/services");
+                services = api.getOrNull("/api/services");
                 // Once, not every five seconds: only its figures change.
                 List<String> troubles = BoardView.troubles(board, services);
                 troubles.stream()
@@ -124,10 +125,10 @@ public final class TopCommand extends AionCommand {
         Terminal.Size known = size;
         if (known == null || round % SLOW == 0) {
             known = measured(known);
-            services = broker(api, "/api/services");
+            services = api.getOrNull("/api/services");
             starting = starting(api, services);
-            queues = broker(api, "/api/queues");
-            alarm = broker(api, "/api/topology").at("alarm").text();
+            queues = api.getOrNull("/api/queues");
+            alarm = api.getOrNull("/api/topology").at("alarm").text();
             alarm = alarm.isEmpty() ? LogLagNote.ask(api) : alarm;
         }
         int width = known.width();
@@ -204,15 +205,6 @@ public final class TopCommand extends AionCommand {
             env().err().flush();
         }
         said = message;
-    }
-
-    private static Json broker(AionApi api, String path) {
-        try {
-            return api.get(path);
-        } catch (Failure e) {
-            // Flow and states come from two services; the view goes on with the one that answers.
-            return Json.NULL;
-        }
     }
 
     /**

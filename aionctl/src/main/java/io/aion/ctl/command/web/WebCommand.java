@@ -21,7 +21,7 @@ public final class WebCommand extends AionCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        String code = api.send("POST", "/api/page/codes", "", "").at("code").text();
+        String code = api.send("POST", "/api/page/codes").at("code").text();
         if (code.isEmpty()) {
             throw new Failure(ExitCode.FAILED, "AION's answer has no code");
         }

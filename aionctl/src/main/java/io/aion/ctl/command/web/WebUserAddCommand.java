@@ -7,7 +7,6 @@ import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.StandardInput;
 import io.aion.ctl.json.Json;
-import io.aion.ctl.json.JsonWriter;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -45,7 +44,7 @@ public final class WebUserAddCommand extends AionCommand {
             throw new Failure(ExitCode.USAGE, "the password is empty; type it, or send it to standard input");
         }
         Json body = new Json.Obj(Map.of("role", Json.of(role), "password", Json.of(password)));
-        api.send("PUT", "/api/users/" + AionApi.escaped(name), "application/json", JsonWriter.line(body));
+        api.send("PUT", "/api/users/" + AionApi.escaped(name), body);
         env().out().println(name + " may sign in as " + role);
         return ExitCode.OK;
     }

@@ -21,7 +21,7 @@ public final class WebUserRemoveCommand extends AionCommand {
 
     @Override
     protected ExitCode run(AionApi api) {
-        api.send("DELETE", "/api/users/" + AionApi.escaped(name), "", "");
+        api.send("DELETE", "/api/users/" + AionApi.escaped(name));
         env().out().println("removed " + name);
         return ExitCode.OK;
     }
