@@ -66,6 +66,11 @@ public sealed interface Json {
         return this instanceof Arr arr ? arr.values() : List.of();
     }
 
+    /** The same as texts. */
+    default List<String> texts() {
+        return items().stream().map(Json::text).toList();
+    }
+
     /** The keys and values of an object; none of anything else. */
     default Map<String, Json> fields() {
         return this instanceof Obj obj ? obj.fields() : Map.of();

@@ -3,7 +3,6 @@ package io.aion.ctl.output;
 import io.aion.ctl.json.Json;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /** Queues that the file names in {@code env}, as the edges that they are: who writes to whom. */
 public final class Edges {
@@ -39,18 +38,13 @@ public final class Edges {
     /** Those at which this microservice is. */
     public static List<Json> of(Json queues, String service) {
         return of(queues).stream()
-                .filter(queue -> has(queue.at("writers"), service) || has(queue.at("readers"), service))
+                .filter(queue -> queue.at("writers").texts().contains(service)
+                        || queue.at("readers").texts().contains(service))
                 .toList();
     }
 
-    private static boolean has(Json names, String name) {
-        return names.items().stream().anyMatch(each -> each.text().equals(name));
-    }
-
     private static String names(Json names) {
-        return names.items().isEmpty()
-                ? NOBODY
-                : names.items().stream().map(Json::text).collect(Collectors.joining(","));
+        return names.items().isEmpty() ? NOBODY : String.join(",", names.texts());
     }
 
     private static String rate(Json rate, String way) {

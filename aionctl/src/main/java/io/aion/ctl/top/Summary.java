@@ -31,13 +31,12 @@ public final class Summary {
     }
 
     private static Json one(Json line) {
-        Map<String, Json> one = new LinkedHashMap<>();
-        one.put("in", line.at("in"));
-        one.put("out", line.at("out"));
-        one.put("waiting", line.at("waiting"));
-        one.put("hop_p50_ms", rounded(line.at("hopP50Ms")));
-        one.put("hop_p99_ms", rounded(line.at("hopP99Ms")));
-        return new Json.Obj(one);
+        return Json.NULL
+                .with("in", line.at("in"))
+                .with("out", line.at("out"))
+                .with("waiting", line.at("waiting"))
+                .with("hop_p50_ms", rounded(line.at("hopP50Ms")))
+                .with("hop_p99_ms", rounded(line.at("hopP99Ms")));
     }
 
     /** Counts add up; of percentiles the worst instance counts, for they do not. */

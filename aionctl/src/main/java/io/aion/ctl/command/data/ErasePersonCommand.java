@@ -3,7 +3,6 @@ package io.aion.ctl.command.data;
 import io.aion.ctl.Env;
 import io.aion.ctl.command.StandardInput;
 import io.aion.ctl.json.Json;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -28,7 +27,7 @@ public final class ErasePersonCommand extends EraseWhatCommand {
     }
 
     @Override
-    Map<String, Json> what() {
-        return Map.of("person", Json.of(id.equals("-") ? StandardInput.line(env()) : id));
+    Json what() {
+        return Json.NULL.with("person", Json.of(id.equals("-") ? StandardInput.line(env()) : id));
     }
 }

@@ -3,8 +3,6 @@ package io.aion.ctl.command.data;
 import io.aion.ctl.Env;
 import io.aion.ctl.command.CommandAliases;
 import io.aion.ctl.json.Json;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -41,11 +39,10 @@ public final class EraseServiceCommand extends EraseWhatCommand {
     }
 
     @Override
-    Map<String, Json> what() {
-        Map<String, Json> what = new LinkedHashMap<>();
-        what.put("service", Json.of(CommandAliases.service(service)));
-        what.put("from", Json.of(from));
-        what.put("to", Json.of(to));
-        return what;
+    Json what() {
+        return Json.NULL
+                .with("service", Json.of(CommandAliases.service(service)))
+                .with("from", Json.of(from))
+                .with("to", Json.of(to));
     }
 }

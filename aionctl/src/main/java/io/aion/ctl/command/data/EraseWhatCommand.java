@@ -8,9 +8,7 @@ import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.OutputOption;
 import io.aion.ctl.command.StandardInput;
 import io.aion.ctl.json.Json;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,11 +34,11 @@ abstract class EraseWhatCommand extends AionCommand {
     }
 
     /** What it is about, for AION. */
-    abstract Map<String, Json> what();
+    abstract Json what();
 
     @Override
     protected final ExitCode run(AionApi api) {
-        Map<String, Json> what = what();
+        Json what = what();
         if (dryRun || !yes) {
             Json plan = call(api, what, true);
             if (dryRun) {
@@ -60,10 +58,8 @@ abstract class EraseWhatCommand extends AionCommand {
         return ExitCode.OK;
     }
 
-    private static Json call(AionApi api, Map<String, Json> what, boolean dryRun) {
-        Map<String, Json> request = new LinkedHashMap<>(what);
-        request.put("dryRun", new Json.Bool(dryRun));
-        return api.send("POST", "/api/erasures", new Json.Obj(request));
+    private static Json call(AionApi api, Json what, boolean dryRun) {
+        return api.send("POST", "/api/erasures", what.with("dryRun", new Json.Bool(dryRun)));
     }
 
     private static List<String> lines(String beginning, Json erasure) {

@@ -8,7 +8,6 @@ import io.aion.ctl.output.Ages;
 import io.aion.ctl.output.Table;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
 /** What was erased, and what is still there. */
@@ -54,6 +53,6 @@ public final class GetErasuresCommand extends ShowCommand {
     }
 
     private static String waits(Json one) {
-        return one.at("waits").items().stream().map(Json::text).collect(Collectors.joining("; "));
+        return String.join("; ", one.at("waits").texts());
     }
 }

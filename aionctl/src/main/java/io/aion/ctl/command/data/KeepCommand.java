@@ -42,7 +42,7 @@ public final class KeepCommand extends AionCommand {
             if (release) {
                 throw new Failure(ExitCode.USAGE, "--release needs a file; 'aionctl keep' lists what is kept");
             }
-            api.get("/api/sweeps/kept").items().stream().map(Json::text).forEach(env().out()::println);
+            api.get("/api/sweeps/kept").texts().forEach(env().out()::println);
             return ExitCode.OK;
         }
         for (String file : files) {

@@ -31,9 +31,7 @@ public final class SweepPlanCommand extends ShowCommand {
         List<String> lines = new ArrayList<>();
         for (Json disk : answer.at("disks").items()) {
             lines.add("disk of "
-                    + String.join(
-                            ", ",
-                            disk.at("folders").items().stream().map(Json::text).toList()) + ": "
+                    + String.join(", ", disk.at("folders").texts()) + ": "
                     + disk.at("usedPercent").text() + " % used, "
                     + disk.at("usedInodesPercent").text()
                     + " % of its inodes, " + Sizes.of(disk.at("freeBytes").number(0)) + " free");

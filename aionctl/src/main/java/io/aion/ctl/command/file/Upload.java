@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The files that a services.yml names beside itself, on their way to AION.
@@ -65,12 +64,9 @@ record Upload(Path folder, String id, List<ProgramFile> lacking) {
         if (manifest.files().isEmpty()) {
             return Optional.empty();
         }
-        Set<String> hashes = api
-                .send("POST", "/api/file/uploads", "text/plain", new String(manifest.text(), StandardCharsets.UTF_8))
-                .items()
-                .stream()
-                .map(Json::text)
-                .collect(Collectors.toSet());
+        Set<String> hashes = Set.copyOf(
+                api.send("POST", "/api/file/uploads", "text/plain", new String(manifest.text(), StandardCharsets.UTF_8))
+                        .texts());
         return Optional.of(new Upload(
                 folder,
                 manifest.id(),

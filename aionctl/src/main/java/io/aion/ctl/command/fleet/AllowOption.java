@@ -9,7 +9,6 @@ import io.aion.ctl.output.Table;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
 /** What another device may send to. */
@@ -62,7 +61,7 @@ final class AllowOption {
 
     /** How a device stands, for a person. */
     static String describe(Json device) {
-        String services = device.at("allowed").items().stream().map(Json::text).collect(Collectors.joining(", "));
+        String services = String.join(", ", device.at("allowed").texts());
         String name = device.at("name").text();
         return services.isEmpty()
                 ? name + " may send to no microservice here. To allow one: aionctl device allow " + name + " SERVICE"

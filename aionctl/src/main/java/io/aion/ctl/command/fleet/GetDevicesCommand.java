@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -148,7 +147,7 @@ public final class GetDevicesCommand extends ShowCommand {
                     device.at("name").text(),
                     address(device),
                     device.at("joined").isNull() ? "" : device.at("joined").isTrue() ? "yes" : "no",
-                    device.at("allowed").items().stream().map(Json::text).collect(Collectors.joining(",")),
+                    String.join(",", device.at("allowed").texts()),
                     connected(device),
                     device.at("sshPort").text(),
                     device.at("username").text(),

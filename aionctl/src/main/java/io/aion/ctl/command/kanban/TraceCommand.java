@@ -13,7 +13,6 @@ import io.aion.ctl.output.Keys;
 import io.aion.ctl.output.Table;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -65,9 +64,7 @@ public final class TraceCommand extends ShowCommand {
         }
         AionApi api = device.of(master);
         Json trace = LogLagNote.get(api, "/api/trace/" + AionApi.escaped(flow));
-        Map<String, Json> all = new LinkedHashMap<>(trace.fields());
-        all.put("parked", parked(api, trace));
-        return new Json.Obj(all);
+        return trace.with("parked", parked(api, trace));
     }
 
     /** The kanban of the trace that wait for a person. The log does not know that. */

@@ -16,9 +16,7 @@ import io.aion.ctl.output.Table;
 import io.aion.ctl.output.UnreportedText;
 import io.aion.ctl.top.BoardView;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -48,13 +46,12 @@ public final class DescribeCommand extends ShowCommand {
     protected Json ask(AionApi api) {
         String name = name();
         Json service = api.get("/api/services/" + AionApi.escaped(name));
-        Map<String, Json> all =
-                new LinkedHashMap<>(InstanceCycles.ask(api).addTo(service).fields());
-        all.put("queues", queues(api, name));
-        all.put("board", board(api, name));
-        all.put("removedServices", removed(api, name));
-        all.put("kept", api.getOrNull("/api/board/kept/" + AionApi.escaped(name)));
-        return new Json.Obj(all);
+        return InstanceCycles.ask(api)
+                .addTo(service)
+                .with("queues", queues(api, name))
+                .with("board", board(api, name))
+                .with("removedServices", removed(api, name))
+                .with("kept", api.getOrNull("/api/board/kept/" + AionApi.escaped(name)));
     }
 
     private String name() {
@@ -92,7 +89,7 @@ public final class DescribeCommand extends ShowCommand {
     }
 
     private static boolean isRemoved(Json service) {
-        return service.at("removed") instanceof Json.Bool(boolean removed) && removed;
+        return service.at("removed").isTrue();
     }
 
     /** What flows is worth a look, but not worth a failure. */

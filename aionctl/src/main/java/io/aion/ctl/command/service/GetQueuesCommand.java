@@ -9,7 +9,6 @@ import io.aion.ctl.output.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -58,7 +57,7 @@ public final class GetQueuesCommand extends ShowCommand {
     }
 
     private static String names(Json names) {
-        return names.items().stream().map(Json::text).collect(Collectors.joining(","));
+        return String.join(",", names.texts());
     }
 
     private static String rate(String rate) {

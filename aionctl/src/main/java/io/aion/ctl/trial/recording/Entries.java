@@ -53,7 +53,7 @@ public final class Entries {
                 number,
                 entry.at("priorSuccess").isTrue(),
                 entry.at("dataPath").text(),
-                entry.at("fileList").items().stream().map(Json::text).toList(),
+                entry.at("fileList").texts(),
                 PlainValues.fields(entry.at("metadata")));
         String device = kanban.nextDeviceName();
         return new Finished(
