@@ -17,7 +17,7 @@ public final class Table {
 
     /** A head that ends in {@code >} stands for a column of numbers, one that ends in {@code !} for one that is never cut. */
     public Table(String... heads) {
-        this.heads = List.of(heads);
+        this.heads = new ArrayList<>(List.of(heads));
     }
 
     /** Adds a row; as many cells as there are heads. */
@@ -25,17 +25,24 @@ public final class Table {
         if (cells.length != heads.size()) {
             throw new IllegalArgumentException(cells.length + " cells for " + heads.size() + " columns");
         }
-        rows.add(List.of(cells).stream().map(Table::printable).toList());
+        rows.add(new ArrayList<>(Stream.of(cells).map(Table::printable).toList()));
     }
 
-    /** The same table behind one more column, with a cell for each row. */
-    public Table withFirst(String head, List<String> cells) {
-        Table table = new Table(Stream.concat(Stream.of(head), heads.stream()).toArray(String[]::new));
-        for (int i = 0; i < rows.size(); i++) {
-            table.row(
-                    Stream.concat(Stream.of(cells.get(i)), rows.get(i).stream()).toArray(String[]::new));
+    /** Removes the columns with these heads, unless they are wanted. Call it after the last row. */
+    public Table keepIf(boolean wanted, String... columns) {
+        if (!wanted) {
+            for (String head : columns) {
+                int column = heads.indexOf(head);
+                heads.remove(column);
+                rows.forEach(row -> row.remove(column));
+            }
         }
-        return table;
+        return this;
+    }
+
+    /** The {@link #lines}; for a table without rows, only that text. */
+    public List<String> linesOr(String none, int width) {
+        return rows.isEmpty() ? List.of(none) : lines(width);
     }
 
     /** The lines, head first. */

@@ -155,57 +155,27 @@ public final class BoardView {
     }
 
     private Table table(List<Json> rows, int width) {
-        Table table = width >= WIDE
-                ? new Table(
-                        "SERVICE",
-                        "NO>",
-                        "STATE",
-                        "IN>",
-                        "OUT>",
-                        "IN/S>",
-                        "OUT/S>",
-                        "P50 MS>",
-                        "P99 MS>",
-                        "WAITING>",
-                        "AGE>")
-                : width >= MEDIUM
-                        ? new Table(
-                                "SERVICE", "NO>", "STATE", "OUT>", "OUT/S>", "P50 MS>", "P99 MS>", "WAITING>", "AGE>")
-                        : new Table("SERVICE", "NO>", "OUT>", "OUT/S>", "P99 MS>", "WAITING>");
+        Table table = new Table(
+                "SERVICE", "NO>", "STATE", "IN>", "OUT>", "IN/S>", "OUT/S>", "P50 MS>", "P99 MS>", "WAITING>", "AGE>");
         for (Json row : rows) {
-            String service = row.at("service").text();
-            String number = row.at("number").text();
-            String state = state(row).at("state").text();
-            String out = row.at("out").text();
-            String outRate = rate(row.at("outRate"));
-            String p50 = Ages.millis(row.at("hopP50Ms").number(Double.NaN));
-            String p99 = Ages.millis(row.at("hopP99Ms").number(Double.NaN));
-            String waiting = known(row.at("waiting"));
-            String age = row.at("ageMs").isNull()
-                    ? "-"
-                    : Ages.of(Duration.ofMillis((long) row.at("ageMs").number(0)));
-            if (width >= WIDE) {
-                table.row(
-                        service,
-                        number,
-                        state,
-                        row.at("unreported").number(0) > 0
-                                ? "(" + row.at("unreported").text() + ")"
-                                : row.at("in").text(),
-                        out,
-                        rate(row.at("inRate")),
-                        outRate,
-                        p50,
-                        p99,
-                        waiting,
-                        age);
-            } else if (width >= MEDIUM) {
-                table.row(service, number, state, out, outRate, p50, p99, waiting, age);
-            } else {
-                table.row(service, number, out, outRate, p99, waiting);
-            }
+            table.row(
+                    row.at("service").text(),
+                    row.at("number").text(),
+                    state(row).at("state").text(),
+                    row.at("unreported").number(0) > 0
+                            ? "(" + row.at("unreported").text() + ")"
+                            : row.at("in").text(),
+                    row.at("out").text(),
+                    rate(row.at("inRate")),
+                    rate(row.at("outRate")),
+                    Ages.millis(row.at("hopP50Ms").number(Double.NaN)),
+                    Ages.millis(row.at("hopP99Ms").number(Double.NaN)),
+                    known(row.at("waiting")),
+                    row.at("ageMs").isNull()
+                            ? "-"
+                            : Ages.of(Duration.ofMillis((long) row.at("ageMs").number(0))));
         }
-        return table;
+        return table.keepIf(width >= WIDE, "IN>", "IN/S>").keepIf(width >= MEDIUM, "STATE", "P50 MS>", "AGE>");
     }
 
     /** What to say of a line of the board whose queue grows. */

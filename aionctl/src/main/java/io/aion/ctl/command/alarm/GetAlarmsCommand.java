@@ -50,12 +50,9 @@ public final class GetAlarmsCommand extends ShowCommand {
 
     @Override
     protected List<String> lines(Json answer, int width) {
-        if (answer.items().isEmpty()) {
-            return List.of("none is listed");
-        }
-        Table table = new Table(cells("DEVICE", "RULE", "VALUE", "STATE", "PRIORITY", "AGE", "SEEN", "TEXT"));
+        Table table = new Table("DEVICE", "RULE", "VALUE", "STATE", "PRIORITY", "AGE", "SEEN", "TEXT");
         for (Json alarm : answer.items()) {
-            table.row(cells(
+            table.row(
                     alarm.at("device").text(),
                     alarm.at("service").text(),
                     alarm.at("by").fields().values().stream()
@@ -66,19 +63,14 @@ public final class GetAlarmsCommand extends ShowCommand {
                     alarm.at("priority").text(),
                     Ages.since(alarm.at("since").text(), env().clock().instant()),
                     seen(alarm.at("seen")),
-                    alarm.at("text").text() + shelved(alarm.at("shelved"))));
+                    alarm.at("text").text() + shelved(alarm.at("shelved")));
         }
-        return table.lines(width);
+        return table.keepIf(!devices.isEmpty(), "DEVICE").linesOr("none is listed", width);
     }
 
     @Override
     public String warning(AionApi api) {
         return devices.warning();
-    }
-
-    /** Without workers, there is no column for the device. */
-    private String[] cells(String... all) {
-        return Stream.of(all).skip(devices.isEmpty() ? 1 : 0).toArray(String[]::new);
     }
 
     /** A worker with an earlier AION lists only raised alarms, without these fields. */

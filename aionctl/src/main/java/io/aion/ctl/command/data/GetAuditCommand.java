@@ -68,7 +68,7 @@ public final class GetAuditCommand extends ShowCommand {
         }
         Table table = new Table("AT!", "ACTION", "PERSON", "SOURCE", "RESULT", "SUBJECT");
         answer.items().forEach(entry -> table.row(cells(entry).toArray(String[]::new)));
-        return answer.items().isEmpty() ? List.of("none") : table.lines(width);
+        return table.linesOr("none", width);
     }
 
     private String time(String name, @Nullable String given) {

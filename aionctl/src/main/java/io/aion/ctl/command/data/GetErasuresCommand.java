@@ -47,9 +47,7 @@ public final class GetErasuresCommand extends ShowCommand {
                     ErasureSummary.text(term.at("gone")),
                     waits(term));
         }
-        boolean none = answer.at("erasures").items().isEmpty()
-                && answer.at("terms").items().isEmpty();
-        return none ? List.of("none") : table.lines(width);
+        return table.linesOr("none", width);
     }
 
     private static String waits(Json one) {

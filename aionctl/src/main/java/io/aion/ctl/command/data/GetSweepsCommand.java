@@ -24,9 +24,6 @@ public final class GetSweepsCommand extends ShowCommand {
 
     @Override
     protected List<String> lines(Json answer, int width) {
-        if (answer.items().isEmpty()) {
-            return List.of("none");
-        }
         Table table = new Table("AT", "CAUSE", "FILES>", "SIZE>", "TOOK>", "FAILED>");
         for (Json sweep : answer.items()) {
             table.row(
@@ -37,6 +34,6 @@ public final class GetSweepsCommand extends ShowCommand {
                     sweep.at("millis").text() + " ms",
                     sweep.at("failed").text());
         }
-        return table.lines(width);
+        return table.linesOr("none", width);
     }
 }

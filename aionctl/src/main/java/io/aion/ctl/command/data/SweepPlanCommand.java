@@ -46,7 +46,7 @@ public final class SweepPlanCommand extends ShowCommand {
                     line.at("reason").text(),
                     line.at("example").text());
         }
-        lines.addAll(answer.at("files").items().isEmpty() ? List.of("there are no files") : table.lines(width));
+        lines.addAll(table.linesOr("there are no files", width));
         return lines;
     }
 

@@ -10,7 +10,6 @@ import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Ages;
 import io.aion.ctl.output.HealthText;
 import io.aion.ctl.output.Table;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -124,58 +123,57 @@ public final class GetDevicesCommand extends ShowCommand {
 
     @Override
     protected List<String> lines(Json answer, int width) {
-        if (answer.items().isEmpty()) {
-            return List.of("none");
-        }
-        List<String> heads = new ArrayList<>(
-                List.of("DEVICE", "ADDRESS", "JOINED", "MAY SEND TO", "CONNECTED", "SSH>", "USER", "AION HOME"));
-        boolean sending =
-                answer.items().stream().anyMatch(device -> !device.at("sending").isNull());
-        if (sending) {
-            heads.addAll(List.of("SENDING", "WHY"));
-        }
-        boolean workers =
-                answer.items().stream().anyMatch(device -> !device.at("worker").isNull());
-        if (workers) {
-            // The columns for SSH make room.
-            heads.subList(5, 8).clear();
-            heads.addAll(1, List.of("HEALTH!", "AGE>", "WAITING>", "PARKED>", "PART", "REVISION!", "AION"));
-        }
-        Table table = new Table(heads.toArray(String[]::new));
+        Table table = new Table(
+                "DEVICE",
+                "HEALTH!",
+                "AGE>",
+                "WAITING>",
+                "PARKED>",
+                "PART",
+                "REVISION!",
+                "AION",
+                "ADDRESS",
+                "JOINED",
+                "MAY SEND TO",
+                "CONNECTED",
+                "SSH>",
+                "USER",
+                "AION HOME",
+                "SENDING",
+                "WHY");
         for (Json device : answer.items()) {
-            List<String> cells = new ArrayList<>(List.of(
+            Json worker = device.at("worker");
+            table.row(
                     device.at("name").text(),
+                    HealthText.headline(worker),
+                    HealthText.age(worker),
+                    worker.at("health", "waiting").text(),
+                    worker.at("health", "dead").text(),
+                    worker.at("state").text(),
+                    // Its date and time, which are enough for 'aionctl rollback'.
+                    worker.at("revision").text().replaceFirst("\\d{3}Z-.*", ""),
+                    worker.at("aionVersion").text(),
                     address(device),
                     device.at("joined").isNull() ? "" : device.at("joined").isTrue() ? "yes" : "no",
                     String.join(",", device.at("allowed").texts()),
                     connected(device),
                     device.at("sshPort").text(),
                     device.at("username").text(),
-                    device.at("aionHome").text()));
-            if (sending) {
-                cells.addAll(
-                        List.of(device.at("sending").text(), device.at("why").text()));
-            }
-            if (workers) {
-                Json worker = device.at("worker");
-                cells.subList(5, 8).clear();
-                cells.addAll(
-                        1,
-                        List.of(
-                                HealthText.headline(worker),
-                                HealthText.age(worker),
-                                worker.at("health", "waiting").text(),
-                                worker.at("health", "dead").text(),
-                                worker.at("state").text(),
-                                // Its date and time, which are enough for 'aionctl rollback'.
-                                worker.at("revision").text().replaceFirst("\\d{3}Z-.*", ""),
-                                worker.at("aionVersion").text()));
-            }
-            table.row(cells.toArray(String[]::new));
+                    device.at("aionHome").text(),
+                    device.at("sending").text(),
+                    device.at("why").text());
         }
+        boolean sending =
+                answer.items().stream().anyMatch(device -> !device.at("sending").isNull());
+        boolean workers =
+                answer.items().stream().anyMatch(device -> !device.at("worker").isNull());
+        table.keepIf(sending, "SENDING", "WHY");
+        table.keepIf(workers, "HEALTH!", "AGE>", "WAITING>", "PARKED>", "PART", "REVISION!", "AION");
+        // The columns for SSH make room.
+        table.keepIf(!workers, "SSH>", "USER", "AION HOME");
         // Below the table, where no reason is cut.
         return Stream.concat(
-                        table.lines(width).stream(),
+                        table.linesOr("none", width).stream(),
                         answer.items().stream()
                                 .flatMap(GetDevicesCommand::reasons)
                                 .map(Table::printable))

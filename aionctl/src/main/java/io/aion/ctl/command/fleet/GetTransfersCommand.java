@@ -36,9 +36,6 @@ public final class GetTransfersCommand extends ShowCommand {
 
     @Override
     protected List<String> lines(Json answer, int width) {
-        if (answer.items().isEmpty()) {
-            return List.of("none");
-        }
         Table table = new Table(
                 "DEVICE",
                 "STATE",
@@ -82,7 +79,7 @@ public final class GetTransfersCommand extends ShowCommand {
                                 : transfer.at("why").text());
             }
         }
-        return table.lines(width);
+        return table.linesOr("none", width);
     }
 
     @Override
@@ -90,23 +87,20 @@ public final class GetTransfersCommand extends ShowCommand {
         List<String> lines = new ArrayList<>();
         for (Json device : answer.items()) {
             String name = device.at("device").text();
-            lines.add(printable(name + " " + device.at("state").text()
+            lines.add(Table.printable(name + " " + device.at("state").text()
                     + (device.at("queued").isNull()
                             ? ""
                             : ", waiting " + device.at("queued").text())
                     + why(device)));
             for (Json transfer : device.at("transfers").items()) {
-                lines.add(printable(name + " kanban " + transfer.at("kanban").text() + " " + service(transfer) + ", "
-                        + done(transfer) + " of "
-                        + Sizes.of(transfer.at("bytes").number(0)) + ", " + rate(transfer)
-                        + (left(transfer).isEmpty() ? "" : ", " + left(transfer) + " left") + why(transfer)));
+                lines.add(Table.printable(
+                        name + " kanban " + transfer.at("kanban").text() + " " + service(transfer) + ", "
+                                + done(transfer) + " of "
+                                + Sizes.of(transfer.at("bytes").number(0)) + ", " + rate(transfer)
+                                + (left(transfer).isEmpty() ? "" : ", " + left(transfer) + " left") + why(transfer)));
             }
         }
         return lines;
-    }
-
-    private static String printable(String line) {
-        return Table.printable(line);
     }
 
     private static String why(Json of) {

@@ -7,7 +7,6 @@ import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -54,16 +53,10 @@ public final class DeadListCommand extends ShowCommand {
 
     @Override
     public List<String> lines(Json answer, int width) {
-        if (answer.items().isEmpty()) {
-            return new ArrayList<>(List.of("none"));
-        }
-        return width < WIDE ? narrow(answer).lines(width) : wide(answer).lines(width);
-    }
-
-    private Table wide(Json answer) {
-        Table table = new Table("ID!", "HOST", "QUEUE", "SERVICE", "NO>", "AT", "FLOW!", "REASON");
+        Table table = new Table("DEVICE", "ID!", "HOST", "QUEUE", "SERVICE", "NO>", "AT", "FLOW!", "REASON");
         for (Json letter : answer.items()) {
             table.row(
+                    letter.at("device").text(),
                     letter.at("id").text(),
                     letter.at("virtualHost").text(),
                     letter.at("queue").text(),
@@ -73,29 +66,9 @@ public final class DeadListCommand extends ShowCommand {
                     letter.at("trail", "flow").text(),
                     letter.at("reason").text());
         }
-        return withDevices(table, answer);
-    }
-
-    /** The id leads to all else: `dead show`. */
-    private Table narrow(Json answer) {
-        Table table = new Table("ID!", "QUEUE", "SERVICE", "REASON");
-        for (Json letter : answer.items()) {
-            table.row(
-                    letter.at("id").text(),
-                    letter.at("queue").text(),
-                    letter.at("service").text(),
-                    letter.at("reason").text());
-        }
-        return withDevices(table, answer);
-    }
-
-    private Table withDevices(Table table, Json answer) {
-        return devices.isEmpty()
-                ? table
-                : table.withFirst(
-                        "DEVICE",
-                        answer.items().stream()
-                                .map(letter -> letter.at("device").text())
-                                .toList());
+        // The id leads to all else: `dead show`.
+        return table.keepIf(width >= WIDE, "HOST", "NO>", "AT", "FLOW!")
+                .keepIf(!devices.isEmpty(), "DEVICE")
+                .linesOr("none", width);
     }
 }

@@ -171,13 +171,10 @@ public final class GetKanbanCommand extends ShowCommand {
 
     @Override
     public List<String> lines(Json answer, int width) {
-        return width < WIDE ? narrow(answer).lines(width) : wide(answer).lines(width);
-    }
-
-    private static Table wide(Json answer) {
-        Table table = new Table("SENT", "SERVICE", "NO>", "KEY", "WORK MS>", "FLOW!", "ID!", "METADATA");
+        Table table = new Table("AGE>", "SENT", "SERVICE", "NO>", "KEY", "WORK MS>", "FLOW!", "ID!", "METADATA");
         for (Json kanban : answer.at("kanban").items()) {
             table.row(
+                    Ages.since(sent(kanban), env().clock().instant()),
                     sent(kanban),
                     kanban.at("service").text(),
                     kanban.at("number").text(),
@@ -188,21 +185,10 @@ public final class GetKanbanCommand extends ShowCommand {
                     kanban.at("id").text(),
                     content(kanban));
         }
-        return table;
-    }
-
-    /** What `trace` needs before all else. */
-    private Table narrow(Json answer) {
-        Table table = new Table("AGE>", "SERVICE", "KEY", "FLOW!", "METADATA");
-        for (Json kanban : answer.at("kanban").items()) {
-            table.row(
-                    Ages.since(sent(kanban), env().clock().instant()),
-                    kanban.at("service").text(),
-                    Keys.way(kanban),
-                    kanban.at("flow").text(),
-                    content(kanban));
-        }
-        return table;
+        // A narrow table keeps what `trace` needs before all else.
+        return table.keepIf(width >= WIDE, "SENT", "NO>", "WORK MS>", "ID!")
+                .keepIf(width < WIDE, "AGE>")
+                .lines(width);
     }
 
     /** A plain AMQP program does not say when it sent. */

@@ -99,9 +99,7 @@ public final class TraceCommand extends ShowCommand {
     @Override
     public List<String> lines(Json answer, int width) {
         boolean wide = width >= WIDE;
-        Table table = wide
-                ? new Table("SERVICE", "NO>", "KEY", "SENT", "HOP MS>", "WORK MS>", "ID!", "METADATA")
-                : new Table("SERVICE", "NO>", "KEY", "SENT", "HOP MS>", "WORK MS>", "METADATA");
+        Table table = new Table("DEVICE", "SERVICE", "NO>", "KEY", "SENT", "HOP MS>", "WORK MS>", "ID!", "METADATA");
         Map<String, Integer> depths = new HashMap<>();
         for (Json hop : answer.at("hops").items()) {
             int depth = hop.at("parents").items().stream()
@@ -109,32 +107,22 @@ public final class TraceCommand extends ShowCommand {
                     .max()
                     .orElse(0);
             depths.put(hop.at("id").text(), depth);
-            String service =
-                    "  ".repeat(Math.min(depth, 20)) + hop.at("service").text();
-            String number = hop.at("number").text();
             String sent = hop.at("sent").text();
-            String hopMs = Ages.millis(hop.at("hopMs").number(Double.NaN));
-            String workMs = Ages.millis(hop.at("workMs").number(Double.NaN));
-            String metadata = hop.at("metadata").text();
-            if (wide) {
-                table.row(
-                        service,
-                        number,
-                        Keys.way(hop),
-                        sent,
-                        hopMs,
-                        workMs,
-                        hop.at("id").text(),
-                        metadata);
-            } else {
-                table.row(service, number, Keys.way(hop), Ages.timeOfDay(sent), hopMs, workMs, metadata);
-            }
+            table.row(
+                    hop.at("device").text(),
+                    "  ".repeat(Math.min(depth, 20)) + hop.at("service").text(),
+                    hop.at("number").text(),
+                    Keys.way(hop),
+                    wide ? sent : Ages.timeOfDay(sent),
+                    Ages.millis(hop.at("hopMs").number(Double.NaN)),
+                    Ages.millis(hop.at("workMs").number(Double.NaN)),
+                    hop.at("id").text(),
+                    hop.at("metadata").text());
         }
-        List<String> where = answer.at("hops").items().stream()
-                .map(hop -> hop.at("device").text())
-                .toList();
-        boolean across = where.stream().anyMatch(name -> !name.isEmpty());
-        List<String> lines = new ArrayList<>((across ? table.withFirst("DEVICE", where) : table).lines(width));
+        boolean across = answer.at("hops").items().stream()
+                .anyMatch(hop -> !hop.at("device").text().isEmpty());
+        List<String> lines = new ArrayList<>(
+                table.keepIf(across, "DEVICE").keepIf(wide, "ID!").lines(width));
         for (Json parked : answer.at("parked").items()) {
             boolean dead = parked.at("queue").text().equals("dead");
             String by = parked.at(parked.at("service").text().isEmpty() ? "from" : "service")

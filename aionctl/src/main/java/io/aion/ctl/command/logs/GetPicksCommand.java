@@ -24,12 +24,8 @@ public final class GetPicksCommand extends ShowCommand {
 
     @Override
     protected List<String> lines(Json answer, int width) {
-        List<Json> picks = answer.at("picks").items();
-        if (picks.isEmpty()) {
-            return List.of("none");
-        }
         Table table = new Table("LAST", "TIMES>", "SEVERITY", "SERVICE", "REASON", "TEXT");
-        for (Json pick : picks) {
+        for (Json pick : answer.at("picks").items()) {
             table.row(
                     pick.at("last").text(),
                     pick.at("count").text(),
@@ -38,7 +34,7 @@ public final class GetPicksCommand extends ShowCommand {
                     reason(pick.at("reason")),
                     text(pick));
         }
-        return table.lines(width);
+        return table.linesOr("none", width);
     }
 
     private static String text(Json pick) {

@@ -220,15 +220,11 @@ public final class DescribeCommand extends ShowCommand {
 
     /** The last flow is for `trace`, so it must be whole: where a line has no room for it, it gets one of its own. */
     private static void flows(List<Json> board, int width, List<String> lines) {
-        List<String> heads = new ArrayList<>(
-                List.of("NO>", "IN>", "OUT>", "IN/S>", "OUT/S>", "HOP P50 MS>", "P99>", "WAITING>", "LAST KEY"));
         boolean wide = width >= WIDE;
-        if (wide) {
-            heads.add("LAST FLOW");
-        }
-        Table table = new Table(heads.toArray(String[]::new));
+        Table table = new Table(
+                "NO>", "IN>", "OUT>", "IN/S>", "OUT/S>", "HOP P50 MS>", "P99>", "WAITING>", "LAST KEY", "LAST FLOW");
         for (Json line : board) {
-            List<String> cells = new ArrayList<>(List.of(
+            table.row(
                     line.at("number").text(),
                     line.at("in").text(),
                     line.at("out").text(),
@@ -237,13 +233,10 @@ public final class DescribeCommand extends ShowCommand {
                     Ages.millis(line.at("hopP50Ms").number(Double.NaN)),
                     Ages.millis(line.at("hopP99Ms").number(Double.NaN)),
                     line.at("waiting").text(),
-                    Keys.way(line.at("lastOut"))));
-            if (wide) {
-                cells.add(line.at("lastOut", "flow").text());
-            }
-            table.row(cells.toArray(String[]::new));
+                    Keys.way(line.at("lastOut")),
+                    line.at("lastOut", "flow").text());
         }
-        table.lines(width - 2).forEach(line -> lines.add("  " + line));
+        table.keepIf(wide, "LAST FLOW").lines(width - 2).forEach(line -> lines.add("  " + line));
         for (Json line : board) {
             if (!line.at("growingSince").isNull()) {
                 lines.add("  " + line.at("number").text() + " " + BoardView.fallsBehind(line));

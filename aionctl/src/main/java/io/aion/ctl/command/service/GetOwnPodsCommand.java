@@ -40,6 +40,6 @@ public final class GetOwnPodsCommand extends ShowCommand {
                     pod.at("version").text(),
                     pod.at("commit").text());
         }
-        return answer.items().isEmpty() ? List.of("none: this AION does not run on Kubernetes") : table.lines(width);
+        return table.linesOr("none: this AION does not run on Kubernetes", width);
     }
 }

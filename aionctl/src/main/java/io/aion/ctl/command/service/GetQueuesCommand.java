@@ -6,7 +6,6 @@ import io.aion.ctl.command.NamedEntries;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
@@ -32,9 +31,6 @@ public final class GetQueuesCommand extends ShowCommand {
 
     @Override
     protected List<String> lines(Json answer, int width) {
-        if (answer.items().isEmpty()) {
-            return new ArrayList<>(List.of("none: no microservice names a queue in its env"));
-        }
         Table table = new Table("HOST", "QUEUE", "WRITERS", "READERS", "WAITING>", "CONS>", "IN/S>", "OUT/S>", "STATE");
         for (Json queue : answer.items()) {
             table.row(
@@ -48,7 +44,7 @@ public final class GetQueuesCommand extends ShowCommand {
                     rate(queue.at("deliverRate").text()),
                     state(queue));
         }
-        return table.lines(width);
+        return table.linesOr("none: no microservice names a queue in its env", width);
     }
 
     private static String state(Json queue) {

@@ -12,7 +12,6 @@ import io.aion.ctl.output.Ages;
 import io.aion.ctl.output.CycleText;
 import io.aion.ctl.output.HealthText;
 import io.aion.ctl.output.Table;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -82,20 +81,25 @@ public final class GetServicesCommand extends ShowCommand {
         boolean cycles = answer.items().stream()
                 .flatMap(service -> service.at("instances").items().stream())
                 .anyMatch(instance -> !instance.at("cycle").isNull());
-        List<String> heads = new ArrayList<>(
-                List.of("SERVICE", "NO>", "MODE", "STATE", "SINCE>", "RESTARTS>", "WAITING>", "REASON"));
-        if (cycles) {
-            heads.add(heads.size() - 1, "ON TIME>");
-        }
-        if (!devices.isEmpty()) {
-            heads.addAll(0, List.of("DEVICE", "AGE>"));
-        }
-        Table table = new Table(heads.toArray(String[]::new));
+        Table table = new Table(
+                "DEVICE",
+                "AGE>",
+                "SERVICE",
+                "NO>",
+                "MODE",
+                "STATE",
+                "SINCE>",
+                "RESTARTS>",
+                "WAITING>",
+                "ON TIME>",
+                "REASON");
         for (Json service : answer.items()) {
             for (Json instance : service.at("instances").items()) {
                 Json cycle = instance.at("cycle");
                 String reason = instance.at("reason").text();
-                List<String> cells = new ArrayList<>(List.of(
+                table.row(
+                        service.at("device").text(),
+                        HealthText.age(service),
                         service.at("name").text(),
                         numbered(instance),
                         instance.at("mode").text(),
@@ -103,17 +107,13 @@ public final class GetServicesCommand extends ShowCommand {
                         Ages.since(instance.at("since").text(), env().clock().instant()),
                         instance.at("restarts").text(),
                         instance.at("waiting").text(),
-                        reason.isEmpty() && !cycle.isNull() ? CycleText.verdict(cycle) : reason));
-                if (cycles) {
-                    cells.add(cells.size() - 1, CycleText.share(cycle));
-                }
-                if (!devices.isEmpty()) {
-                    cells.addAll(0, List.of(service.at("device").text(), HealthText.age(service)));
-                }
-                table.row(cells.toArray(String[]::new));
+                        CycleText.share(cycle),
+                        reason.isEmpty() && !cycle.isNull() ? CycleText.verdict(cycle) : reason);
             }
         }
-        return table.lines(width);
+        return table.keepIf(!devices.isEmpty(), "DEVICE", "AGE>")
+                .keepIf(cycles, "ON TIME>")
+                .lines(width);
     }
 
     /** {@code 1}, and {@code 1.2} for a second copy that runs at the same time. */

@@ -23,13 +23,10 @@ public final class WebUserListCommand extends ShowCommand {
 
     @Override
     protected List<String> lines(Json answer, int width) {
-        if (answer.items().isEmpty()) {
-            return List.of("none");
-        }
         Table table = new Table("NAME", "ROLE");
         answer.items()
                 .forEach(user ->
                         table.row(user.at("name").text(), user.at("role").text()));
-        return table.lines(width);
+        return table.linesOr("none", width);
     }
 }
