@@ -27,18 +27,6 @@ public record Env(
         Map<String, String> variables,
         Clock clock) {
 
-    /** An environment in which nobody types. */
-    public Env(
-            InputStream in,
-            PrintStream out,
-            PrintStream err,
-            boolean outIsTerminal,
-            boolean errIsTerminal,
-            Map<String, String> variables,
-            Clock clock) {
-        this(in, out, err, false, outIsTerminal, errIsTerminal, variables, clock);
-    }
-
     /** A variable; empty where it is not set. */
     public String variable(String name) {
         return variables.getOrDefault(name, "");

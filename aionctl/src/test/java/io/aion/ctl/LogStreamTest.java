@@ -80,6 +80,7 @@ class LogStreamTest {
                 new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8),
                 false,
                 false,
+                false,
                 Map.of("AION_URL", "http://127.0.0.1:" + aion.getAddress().getPort()),
                 Clock.systemUTC());
         return Thread.ofPlatform().start(() -> Aionctl.run(env, "logs", "watch", "-n", "1", "-f"));

@@ -62,6 +62,7 @@ class NewServiceTest {
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 false,
                 false,
+                false,
                 variables,
                 Clock.systemUTC());
         List<String> line = new ArrayList<>(List.of("new", "service", "--in", folder.toString()));

@@ -54,11 +54,6 @@ public final class BoardView {
         }
     }
 
-    /** The same without an alarm. */
-    public static List<String> lines(Json board, Json services, Json queues, Terminal.Size size, boolean colour) {
-        return lines(board, services, queues, "", size, colour);
-    }
-
     /**
      * The lines.
      *

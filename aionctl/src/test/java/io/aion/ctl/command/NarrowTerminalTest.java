@@ -30,6 +30,7 @@ class NarrowTerminalTest {
             new ByteArrayInputStream(new byte[0]),
             new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8),
             new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8),
+            false,
             true,
             true,
             Map.of(),

@@ -145,6 +145,13 @@ class NamedCommandsTest {
     private static Env nobody() {
         PrintStream nowhere = new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
         return new Env(
-                new ByteArrayInputStream(new byte[0]), nowhere, nowhere, false, false, Map.of(), Clock.systemUTC());
+                new ByteArrayInputStream(new byte[0]),
+                nowhere,
+                nowhere,
+                false,
+                false,
+                false,
+                Map.of(),
+                Clock.systemUTC());
     }
 }
