@@ -28,7 +28,7 @@ final class ClientBuild {
                 .redirectOutput(Redirect.DISCARD)
                 .redirectError(Redirect.INHERIT)
                 .start();
-        int code = code(build);
+        int code = build.onExit().join().exitValue();
         return Client.in(clients, language)
                 .filter(client -> code == 0)
                 .orElseThrow(() -> new Failure(
@@ -39,15 +39,5 @@ final class ClientBuild {
 
     private static Path script(Path clients) {
         return clients.toAbsolutePath().resolve("../../scripts/clients").normalize();
-    }
-
-    private static int code(Process build) {
-        try {
-            return build.waitFor();
-        } catch (InterruptedException e) {
-            build.destroy();
-            Thread.currentThread().interrupt();
-            throw new Failure(ExitCode.INTERRUPTED, "the build of the client was interrupted");
-        }
     }
 }
