@@ -1,21 +1,31 @@
 package io.aion.ctl.command.file;
 
 import io.aion.ctl.Env;
+import io.aion.ctl.ExitCode;
 import io.aion.ctl.api.AionApi;
 import io.aion.ctl.command.AionCommand;
+import io.aion.ctl.command.InputFile;
 import io.aion.ctl.command.OutputOption;
 import io.aion.services.split.OfflineFile;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** A command that sends a file and shows what AION answers to it. */
 @Command
 abstract class FileCommand extends AionCommand {
 
-    @Mixin
-    private final ServicesFileInput file = new ServicesFileInput();
+    @Option(
+            names = {"-f", "--file"},
+            paramLabel = "FILE",
+            required = true,
+            description = "services.yml or project.yml; '-' reads standard input.")
+    @SuppressWarnings("NullAway.Init") // required
+    private String file;
 
     @Mixin
     private final OutputOption output = new OutputOption();
@@ -26,13 +36,17 @@ abstract class FileCommand extends AionCommand {
 
     /** Reads the file, and lists those beside it. */
     FileChange change(AionApi api) {
-        String text = file.text(env());
+        String text = InputFile.text(env(), file, ExitCode.WRONG_FILE);
+        String name = InputFile.called(file);
+        Optional<Path> folder = file.equals("-")
+                ? Optional.empty()
+                : Optional.ofNullable(Path.of(file).toAbsolutePath().normalize().getParent());
         // Loading the parser takes longer than the rest of the command.
-        file.folder().filter(_ -> text.contains("machines")).ifPresent(folder -> {
-            OfflineFile read = OfflineFile.read(text.getBytes(StandardCharsets.UTF_8), file.name(), Set.of());
-            ListChecks.check(env(), folder, read.split().overview());
-        });
-        FileChange change = new FileChange(env(), output, file.name(), text, file.folder());
+        if (folder.isPresent() && text.contains("machines")) {
+            OfflineFile read = OfflineFile.read(text.getBytes(StandardCharsets.UTF_8), name, Set.of());
+            ListChecks.check(env(), folder.get(), read.split().overview());
+        }
+        FileChange change = new FileChange(env(), output, name, text, folder);
         change.announceFiles(api);
         return change;
     }
