@@ -1,9 +1,9 @@
 package io.aion.avis.signin;
 
-import io.aion.avis.signin.access.Digests;
 import io.aion.avis.signin.access.SessionStore;
 import io.aion.avis.signin.access.SignedInPerson;
 import io.aion.avis.signin.access.User;
+import io.aion.programs.ContentHash;
 import io.aion.spring.OwnFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -89,7 +89,7 @@ final class SessionFile {
         Optional<String> user = before == null
                 ? users.all().stream()
                         .filter(one -> one.name().equals(name))
-                        .map(one -> Digests.of(one.line()))
+                        .map(one -> ContentHash.of(one.line()))
                         .findFirst()
                 : Optional.of(before.user());
         user.ifPresent(digest -> {
@@ -108,7 +108,7 @@ final class SessionFile {
         return Optional.ofNullable(sessions.get(key))
                 .filter(kept -> age(kept) < KEPT.toMillis())
                 .flatMap(kept -> users.all().stream()
-                        .filter(user -> Digests.of(user.line()).equals(kept.user()))
+                        .filter(user -> ContentHash.of(user.line()).equals(kept.user()))
                         .findFirst());
     }
 
@@ -128,6 +128,6 @@ final class SessionFile {
     }
 
     private static String key(String page, String id) {
-        return Digests.of(page + " " + id);
+        return ContentHash.of(page + " " + id);
     }
 }

@@ -1,5 +1,6 @@
 package io.aion.fleet.desired;
 
+import io.aion.programs.ContentHash;
 import io.aion.services.ServicesFile;
 import io.aion.spring.OwnFile;
 import io.aion.spring.RevisionHistory;
@@ -166,7 +167,7 @@ final class Revisions {
     }
 
     private static String ending(byte[] content) {
-        return "-" + TextVersion.of(content).substring(0, 12) + ".yml";
+        return "-" + ContentHash.of(content).substring(0, 12) + ".yml";
     }
 
     private void keepPart(String id, Optional<String> part) throws IOException {

@@ -2,7 +2,6 @@ package io.aion.fleet.master;
 
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.FileInEffect;
-import io.aion.fleet.desired.TextVersion;
 import io.aion.fleet.rollout.ActivityHistory;
 import io.aion.fleet.rollout.AffectedWorker;
 import io.aion.fleet.rollout.PartChanges;
@@ -15,6 +14,7 @@ import io.aion.fleet.rollout.RolloutState.Release;
 import io.aion.fleet.rollout.RolloutView;
 import io.aion.fleet.rollout.RolloutWords;
 import io.aion.fleet.rollout.StepVerdict;
+import io.aion.programs.ContentHash;
 import io.aion.services.DevicePart;
 import io.aion.services.split.SplitFile;
 import io.aion.spring.Problem;
@@ -184,7 +184,7 @@ final class RolloutOwner {
         }
         Map<String, DevicePart> parts = inEffect.split().workers();
         if (state != null || !parts.isEmpty()) {
-            Release release = new Release(TextVersion.of(inEffect.text()), inEffect.revision(), inEffect.text());
+            Release release = new Release(ContentHash.of(inEffect.text()), inEffect.revision(), inEffect.text());
             ReleasePlan plan = plan(release, parts);
             RolloutState next = state == null
                     ? RolloutState.of(release)

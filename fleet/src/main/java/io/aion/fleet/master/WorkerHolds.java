@@ -2,8 +2,8 @@ package io.aion.fleet.master;
 
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.Revision;
-import io.aion.fleet.desired.TextVersion;
 import io.aion.fleet.master.PartLedger.GivenPart;
+import io.aion.programs.ContentHash;
 import io.aion.services.DevicePart;
 import java.io.IOException;
 import java.util.HashMap;
@@ -106,7 +106,7 @@ final class WorkerHolds {
                 for (Map.Entry<String, DevicePart> part : parts.entrySet()) {
                     ledger = ledger.with(
                             part.getKey(),
-                            new GivenPart(TextVersion.of(part.getValue().text()), revision.id()));
+                            new GivenPart(ContentHash.of(part.getValue().text()), revision.id()));
                 }
             }
         } catch (IOException e) {

@@ -1,11 +1,11 @@
 package io.aion.fleet.master;
 
 import io.aion.fleet.desired.DesiredFile;
-import io.aion.fleet.desired.TextVersion;
 import io.aion.fleet.master.PartLedger.GivenPart;
 import io.aion.fleet.master.WorkerStatus.Decision;
 import io.aion.fleet.rollout.Rollout;
 import io.aion.fleet.rollout.RolloutView;
+import io.aion.programs.ContentHash;
 import io.aion.services.DevicePart;
 import io.aion.services.split.Worker;
 import io.aion.spring.Problem;
@@ -264,7 +264,7 @@ public final class Workers {
         DevicePart part = rollouts.part(worker);
         String text = part == null ? "" : part.text();
         if (history.part == null || !history.part.text().equals(text)) {
-            history.version = TextVersion.of(text);
+            history.version = ContentHash.of(text);
             history.changedByHand = null;
         }
         history.part = part;

@@ -1,6 +1,6 @@
 package io.aion.fleet.rollout;
 
-import io.aion.fleet.desired.TextVersion;
+import io.aion.programs.ContentHash;
 import io.aion.services.DevicePart;
 import io.aion.services.split.Worker;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class PartChanges {
                     && !was.file().microservices().isEmpty()
                     && part.errors().isEmpty()
                     && !was.text().equals(part.text())) {
-                String version = TextVersion.of(part.text());
+                String version = ContentHash.of(part.text());
                 PartChange change = new PartChange(was.file(), part.file());
                 all.put(worker.name(), new Entry(was, version, change, change.toTry()));
             }

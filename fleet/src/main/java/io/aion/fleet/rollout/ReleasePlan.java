@@ -1,8 +1,8 @@
 package io.aion.fleet.rollout;
 
-import io.aion.fleet.desired.TextVersion;
 import io.aion.fleet.rollout.Rollout.State;
 import io.aion.fleet.rollout.RolloutState.Release;
+import io.aion.programs.ContentHash;
 import io.aion.services.DevicePart;
 import io.aion.services.split.Worker;
 import java.time.Instant;
@@ -70,7 +70,7 @@ public record ReleasePlan(
         Map<String, DevicePart> earlier = parts.apply(state.base());
         histories.forEach((name, history) -> {
             boolean runsEarlier = earlier.get(name) instanceof DevicePart part
-                    && history.version().equals(TextVersion.of(part.text()));
+                    && history.version().equals(ContentHash.of(part.text()));
             if (runsEarlier && (history.isLongEnough() || !baselines.containsKey(name))) {
                 baselines.put(name, history.baselines());
             }

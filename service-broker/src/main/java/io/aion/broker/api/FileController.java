@@ -9,8 +9,8 @@ import io.aion.fleet.desired.MaskedYaml;
 import io.aion.fleet.desired.Revision;
 import io.aion.fleet.desired.RevisionChanges;
 import io.aion.fleet.desired.ServicesDir;
-import io.aion.fleet.desired.TextVersion;
 import io.aion.fleet.master.FolderApply;
+import io.aion.programs.ContentHash;
 import io.aion.services.Fault;
 import io.aion.services.ProgramPins;
 import io.aion.services.change.Change;
@@ -92,7 +92,7 @@ public final class FileController {
         }
         byte[] text = written ? file.written() : file.text();
         return ResponseEntity.ok()
-                .eTag(TextVersion.of(ProgramPins.without(text)))
+                .eTag(ContentHash.of(ProgramPins.without(text)))
                 .body(text);
     }
 
@@ -130,7 +130,7 @@ public final class FileController {
                 checked(upload),
                 rollback,
                 there ->
-                        ifMatch.equals(ANY) || ifMatch.contains('"' + TextVersion.of(ProgramPins.without(there)) + '"'),
+                        ifMatch.equals(ANY) || ifMatch.contains('"' + ContentHash.of(ProgramPins.without(there)) + '"'),
                 Author.of(CallerHeaders.user(request), CallerHeaders.client(request)));
         if (applied.wrong()) {
             publisher.publishEvent(new Refused(Applied.firstError(applied.faults())));

@@ -2,10 +2,10 @@ package io.aion.broker.api;
 
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.ServicesDir;
-import io.aion.fleet.desired.TextVersion;
 import io.aion.fleet.master.OriginalWorkers;
 import io.aion.fleet.master.WorkerStatus;
 import io.aion.fleet.master.Workers;
+import io.aion.programs.ContentHash;
 import io.aion.services.DevicePart;
 import io.aion.spring.AionHome;
 import io.aion.spring.SecretFiles;
@@ -88,7 +88,7 @@ public final class WorkerController {
                 file.isKept()
                                 && place.lacking(file.current().programs()).isEmpty()
                                 && !upgrades.isPending(file.current())
-                        ? TextVersion.of(text)
+                        ? ContentHash.of(text)
                         : "",
                 DevicePart.masterOf(new String(text, StandardCharsets.UTF_8)).isPresent(),
                 secrets.names(),

@@ -1,5 +1,6 @@
 package io.aion.avis.signin.access;
 
+import io.aion.programs.ContentHash;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -81,7 +82,7 @@ public final class Sessions {
             endOldest();
         }
         // From the id, so that a page which stays open across a restart still has the right one.
-        Session session = new Session(person, Digests.of("csrf:" + id), now.get());
+        Session session = new Session(person, ContentHash.of("csrf:" + id), now.get());
         sessions.put(id, session);
         return session;
     }
