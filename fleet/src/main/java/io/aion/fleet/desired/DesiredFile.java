@@ -4,6 +4,7 @@ import io.aion.services.DevicePart;
 import io.aion.services.Fault;
 import io.aion.services.ServicesFile;
 import io.aion.services.change.MovedEdges;
+import io.aion.services.split.ServicesSplitter;
 import io.aion.services.split.SplitFile;
 import io.aion.services.split.Worker;
 import java.io.IOException;
@@ -153,7 +154,7 @@ public final class DesiredFile implements Desired, WaitingFile, AutoCloseable {
 
     /** What a text means that an AION has accepted before, for the workers of today. */
     public SplitFile parseAccepted(byte[] content) {
-        return ServicesText.parseAccepted(content, source.name(), fleet);
+        return ServicesSplitter.splitAccepted(content, source.name(), fleet.workers(), fleet.joined());
     }
 
     /** The text of the last good file; empty until there is one. */

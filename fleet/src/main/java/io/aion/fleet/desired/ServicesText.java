@@ -88,9 +88,4 @@ public final class ServicesText {
                 ? part.errors().stream().map(Fault::message).toList()
                 : List.of();
     }
-
-    /** The same for a revision, which an AION has accepted before. */
-    static SplitFile parseAccepted(byte[] content, String name, FleetFacts fleet) {
-        return ServicesSplitter.splitAccepted(content, name, fleet.workers(), fleet.joined());
-    }
 }

@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.locks.ReentrantLock;
 
 /** The master's side: takes snapshots of the folders that its workers run, and pins them in the text of the file. */
 public final class Programs {
@@ -56,7 +55,7 @@ public final class Programs {
     private final FolderListing listing;
     private final AionArchives archives = new AionArchives();
     /** One writer at a time, and no sweep beside it. */
-    private final ReentrantLock writing = new ReentrantLock();
+    private final Object writing = new Object();
 
     /** @param servicesDir {@code AION_SERVICES_DIR} */
     public Programs(Path home, Path servicesDir) {
@@ -119,11 +118,8 @@ public final class Programs {
 
     /** Deletes all but these versions and those that were stored or fetched after that time. */
     public void sweep(Set<String> ids, Instant recent) throws IOException {
-        writing.lock();
-        try {
+        synchronized (writing) {
             store.sweep(ids, recent);
-        } finally {
-            writing.unlock();
         }
     }
 
@@ -140,11 +136,8 @@ public final class Programs {
             return Optional.empty();
         }
         if (unpinned == Unpinned.STORE) {
-            writing.lock();
-            try {
+            synchronized (writing) {
                 store(copied.isPresent() ? servicesDir : folder, manifest);
-            } finally {
-                writing.unlock();
             }
         }
         return Optional.of(manifest.id());
