@@ -1,20 +1,19 @@
 package io.aion.avis;
 
 import io.aion.avis.gateway.OpenApiController;
+import io.aion.avis.gateway.ServiceLocations;
 import io.aion.avis.logs.LogSettings;
 import io.aion.avis.logs.LogsConfiguration;
 import io.aion.avis.logs.forward.ForwardServer;
 import io.aion.avis.logs.forward.ForwardSettings;
 import io.aion.avis.logs.journal.Journal;
 import io.aion.avis.logs.journal.JournalSettings;
-import io.aion.avis.logs.output.BrokerLocation;
 import io.aion.avis.logs.output.OutputFeed;
 import io.aion.avis.logs.queue.LogQueue;
 import io.aion.avis.logs.queue.QueueSettings;
 import io.aion.avis.logs.store.LogWriter;
 import io.aion.avis.page.PageFiles;
 import io.aion.avis.page.PageMapping;
-import io.aion.avis.picks.KanbanLocation;
 import io.aion.avis.picks.Picker;
 import io.aion.avis.picks.PicksConfiguration;
 import io.aion.avis.picks.state.PickLimits;
@@ -87,20 +86,14 @@ public class AvisBackendConfiguration {
     }
 
     @Bean
-    TroubleReader troublesBeside(Environment environment) {
-        return new TroubleReader(brokerBeside(environment)::address);
+    TroubleReader troubleReader(ServiceLocations services) {
+        return new TroubleReader(() -> services.of("send-anything"));
     }
 
-    /** In all-in-one status-kanban answers on the same port too. */
+    /** In all-in-one the other services answer on the same port; that is known once somebody listens there. */
     @Bean
-    KanbanLocation kanbanBeside(Environment environment) {
-        return () -> brokerBeside(environment).address();
-    }
-
-    /** In all-in-one the service broker answers on the same port; that is known once somebody listens there. */
-    @Bean
-    BrokerLocation brokerBeside(Environment environment) {
-        return () -> Optional.ofNullable(environment.getProperty("local.server.port"))
+    ServiceLocations servicesBeside(Environment environment) {
+        return _ -> Optional.ofNullable(environment.getProperty("local.server.port"))
                 .map(port -> URI.create("http://127.0.0.1:" + port));
     }
 

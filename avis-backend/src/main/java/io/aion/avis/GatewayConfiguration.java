@@ -2,9 +2,7 @@ package io.aion.avis;
 
 import io.aion.avis.gateway.ApiGatewaySettings;
 import io.aion.avis.gateway.GatewayController;
-import io.aion.avis.logs.output.BrokerLocation;
-import io.aion.avis.picks.KanbanLocation;
-import io.aion.spring.TroubleReader;
+import io.aion.avis.gateway.ServiceLocations;
 import java.util.Optional;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -23,19 +21,7 @@ class GatewayConfiguration {
 
     @Bean
     @Primary
-    KanbanLocation kanbanElsewhere(AvisBackendProperties properties) {
-        return () -> Optional.of(properties.gateway().statusKanban());
-    }
-
-    @Bean
-    @Primary
-    BrokerLocation brokerElsewhere(AvisBackendProperties properties) {
-        return () -> Optional.of(properties.gateway().serviceBroker());
-    }
-
-    @Bean
-    @Primary
-    TroubleReader troublesElsewhere(AvisBackendProperties properties) {
-        return new TroubleReader(() -> Optional.of(properties.gateway().sendAnything()));
+    ServiceLocations servicesElsewhere(ApiGatewaySettings settings) {
+        return service -> Optional.ofNullable(settings.addresses().get(service));
     }
 }

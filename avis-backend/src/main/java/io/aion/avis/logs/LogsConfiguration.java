@@ -1,5 +1,6 @@
 package io.aion.avis.logs;
 
+import io.aion.avis.gateway.ServiceLocations;
 import io.aion.avis.logs.forward.ForwardServer;
 import io.aion.avis.logs.forward.ForwardSettings;
 import io.aion.avis.logs.journal.Journal;
@@ -7,7 +8,6 @@ import io.aion.avis.logs.journal.JournalSettings;
 import io.aion.avis.logs.lines.BlockIndex;
 import io.aion.avis.logs.lines.LineCopies;
 import io.aion.avis.logs.lines.LineListener;
-import io.aion.avis.logs.output.BrokerLocation;
 import io.aion.avis.logs.output.OutputFeed;
 import io.aion.avis.logs.queue.LogQueue;
 import io.aion.avis.logs.queue.QueueSettings;
@@ -80,8 +80,8 @@ public class LogsConfiguration {
     }
 
     @Bean(initMethod = "start")
-    OutputFeed outputFeed(BrokerLocation broker, LogWriter writer, BlockIndex index, JsonMapper json, Clock clock) {
-        return new OutputFeed(broker, writer, index, json, clock);
+    OutputFeed outputFeed(ServiceLocations services, LogWriter writer, BlockIndex index, JsonMapper json, Clock clock) {
+        return new OutputFeed(services, writer, index, json, clock);
     }
 
     @Bean(initMethod = "start")

@@ -1,6 +1,6 @@
 package io.aion.avis.picks;
 
-import io.aion.avis.logs.output.BrokerLocation;
+import io.aion.avis.gateway.ServiceLocations;
 import io.aion.spring.ServiceAnswer;
 import io.aion.spring.ServiceRequest;
 import java.io.IOException;
@@ -24,19 +24,19 @@ public final class ExitWatch {
 
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(5);
 
-    private final BrokerLocation broker;
+    private final ServiceLocations services;
     private final Picker picker;
     private final JsonMapper json;
 
-    public ExitWatch(BrokerLocation broker, Picker picker, JsonMapper json) {
-        this.broker = broker;
+    public ExitWatch(ServiceLocations services, Picker picker, JsonMapper json) {
+        this.services = services;
         this.picker = picker;
         this.json = json;
     }
 
     /** Asks once. Without an answer nothing changes. */
     void look() throws InterruptedException {
-        Optional<URI> address = broker.address();
+        Optional<URI> address = services.of("service-broker");
         if (address.isEmpty()) {
             return;
         }

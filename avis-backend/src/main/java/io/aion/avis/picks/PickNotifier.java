@@ -1,5 +1,6 @@
 package io.aion.avis.picks;
 
+import io.aion.avis.gateway.ServiceLocations;
 import io.aion.avis.picks.groups.Pick;
 import io.aion.avis.picks.rules.PickRule;
 import io.aion.avis.picks.state.PickView;
@@ -78,7 +79,7 @@ public final class PickNotifier implements AutoCloseable {
     private final Picker picker;
     private final AionHome home;
     private final SecretFiles secrets;
-    private final KanbanLocation kanban;
+    private final ServiceLocations services;
     private final JsonMapper json;
     private final Clock clock;
     private final Tries tries;
@@ -92,11 +93,11 @@ public final class PickNotifier implements AutoCloseable {
     private boolean closed;
 
     public PickNotifier(
-            Picker picker, AionHome home, KanbanLocation kanban, JsonMapper json, Clock clock, Tries tries) {
+            Picker picker, AionHome home, ServiceLocations services, JsonMapper json, Clock clock, Tries tries) {
         this.picker = picker;
         this.home = home;
         this.secrets = new SecretFiles(home.root().resolve("secrets"));
-        this.kanban = kanban;
+        this.services = services;
         this.json = json;
         this.clock = clock;
         this.tries = tries;
@@ -199,7 +200,7 @@ public final class PickNotifier implements AutoCloseable {
     }
 
     private int start(String service, byte[] body) throws IOException, InterruptedException {
-        URI address = kanban.address().orElseThrow(() -> new IOException("AION is still starting"));
+        URI address = services.of("status-kanban").orElseThrow(() -> new IOException("AION is still starting"));
         String token = Files.readString(home.token()).strip();
         return NotificationRequest.post(
                 address + "/api/services/" + service + "/1/kanban", token, body, tries.within());

@@ -1,8 +1,8 @@
 package io.aion.avis.picks;
 
+import io.aion.avis.gateway.ServiceLocations;
 import io.aion.avis.logs.lines.BlockIndex;
 import io.aion.avis.logs.lines.LineCopies;
-import io.aion.avis.logs.output.BrokerLocation;
 import io.aion.avis.logs.store.LogStore;
 import io.aion.avis.logs.store.LogWriter;
 import io.aion.avis.picks.state.PickLimits;
@@ -40,21 +40,25 @@ public class PicksConfiguration {
     }
 
     @Bean
-    PickNotifier handOn(Picker picker, AionHome home, KanbanLocation kanban, JsonMapper json, Clock clock) {
-        return new PickNotifier(picker, home, kanban, json, clock, PickNotifier.Tries.DEFAULT);
+    PickNotifier handOn(Picker picker, AionHome home, ServiceLocations services, JsonMapper json, Clock clock) {
+        return new PickNotifier(picker, home, services, json, clock, PickNotifier.Tries.DEFAULT);
     }
 
     @Bean(initMethod = "start")
     Rounds pickRounds(
             Picker picker,
             PickRules rules,
-            BrokerLocation broker,
+            ServiceLocations services,
             TroubleReader troubles,
             PickNotifier handOn,
             JsonMapper json,
             Clock clock) {
         return new Rounds(
-                picker, rules, new ExitWatch(broker, picker, json), new TroublePicks(troubles, picker, clock), handOn);
+                picker,
+                rules,
+                new ExitWatch(services, picker, json),
+                new TroublePicks(troubles, picker, clock),
+                handOn);
     }
 
     @Bean

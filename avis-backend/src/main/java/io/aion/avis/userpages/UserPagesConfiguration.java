@@ -1,8 +1,7 @@
 package io.aion.avis.userpages;
 
-import io.aion.avis.logs.output.BrokerLocation;
+import io.aion.avis.gateway.ServiceLocations;
 import io.aion.avis.page.PageFiles;
-import io.aion.avis.picks.KanbanLocation;
 import io.aion.avis.series.SeriesStore;
 import io.aion.avis.signin.PageSignIn;
 import io.aion.avis.userpages.pipeline.PageSurroundings;
@@ -30,8 +29,7 @@ public class UserPagesConfiguration {
             Environment environment,
             ApiToken token,
             BrokerAddress rabbitMq,
-            KanbanLocation statusKanban,
-            BrokerLocation serviceBroker,
+            ServiceLocations services,
             TroubleReader troubles,
             PageSignIn signIn,
             PageFiles built,
@@ -46,8 +44,7 @@ public class UserPagesConfiguration {
                 properties.api().allowedHosts(),
                 token,
                 rabbitMq,
-                statusKanban,
-                serviceBroker,
+                services,
                 troubles,
                 signIn,
                 built,

@@ -69,7 +69,7 @@ class OutputFeedTest {
 
     private static OutputFeed feed(Logs logs, int port) {
         OutputFeed feed = new OutputFeed(
-                () -> Optional.of(URI.create("http://127.0.0.1:" + port)),
+                _ -> Optional.of(URI.create("http://127.0.0.1:" + port)),
                 logs.writer,
                 logs.index,
                 JsonMapper.shared(),

@@ -43,7 +43,7 @@ class ExitWatchTest {
         store = EmbeddedStore.open(StoreOptions.inMemory());
         scene = new Scene(store, "endings").started();
         URI address = URI.create("http://127.0.0.1:" + broker.getAddress().getPort());
-        endings = new ExitWatch(() -> Optional.of(address), scene.picker, JsonMapper.shared());
+        endings = new ExitWatch(_ -> Optional.of(address), scene.picker, JsonMapper.shared());
     }
 
     @AfterEach

@@ -67,7 +67,7 @@ class PickNotifierTest {
         return new PickNotifier(
                 scene.picker,
                 new AionHome(home),
-                () -> Optional.of(URI.create(address())),
+                _ -> Optional.of(URI.create(address())),
                 JsonMapper.shared(),
                 Clock.systemUTC(),
                 new PickNotifier.Tries(within, List.of(Duration.ofMillis(10), Duration.ofMillis(20)), longest));

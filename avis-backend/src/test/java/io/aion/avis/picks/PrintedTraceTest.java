@@ -64,11 +64,7 @@ class PrintedTraceTest {
         try (EmbeddedStore store = EmbeddedStore.open(StoreOptions.inMemory());
                 Scene scene = new Scene(store, "printed").started();
                 OutputFeed feed = new OutputFeed(
-                        () -> Optional.of(address),
-                        scene.writer,
-                        scene.index,
-                        JsonMapper.shared(),
-                        Clock.systemUTC())) {
+                        _ -> Optional.of(address), scene.writer, scene.index, JsonMapper.shared(), Clock.systemUTC())) {
             feed.start();
             await().until(() -> !scene.picks().isEmpty());
             // Behind it everything is known that came before.

@@ -84,7 +84,7 @@ class RoundsTest {
         return new PickNotifier(
                 scene.picker,
                 new AionHome(home),
-                Optional::empty,
+                _ -> Optional.empty(),
                 JsonMapper.shared(),
                 Clock.systemUTC(),
                 PickNotifier.Tries.DEFAULT);
@@ -94,7 +94,7 @@ class RoundsTest {
         return new Rounds(
                 scene.picker,
                 new PickRules(new AionHome(home), scene.picker),
-                new ExitWatch(() -> Optional.of(address()), scene.picker, JsonMapper.shared()),
+                new ExitWatch(_ -> Optional.of(address()), scene.picker, JsonMapper.shared()),
                 new TroublePicks(new TroubleReader(() -> Optional.of(address())), scene.picker, Clock.systemUTC()),
                 handOn);
     }

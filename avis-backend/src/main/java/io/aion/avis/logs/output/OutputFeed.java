@@ -1,5 +1,6 @@
 package io.aion.avis.logs.output;
 
+import io.aion.avis.gateway.ServiceLocations;
 import io.aion.avis.logs.lines.BlockIndex;
 import io.aion.avis.logs.lines.LogLine;
 import io.aion.avis.logs.store.Intake;
@@ -33,7 +34,7 @@ public final class OutputFeed implements AutoCloseable {
     /** The service broker says something every 10 s. */
     private static final Duration SILENCE = Duration.ofSeconds(30);
 
-    private final BrokerLocation broker;
+    private final ServiceLocations services;
     private final LogWriter writer;
     private final BlockIndex index;
     private final JsonMapper json;
@@ -49,8 +50,8 @@ public final class OutputFeed implements AutoCloseable {
     /** Where readers go on; what the call takes. */
     private record Begin(Map<String, String> reached) {}
 
-    public OutputFeed(BrokerLocation broker, LogWriter writer, BlockIndex index, JsonMapper json, Clock clock) {
-        this.broker = broker;
+    public OutputFeed(ServiceLocations services, LogWriter writer, BlockIndex index, JsonMapper json, Clock clock) {
+        this.services = services;
         this.writer = writer;
         this.index = index;
         this.json = json;
@@ -70,7 +71,7 @@ public final class OutputFeed implements AutoCloseable {
     private void read() throws IOException, InterruptedException, ExecutionException {
         writer.loaded().get();
         index.reached().forEach(reached::putIfAbsent);
-        Optional<URI> address = broker.address();
+        Optional<URI> address = services.of("service-broker");
         if (address.isEmpty()) {
             return;
         }

@@ -1,8 +1,7 @@
 package io.aion.avis.userpages.pipeline;
 
-import io.aion.avis.logs.output.BrokerLocation;
+import io.aion.avis.gateway.ServiceLocations;
 import io.aion.avis.page.PageFiles;
-import io.aion.avis.picks.KanbanLocation;
 import io.aion.avis.signin.PageSignIn;
 import io.aion.messaging.BrokerAddress;
 import io.aion.spring.AionHome;
@@ -26,8 +25,7 @@ public record PageSurroundings(
         List<String> allowedHosts,
         ApiToken token,
         BrokerAddress rabbitMq,
-        KanbanLocation statusKanban,
-        BrokerLocation serviceBroker,
+        ServiceLocations services,
         TroubleReader troubles,
         PageSignIn signIn,
         PageFiles built,

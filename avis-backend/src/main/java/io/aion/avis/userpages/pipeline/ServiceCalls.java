@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import org.springframework.http.HttpStatus;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -30,6 +29,8 @@ public final class ServiceCalls {
     private static final Duration SILENCE = Duration.ofSeconds(30);
 
     private static final byte[] NO_BODY = {};
+    private static final String STATUS = "status-kanban";
+    private static final String BROKER = "service-broker";
 
     private final PageSurroundings surroundings;
 
@@ -68,17 +69,17 @@ public final class ServiceCalls {
 
     /** A stream on which something comes whenever the topic gets a static kanban. */
     ServiceAnswer events(String topic) throws InterruptedException {
-        return call(surroundings.statusKanban().address(), "GET", "/api/static/" + topic + "/events", NO_BODY);
+        return call(STATUS, "GET", "/api/static/" + topic + "/events", NO_BODY);
     }
 
     /** A file by the query of its link, or the part of it that the headers ask for. The answer may be a refusal. */
     public ServiceAnswer file(String method, String query, Map<String, String> headers) throws InterruptedException {
-        return send(surroundings.serviceBroker().address(), method, "/api/data?" + query, headers, NO_BODY);
+        return send(BROKER, method, "/api/data?" + query, headers, NO_BODY);
     }
 
     /** The alarms of all rules: raised, shelved, and cleared before anybody saw them. */
     public JsonNode alarms() throws InterruptedException {
-        return list(surroundings.statusKanban().address(), "/api/board/alarms?all=true");
+        return list(STATUS, "/api/board/alarms?all=true");
     }
 
     /** @param action {@code seen}, {@code shelve}, {@code unshelve} or {@code forget}. It is in the rule's queue when this returns */
@@ -88,15 +89,15 @@ public final class ServiceCalls {
 
     /** The rules that can't judge now. */
     JsonNode ruleTrouble() throws InterruptedException {
-        return list(surroundings.statusKanban().address(), "/api/board/rules/trouble");
+        return list(STATUS, "/api/board/rules/trouble");
     }
 
     /** The kanban of a flow that were given up. */
     public JsonNode dead(String flow) throws InterruptedException {
-        return list(surroundings.serviceBroker().address(), "/api/dead?flow=" + flow);
+        return list(BROKER, "/api/dead?flow=" + flow);
     }
 
-    private JsonNode list(Optional<URI> service, String path) throws InterruptedException {
+    private JsonNode list(String service, String path) throws InterruptedException {
         try (ServiceAnswer answer = call(service, "GET", path, NO_BODY)) {
             return answer.json(JsonNode.class);
         } catch (IOException e) {
@@ -105,11 +106,10 @@ public final class ServiceCalls {
     }
 
     private JsonNode json(String method, String path, byte[] body) throws InterruptedException {
-        return read(call(surroundings.statusKanban().address(), method, path, body));
+        return read(call(STATUS, method, path, body));
     }
 
-    private ServiceAnswer call(Optional<URI> service, String method, String path, byte[] body)
-            throws InterruptedException {
+    private ServiceAnswer call(String service, String method, String path, byte[] body) throws InterruptedException {
         ServiceAnswer answer = send(service, method, path, Map.of("Content-Type", "application/json"), body);
         if (answer.isRefusal()) {
             throw Refusal.of(
@@ -119,10 +119,9 @@ public final class ServiceCalls {
         return answer;
     }
 
-    private ServiceAnswer send(
-            Optional<URI> service, String method, String path, Map<String, String> headers, byte[] body)
+    private ServiceAnswer send(String service, String method, String path, Map<String, String> headers, byte[] body)
             throws InterruptedException {
-        URI address = service.orElseThrow(() -> Problem.unavailable("AION is starting"));
+        URI address = surroundings.services().of(service).orElseThrow(() -> Problem.unavailable("AION is starting"));
         try {
             ServiceRequest request = new ServiceRequest(method, address + path, ANSWER_WITHIN)
                     .silence(SILENCE)
