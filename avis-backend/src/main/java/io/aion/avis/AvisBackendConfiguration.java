@@ -2,12 +2,12 @@ package io.aion.avis;
 
 import io.aion.avis.gateway.OpenApiController;
 import io.aion.avis.gateway.ServiceLocations;
-import io.aion.avis.logs.LogSettings;
 import io.aion.avis.logs.LogsConfiguration;
 import io.aion.avis.logs.forward.ForwardServer;
 import io.aion.avis.logs.forward.ForwardSettings;
 import io.aion.avis.logs.journal.Journal;
 import io.aion.avis.logs.journal.JournalSettings;
+import io.aion.avis.logs.lines.Retention;
 import io.aion.avis.logs.output.OutputFeed;
 import io.aion.avis.logs.queue.LogQueue;
 import io.aion.avis.logs.queue.QueueSettings;
@@ -23,6 +23,7 @@ import io.aion.avis.userpages.UserPagesConfiguration;
 import io.aion.spring.CommonConfiguration;
 import io.aion.spring.TroubleReader;
 import io.aion.spring.audit.AuditConfiguration;
+import io.aion.spring.mongo.StoreTimeouts;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
@@ -61,8 +62,14 @@ public class AvisBackendConfiguration {
     }
 
     @Bean
-    LogSettings logSettings(AvisBackendProperties properties) {
-        return properties.logs().settings();
+    Retention logRetention(AvisBackendProperties properties) {
+        return properties.logs().retention();
+    }
+
+    @Bean
+    StoreTimeouts logStoreTimeouts(AvisBackendProperties properties) {
+        return new StoreTimeouts(
+                properties.logs().storeTimeout(), properties.logs().storeTimeout());
     }
 
     @Bean

@@ -3,7 +3,6 @@ package io.aion.avis;
 import static io.aion.spring.SettingRules.positive;
 
 import io.aion.avis.gateway.ApiGatewaySettings;
-import io.aion.avis.logs.LogSettings;
 import io.aion.avis.logs.forward.ForwardSettings;
 import io.aion.avis.logs.journal.JournalSettings;
 import io.aion.avis.logs.lines.Retention;
@@ -82,8 +81,8 @@ public record AvisBackendProperties(
             positive("aion.avis-backend.logs.store-timeout", storeTimeout.toMillis());
         }
 
-        LogSettings settings() {
-            return new LogSettings(new Retention(maxAge.toMillis(), maxSize.toBytes()), storeTimeout);
+        Retention retention() {
+            return new Retention(maxAge.toMillis(), maxSize.toBytes());
         }
     }
 

@@ -8,6 +8,7 @@ import io.aion.avis.logs.journal.JournalSettings;
 import io.aion.avis.logs.lines.BlockIndex;
 import io.aion.avis.logs.lines.LineCopies;
 import io.aion.avis.logs.lines.LineListener;
+import io.aion.avis.logs.lines.Retention;
 import io.aion.avis.logs.output.OutputFeed;
 import io.aion.avis.logs.queue.LogQueue;
 import io.aion.avis.logs.queue.QueueSettings;
@@ -23,7 +24,6 @@ import io.aion.avis.logs.store.LogWriter;
 import io.aion.spring.Watchers;
 import io.aion.spring.mongo.StoreConfiguration;
 import io.aion.spring.mongo.StoreDatabase;
-import io.aion.spring.mongo.StoreTimeouts;
 import java.time.Clock;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
@@ -37,11 +37,6 @@ import tools.jackson.databind.json.JsonMapper;
 @Configuration(proxyBeanMethods = false)
 @Import(StoreConfiguration.class)
 public class LogsConfiguration {
-
-    @Bean
-    StoreTimeouts logStoreTimeouts(LogSettings settings) {
-        return new StoreTimeouts(settings.storeTimeout(), settings.storeTimeout());
-    }
 
     /** Not closed, because other services may share its database. */
     @Bean(destroyMethod = "")
@@ -68,12 +63,12 @@ public class LogsConfiguration {
     LogWriter logWriter(
             LogStore store,
             BlockIndex index,
-            LogSettings settings,
+            Retention retention,
             LiveLines live,
             ObjectProvider<LineListener> listeners,
             Clock clock) {
         List<LineListener> others = listeners.stream().toList();
-        return new LogWriter(store, index, settings.retention(), clock, lines -> {
+        return new LogWriter(store, index, retention, clock, lines -> {
             live.accept(lines);
             others.forEach(other -> other.accept(lines));
         });

@@ -35,7 +35,7 @@ class OpenIdConfiguration {
     OpenIdLogin openIdLogin(
             ClientRegistrationRepository registrations,
             Providers providers,
-            SignInSettings settings,
+            SignInProperties settings,
             Callers callers,
             Sessions sessions,
             SignInAudit audit,

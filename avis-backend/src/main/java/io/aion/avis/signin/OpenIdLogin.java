@@ -38,7 +38,7 @@ final class OpenIdLogin {
 
     private final ClientRegistrationRepository registrations;
     private final Providers providers;
-    private final SignInSettings settings;
+    private final SignInProperties settings;
     private final Callers callers;
     private final Sessions sessions;
     private final OpenIdRequests requests;
@@ -47,7 +47,7 @@ final class OpenIdLogin {
     OpenIdLogin(
             ClientRegistrationRepository registrations,
             Providers providers,
-            SignInSettings settings,
+            SignInProperties settings,
             Callers callers,
             Sessions sessions,
             OpenIdRequests requests,

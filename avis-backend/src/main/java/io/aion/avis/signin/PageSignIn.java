@@ -19,7 +19,7 @@ import org.springframework.http.HttpStatus;
  */
 public final class PageSignIn {
 
-    private final SignInSettings settings;
+    private final SignInProperties settings;
     private final Callers callers;
     private final PasswordCheck passwords;
     private final Function<String, Sessions> newSessions;
@@ -27,7 +27,7 @@ public final class PageSignIn {
     private final SignInAudit audit;
 
     PageSignIn(
-            SignInSettings settings,
+            SignInProperties settings,
             Callers callers,
             PasswordCheck passwords,
             Function<String, Sessions> newSessions,

@@ -29,7 +29,7 @@ public final class SessionController {
     /** One level below the other calls: a browser sends the cookie to all that stands beside the path that has set it. */
     static final String PATH = "/api/session";
 
-    private final SignInSettings settings;
+    private final SignInProperties settings;
     private final Callers callers;
     private final Users users;
     private final Providers providers;
@@ -39,7 +39,7 @@ public final class SessionController {
     private final SignInAudit audit;
 
     SessionController(
-            SignInSettings settings,
+            SignInProperties settings,
             Callers callers,
             Users users,
             Providers providers,
@@ -121,7 +121,7 @@ public final class SessionController {
         SessionCookie.SESSION.remove(response, callers.of(request).encrypted());
     }
 
-    static void refusePlainText(Caller caller, SignInSettings settings) {
+    static void refusePlainText(Caller caller, SignInProperties settings) {
         if (caller.elsewhere() && !caller.encrypted() && !settings.plainText()) {
             throw Refusal.of(
                     HttpStatus.FORBIDDEN,

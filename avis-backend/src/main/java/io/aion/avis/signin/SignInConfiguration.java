@@ -43,17 +43,12 @@ public class SignInConfiguration {
     }
 
     @Bean
-    SignInSettings signInSettings(SignInProperties properties) {
-        return properties.settings();
-    }
-
-    @Bean
     Codes signInCodes(SignInProperties properties, Clock clock) {
         return new Codes(properties.limits(), new SteadyClock(clock)::now);
     }
 
     @Bean
-    Callers callers(SignInSettings settings) {
+    Callers callers(SignInProperties settings) {
         return new Callers(settings.proxies());
     }
 
@@ -68,8 +63,8 @@ public class SignInConfiguration {
     }
 
     @Bean
-    Attempts signInAttempts(SignInSettings settings, Clock clock) {
-        return new Attempts(settings.attempts(), new SteadyClock(clock)::now);
+    Attempts signInAttempts(SignInProperties settings, Clock clock) {
+        return new Attempts(settings.attemptLimits(), new SteadyClock(clock)::now);
     }
 
     @Bean
@@ -89,7 +84,7 @@ public class SignInConfiguration {
 
     @Bean
     PageSignIn pageSignIn(
-            SignInSettings settings,
+            SignInProperties settings,
             Callers callers,
             PasswordCheck passwords,
             SignInAudit audit,
@@ -101,14 +96,14 @@ public class SignInConfiguration {
 
     /** A wall screen needs only the role viewer. An operator can change the whole device, and signs in again. */
     @Bean
-    Sessions webSessions(SignInSettings settings, SessionFile file, Clock clock) {
+    Sessions webSessions(SignInProperties settings, SessionFile file, Clock clock) {
         return newSessions(settings, file.of("", person -> person.role() == Role.VIEWER), clock);
     }
 
-    private static Sessions newSessions(SignInSettings settings, SessionStore store, Clock clock) {
+    private static Sessions newSessions(SignInProperties settings, SessionStore store, Clock clock) {
         SecureRandom random = new SecureRandom();
         return new Sessions(
-                settings.sessions(),
+                settings.sessionLimits(),
                 new SteadyClock(clock)::now,
                 () -> {
                     byte[] secret = new byte[SECRET];

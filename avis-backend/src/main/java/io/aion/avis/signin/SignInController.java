@@ -31,11 +31,16 @@ public final class SignInController {
     private final ApiToken token;
     private final PageFiles page;
     private final Callers callers;
-    private final SignInSettings settings;
+    private final SignInProperties settings;
     private final SignInAudit audit;
 
     SignInController(
-            Codes codes, ApiToken token, PageFiles page, Callers callers, SignInSettings settings, SignInAudit audit) {
+            Codes codes,
+            ApiToken token,
+            PageFiles page,
+            Callers callers,
+            SignInProperties settings,
+            SignInAudit audit) {
         this.codes = codes;
         this.token = token;
         this.page = page;

@@ -66,13 +66,16 @@ public record SignInProperties(
         return new Codes.Limits(codes, validFor, triesAMinute);
     }
 
-    SignInSettings settings() {
-        return new SignInSettings(
-                plainText,
-                proxies,
-                new Sessions.Limits(sessions, idle),
-                new Attempts.Limits(wrongPasswords, WINDOW, REMEMBERED),
-                new RoleRules(roleClaim, operators, viewers));
+    Sessions.Limits sessionLimits() {
+        return new Sessions.Limits(sessions, idle);
+    }
+
+    Attempts.Limits attemptLimits() {
+        return new Attempts.Limits(wrongPasswords, WINDOW, REMEMBERED);
+    }
+
+    RoleRules roles() {
+        return new RoleRules(roleClaim, operators, viewers);
     }
 
     private static void check(String proxy) {
