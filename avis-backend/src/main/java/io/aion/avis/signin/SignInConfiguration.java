@@ -1,30 +1,34 @@
 package io.aion.avis.signin;
 
-import io.aion.avis.page.PageFiles;
 import io.aion.avis.signin.access.Attempts;
 import io.aion.avis.signin.access.Role;
 import io.aion.avis.signin.access.SessionStore;
 import io.aion.avis.signin.access.Sessions;
 import io.aion.spring.AionHome;
-import io.aion.spring.ApiGuard;
-import io.aion.spring.ApiToken;
 import io.aion.spring.OpenPath;
-import io.aion.spring.audit.AuditLog;
 import io.aion.time.SteadyClock;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Base64;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import org.springframework.core.env.Environment;
 
 /** Who gets in from other machines. Spring Security itself is in {@link SecurityConfiguration}. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(SignInProperties.class)
-@Import({SignInController.class, SessionController.class, UsersController.class})
+@Import({
+    SignInController.class,
+    SessionController.class,
+    UsersController.class,
+    Passwords.class,
+    PasswordCheck.class,
+    SignInAudit.class,
+    Providers.class,
+    SecurityChain.class,
+    SignInFilter.class
+})
 public class SignInConfiguration {
 
     /** In bytes: nobody guesses it. */
@@ -58,23 +62,8 @@ public class SignInConfiguration {
     }
 
     @Bean
-    Passwords webPasswords() {
-        return new Passwords();
-    }
-
-    @Bean
     Attempts signInAttempts(SignInProperties settings, Clock clock) {
         return new Attempts(settings.attemptLimits(), new SteadyClock(clock)::now);
-    }
-
-    @Bean
-    PasswordCheck passwordCheck(Users users, Passwords passwords, Attempts attempts) {
-        return new PasswordCheck(users, passwords, attempts);
-    }
-
-    @Bean
-    SignInAudit signInAudit(AuditLog log, Users users) {
-        return new SignInAudit(log, users);
     }
 
     @Bean
@@ -111,27 +100,5 @@ public class SignInConfiguration {
                     return Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
                 },
                 store);
-    }
-
-    @Bean
-    Providers providers(Environment environment) {
-        return new Providers(environment);
-    }
-
-    @Bean
-    SecurityChain securityChain(ApplicationContext context, Providers providers) {
-        return new SecurityChain(context, providers);
-    }
-
-    @Bean
-    SignInFilter signInFilter(
-            ApiGuard guard,
-            ApiToken token,
-            Callers callers,
-            PageFiles page,
-            Users users,
-            Providers providers,
-            SecurityChain security) {
-        return new SignInFilter(guard, token, callers, page, users, providers, security);
     }
 }

@@ -20,7 +20,7 @@ import org.springframework.core.env.Environment;
 
 /** The pages of {@code services.yml}. */
 @Configuration(proxyBeanMethods = false)
-@Import(PagesController.class)
+@Import({UserPages.class, PagesController.class})
 public class UserPagesConfiguration {
 
     @Bean
@@ -55,11 +55,6 @@ public class UserPagesConfiguration {
     @Bean
     SeriesStore pageSeries(PageSurroundings surroundings) {
         return new SeriesStore(surroundings.folder().resolve("curves"), surroundings.clock());
-    }
-
-    @Bean
-    UserPages userPages(PageSurroundings surroundings, SeriesStore series) {
-        return new UserPages(surroundings, series);
     }
 
     @Bean

@@ -1,5 +1,6 @@
 package io.aion.avis.logs.search;
 
+import io.aion.avis.logs.lines.LineListener;
 import io.aion.avis.logs.lines.StoredLine;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -7,10 +8,9 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /** Hands new lines to those who watch. */
-public final class LiveLines implements Consumer<List<StoredLine>> {
+public final class LiveLines implements LineListener {
 
     /** Lines that wait for one of them: 2 s at 1,000 lines a second, in which a busy machine does nothing else. */
     static final int MOST_LINES = 2_000;

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.dao.DataAccessException;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -49,14 +50,14 @@ public final class LogController {
     private final JsonMapper json;
     private final Clock clock;
 
-    /** @param watchers those who watch new lines */
+    /** @param service ends the answers to those who watch when it closes */
     public LogController(
             LogWriter writer,
             BlockIndex index,
             LogSearch search,
             Surroundings surroundings,
             LiveLines live,
-            Watchers watchers,
+            ConfigurableApplicationContext service,
             JsonMapper json,
             Clock clock) {
         this.writer = writer;
@@ -64,7 +65,7 @@ public final class LogController {
         this.search = search;
         this.surroundings = surroundings;
         this.live = live;
-        this.watchers = watchers;
+        this.watchers = new Watchers("new lines", service);
         this.json = json;
         this.clock = clock;
     }
