@@ -1,10 +1,12 @@
 package io.aion.avis.logs.lines;
 
-import java.io.ByteArrayOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
-import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
+import java.util.zip.InflaterInputStream;
 
 /** Reads the lines of a block, as {@link BlockBuilder} has packed them. */
 public final class LineReader {
@@ -25,9 +27,10 @@ public final class LineReader {
      * @throws IllegalStateException these are not lines
      */
     public static void read(Block block, byte[] packed, Consumer<StoredLine> out) {
-        try {
-            new LineReader(inflate(packed)).lines(block, out);
-        } catch (DataFormatException | IndexOutOfBoundsException e) {
+        try (Inflater inflater = new Inflater(true);
+                InputStream in = new InflaterInputStream(new ByteArrayInputStream(packed), inflater, 8 << 10)) {
+            new LineReader(in.readAllBytes()).lines(block, out);
+        } catch (IOException | IndexOutOfBoundsException e) {
             throw new IllegalStateException("block " + block.id() + " of " + block.service() + " can't be read", e);
         }
     }
@@ -63,25 +66,6 @@ public final class LineReader {
             if (next >= 0) {
                 return value;
             }
-        }
-    }
-
-    private static byte[] inflate(byte[] packed) throws DataFormatException {
-        Inflater inflater = new Inflater(true);
-        try {
-            inflater.setInput(packed);
-            ByteArrayOutputStream out = new ByteArrayOutputStream(BlockBuilder.FULL);
-            byte[] piece = new byte[8 << 10];
-            while (!inflater.finished()) {
-                int length = inflater.inflate(piece);
-                if (length == 0 && inflater.needsInput()) {
-                    throw new DataFormatException("it ends too early");
-                }
-                out.write(piece, 0, length);
-            }
-            return out.toByteArray();
-        } finally {
-            inflater.end();
         }
     }
 }
