@@ -5,20 +5,6 @@ import java.util.Optional;
 /** Where {@link Sessions} outlast a restart. It may keep only some of them. */
 public interface SessionStore {
 
-    /** Keeps none. */
-    SessionStore NONE = new SessionStore() {
-        @Override
-        public void used(String id, SignedInPerson person) {}
-
-        @Override
-        public void ended(String id) {}
-
-        @Override
-        public Optional<SignedInPerson> recall(String id) {
-            return Optional.empty();
-        }
-    };
-
     /** A session was opened, or is in use. Called with every request. */
     void used(String id, SignedInPerson person);
 

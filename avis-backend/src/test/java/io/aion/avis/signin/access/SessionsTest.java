@@ -5,10 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aion.avis.signin.access.SignedInPerson.Source;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class SessionsTest {
+
+    private static final SessionStore NO_STORE = new SessionStore() {
+        @Override
+        public void used(String id, SignedInPerson person) {}
+
+        @Override
+        public void ended(String id) {}
+
+        @Override
+        public Optional<SignedInPerson> recall(String id) {
+            return Optional.empty();
+        }
+    };
 
     private static final SignedInPerson ANNA = new SignedInPerson("anna", Role.VIEWER, Source.PASSWORD);
     private static final SignedInPerson OTTO = new SignedInPerson("otto", Role.OPERATOR, Source.PASSWORD);
@@ -19,7 +33,7 @@ class SessionsTest {
             new Sessions.Limits(3, Duration.ofHours(8)),
             () -> now,
             () -> "secret " + secret.incrementAndGet(),
-            SessionStore.NONE);
+            NO_STORE);
 
     @Test
     void aSessionLivesAsLongAsItIsUsed() {
