@@ -171,7 +171,7 @@ public final class UserPages implements SmartLifecycle, LineCopies {
         problems.keySet().retainAll(wanted.keySet());
         PipelineAccess open = pipeline;
         if (!wanted.isEmpty()) {
-            PipelineAccess shared = open == null ? new PipelineAccess(surroundings, view::current, series) : open;
+            PipelineAccess shared = open == null ? PipelineAccess.of(surroundings, view::current, series) : open;
             pipeline = shared;
             shared.feed().look();
             wanted.values().forEach(page -> serve(page, shared));
