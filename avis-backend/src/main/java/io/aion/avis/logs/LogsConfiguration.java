@@ -1,13 +1,13 @@
 package io.aion.avis.logs;
 
+import io.aion.avis.gateway.ServiceLocations;
 import io.aion.avis.logs.forward.ForwardServer;
 import io.aion.avis.logs.forward.ForwardSettings;
 import io.aion.avis.logs.journal.Journal;
 import io.aion.avis.logs.journal.JournalSettings;
 import io.aion.avis.logs.lines.BlockIndex;
-import io.aion.avis.logs.lines.LineCopies;
 import io.aion.avis.logs.lines.LineListener;
-import io.aion.avis.logs.output.BrokerLocation;
+import io.aion.avis.logs.lines.Retention;
 import io.aion.avis.logs.output.OutputFeed;
 import io.aion.avis.logs.queue.LogQueue;
 import io.aion.avis.logs.queue.QueueSettings;
@@ -20,14 +20,10 @@ import io.aion.avis.logs.search.Surroundings;
 import io.aion.avis.logs.store.LineErasure;
 import io.aion.avis.logs.store.LogStore;
 import io.aion.avis.logs.store.LogWriter;
-import io.aion.spring.Watchers;
 import io.aion.spring.mongo.StoreConfiguration;
 import io.aion.spring.mongo.StoreDatabase;
-import io.aion.spring.mongo.StoreTimeouts;
 import java.time.Clock;
 import java.util.List;
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -35,13 +31,18 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Logs: what takes them in, keeps them and finds them. */
 @Configuration(proxyBeanMethods = false)
-@Import(StoreConfiguration.class)
+@Import({
+    StoreConfiguration.class,
+    BlockIndex.class,
+    LiveLines.class,
+    LogSearch.class,
+    Surroundings.class,
+    LineErasure.class,
+    LogController.class,
+    ErrorLineController.class,
+    LineErasureController.class
+})
 public class LogsConfiguration {
-
-    @Bean
-    StoreTimeouts logStoreTimeouts(LogSettings settings) {
-        return new StoreTimeouts(settings.storeTimeout(), settings.storeTimeout());
-    }
 
     /** Not closed, because other services may share its database. */
     @Bean(destroyMethod = "")
@@ -49,39 +50,15 @@ public class LogsConfiguration {
         return new LogStore(database);
     }
 
-    @Bean
-    BlockIndex logIndex() {
-        return new BlockIndex();
-    }
-
-    @Bean
-    LiveLines liveLines() {
-        return new LiveLines();
-    }
-
-    @Bean
-    ErrorLineController errorLineController() {
-        return new ErrorLineController();
-    }
-
     @Bean(initMethod = "start")
     LogWriter logWriter(
-            LogStore store,
-            BlockIndex index,
-            LogSettings settings,
-            LiveLines live,
-            ObjectProvider<LineListener> listeners,
-            Clock clock) {
-        List<LineListener> others = listeners.stream().toList();
-        return new LogWriter(store, index, settings.retention(), clock, lines -> {
-            live.accept(lines);
-            others.forEach(other -> other.accept(lines));
-        });
+            LogStore store, BlockIndex index, Retention retention, List<LineListener> listeners, Clock clock) {
+        return new LogWriter(store, index, retention, clock, lines -> listeners.forEach(one -> one.accept(lines)));
     }
 
     @Bean(initMethod = "start")
-    OutputFeed outputFeed(BrokerLocation broker, LogWriter writer, BlockIndex index, JsonMapper json, Clock clock) {
-        return new OutputFeed(broker, writer, index, json, clock);
+    OutputFeed outputFeed(ServiceLocations services, LogWriter writer, BlockIndex index, JsonMapper json, Clock clock) {
+        return new OutputFeed(services, writer, index, json, clock);
     }
 
     @Bean(initMethod = "start")
@@ -97,32 +74,5 @@ public class LogsConfiguration {
     @Bean(initMethod = "start")
     Journal journal(JournalSettings settings, LogWriter writer, BlockIndex index, Clock clock) {
         return new Journal(settings, writer, index, clock);
-    }
-
-    @Bean
-    LineErasureController lineErasureController(
-            LogWriter writer, BlockIndex index, LogStore store, ObjectProvider<LineCopies> copies) {
-        return new LineErasureController(
-                writer, new LineErasure(store, index, writer), copies.stream().toList());
-    }
-
-    @Bean
-    LogController logController(
-            LogWriter writer,
-            BlockIndex index,
-            LogStore store,
-            LiveLines live,
-            JsonMapper json,
-            Clock clock,
-            ConfigurableApplicationContext service) {
-        return new LogController(
-                writer,
-                index,
-                new LogSearch(index, store),
-                new Surroundings(index, store),
-                live,
-                new Watchers("new lines", service),
-                json,
-                clock);
     }
 }

@@ -1,8 +1,7 @@
 package io.aion.avis.userpages;
 
-import io.aion.avis.logs.output.BrokerLocation;
+import io.aion.avis.gateway.ServiceLocations;
 import io.aion.avis.page.PageFiles;
-import io.aion.avis.picks.KanbanLocation;
 import io.aion.avis.series.SeriesStore;
 import io.aion.avis.signin.PageSignIn;
 import io.aion.avis.userpages.pipeline.PageSurroundings;
@@ -21,7 +20,7 @@ import org.springframework.core.env.Environment;
 
 /** The pages of {@code services.yml}. */
 @Configuration(proxyBeanMethods = false)
-@Import(PagesController.class)
+@Import({UserPages.class, PagesController.class})
 public class UserPagesConfiguration {
 
     @Bean
@@ -30,8 +29,7 @@ public class UserPagesConfiguration {
             Environment environment,
             ApiToken token,
             BrokerAddress rabbitMq,
-            KanbanLocation statusKanban,
-            BrokerLocation serviceBroker,
+            ServiceLocations services,
             TroubleReader troubles,
             PageSignIn signIn,
             PageFiles built,
@@ -46,8 +44,7 @@ public class UserPagesConfiguration {
                 properties.api().allowedHosts(),
                 token,
                 rabbitMq,
-                statusKanban,
-                serviceBroker,
+                services,
                 troubles,
                 signIn,
                 built,
@@ -58,11 +55,6 @@ public class UserPagesConfiguration {
     @Bean
     SeriesStore pageSeries(PageSurroundings surroundings) {
         return new SeriesStore(surroundings.folder().resolve("curves"), surroundings.clock());
-    }
-
-    @Bean
-    UserPages userPages(PageSurroundings surroundings, SeriesStore series) {
-        return new UserPages(surroundings, series);
     }
 
     @Bean

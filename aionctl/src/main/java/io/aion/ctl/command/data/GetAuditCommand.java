@@ -2,7 +2,6 @@ package io.aion.ctl.command.data;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.command.Moments;
 import io.aion.ctl.command.ShowCommand;
@@ -52,7 +51,7 @@ public final class GetAuditCommand extends ShowCommand {
     protected Json ask(AionApi api) {
         String path = "/api/audit?action=" + AionApi.escaped(action) + "&person=" + AionApi.escaped(person)
                 + time("since", since) + time("until", until);
-        return JsonReader.read(device.of(api).text(ApiService.BROKER, path, true));
+        return JsonReader.read(device.of(api).text(path, true));
     }
 
     @Override
@@ -69,7 +68,7 @@ public final class GetAuditCommand extends ShowCommand {
         }
         Table table = new Table("AT!", "ACTION", "PERSON", "SOURCE", "RESULT", "SUBJECT");
         answer.items().forEach(entry -> table.row(cells(entry).toArray(String[]::new)));
-        return answer.items().isEmpty() ? List.of("none") : table.lines(width);
+        return table.linesOr("none", width);
     }
 
     private String time(String name, @Nullable String given) {

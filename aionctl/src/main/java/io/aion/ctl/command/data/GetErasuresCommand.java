@@ -2,14 +2,12 @@ package io.aion.ctl.command.data;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Ages;
 import io.aion.ctl.output.Table;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
 /** What was erased, and what is still there. */
@@ -25,7 +23,7 @@ public final class GetErasuresCommand extends ShowCommand {
 
     @Override
     protected Json ask(AionApi api) {
-        return api.get(ApiService.BROKER, "/api/erasures");
+        return api.get("/api/erasures");
     }
 
     @Override
@@ -49,12 +47,10 @@ public final class GetErasuresCommand extends ShowCommand {
                     ErasureSummary.text(term.at("gone")),
                     waits(term));
         }
-        boolean none = answer.at("erasures").items().isEmpty()
-                && answer.at("terms").items().isEmpty();
-        return none ? List.of("none") : table.lines(width);
+        return table.linesOr("none", width);
     }
 
     private static String waits(Json one) {
-        return one.at("waits").items().stream().map(Json::text).collect(Collectors.joining("; "));
+        return String.join("; ", one.at("waits").texts());
     }
 }

@@ -2,7 +2,6 @@ package io.aion.ctl.command.data;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Sizes;
@@ -20,14 +19,11 @@ public final class GetSweepsCommand extends ShowCommand {
 
     @Override
     protected Json ask(AionApi api) {
-        return api.get(ApiService.BROKER, "/api/sweeps");
+        return api.get("/api/sweeps");
     }
 
     @Override
     protected List<String> lines(Json answer, int width) {
-        if (answer.items().isEmpty()) {
-            return List.of("none");
-        }
         Table table = new Table("AT", "CAUSE", "FILES>", "SIZE>", "TOOK>", "FAILED>");
         for (Json sweep : answer.items()) {
             table.row(
@@ -38,6 +34,6 @@ public final class GetSweepsCommand extends ShowCommand {
                     sweep.at("millis").text() + " ms",
                     sweep.at("failed").text());
         }
-        return table.lines(width);
+        return table.linesOr("none", width);
     }
 }

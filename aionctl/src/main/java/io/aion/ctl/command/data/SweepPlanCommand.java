@@ -2,7 +2,6 @@ package io.aion.ctl.command.data;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Sizes;
@@ -24,7 +23,7 @@ public final class SweepPlanCommand extends ShowCommand {
 
     @Override
     protected Json ask(AionApi api) {
-        return api.get(ApiService.BROKER, "/api/sweeps/plan");
+        return api.get("/api/sweeps/plan");
     }
 
     @Override
@@ -32,9 +31,7 @@ public final class SweepPlanCommand extends ShowCommand {
         List<String> lines = new ArrayList<>();
         for (Json disk : answer.at("disks").items()) {
             lines.add("disk of "
-                    + String.join(
-                            ", ",
-                            disk.at("folders").items().stream().map(Json::text).toList()) + ": "
+                    + String.join(", ", disk.at("folders").texts()) + ": "
                     + disk.at("usedPercent").text() + " % used, "
                     + disk.at("usedInodesPercent").text()
                     + " % of its inodes, " + Sizes.of(disk.at("freeBytes").number(0)) + " free");
@@ -49,7 +46,7 @@ public final class SweepPlanCommand extends ShowCommand {
                     line.at("reason").text(),
                     line.at("example").text());
         }
-        lines.addAll(answer.at("files").items().isEmpty() ? List.of("there are no files") : table.lines(width));
+        lines.addAll(table.linesOr("there are no files", width));
         return lines;
     }
 

@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.api.HttpAnswer;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;
@@ -25,7 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The files that a services.yml names beside itself, on their way to AION.
@@ -46,7 +44,7 @@ record Upload(Path folder, String id, List<ProgramFile> lacking) {
         if (!MAY_NAME_FILES.matcher(text).find()) {
             return Optional.empty();
         }
-        HttpAnswer answer = api.exchange(ApiService.BROKER, "POST", "/api/file/wanted", "application/yaml", text);
+        HttpAnswer answer = api.exchange("POST", "/api/file/wanted", "application/yaml", text);
         if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND
                 || answer.status() == HttpURLConnection.HTTP_BAD_METHOD) {
             return Optional.empty();
@@ -66,17 +64,9 @@ record Upload(Path folder, String id, List<ProgramFile> lacking) {
         if (manifest.files().isEmpty()) {
             return Optional.empty();
         }
-        Set<String> hashes = api
-                .send(
-                        ApiService.BROKER,
-                        "POST",
-                        "/api/file/uploads",
-                        "text/plain",
-                        new String(manifest.text(), StandardCharsets.UTF_8))
-                .items()
-                .stream()
-                .map(Json::text)
-                .collect(Collectors.toSet());
+        Set<String> hashes = Set.copyOf(
+                api.send("POST", "/api/file/uploads", "text/plain", new String(manifest.text(), StandardCharsets.UTF_8))
+                        .texts());
         return Optional.of(new Upload(
                 folder,
                 manifest.id(),
@@ -91,12 +81,7 @@ record Upload(Path folder, String id, List<ProgramFile> lacking) {
             try (InputStream in = Files.newInputStream(folder.resolve(file.path()))) {
                 for (long from = 0; from == 0 || from < file.size(); from += PIECE) {
                     String path = "/api/file/uploads/" + file.hash() + "?from=" + from + "&size=" + file.size();
-                    api.send(
-                            ApiService.BROKER,
-                            "PUT",
-                            path,
-                            "text/plain",
-                            Base64.getEncoder().encodeToString(in.readNBytes(PIECE)));
+                    api.send("PUT", path, "text/plain", Base64.getEncoder().encodeToString(in.readNBytes(PIECE)));
                 }
             } catch (IOException e) {
                 throw new Failure(ExitCode.WRONG_FILE, file.path() + " can't be read; nothing was changed: " + e);

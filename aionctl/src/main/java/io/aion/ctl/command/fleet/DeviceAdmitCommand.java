@@ -4,10 +4,8 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.json.Json;
-import io.aion.ctl.json.JsonWriter;
 import io.aion.ctl.output.Table;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -34,16 +32,11 @@ public final class DeviceAdmitCommand extends AionCommand {
     @Override
     protected ExitCode run(AionApi api) {
         if (id.isEmpty()) {
-            list(api.get(ApiService.BROKER, PATH).items());
+            list(api.get(PATH).items());
         } else if (name.isEmpty()) {
             throw new Failure(ExitCode.USAGE, "the device needs a name: aionctl device admit " + id + " NAME");
         } else {
-            api.send(
-                    ApiService.BROKER,
-                    "PUT",
-                    PATH + "/" + AionApi.escaped(id),
-                    "application/json",
-                    JsonWriter.line(Json.NULL.with("name", Json.of(name))));
+            api.send("PUT", PATH + "/" + AionApi.escaped(id), Json.NULL.with("name", Json.of(name)));
             env().out().println("admitted " + name + "; it joins within 10 s");
         }
         return ExitCode.OK;

@@ -2,7 +2,6 @@ package io.aion.ctl.command.fleet;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.api.HttpAnswer;
 import io.aion.ctl.command.NamedEntries;
 import io.aion.ctl.command.ShowCommand;
@@ -11,14 +10,12 @@ import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Ages;
 import io.aion.ctl.output.HealthText;
 import io.aion.ctl.output.Table;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,7 +47,7 @@ public final class GetDevicesCommand extends ShowCommand {
     protected Json ask(AionApi api) {
         // Where the services are processes of their own, each knows one half.
         unknown = "";
-        HttpAnswer listed = api.exchange(ApiService.BROKER, "GET", "/api/devices", "", "");
+        HttpAnswer listed = api.ask("/api/devices");
         Optional<Json> trusted = ofSendAnything(api, "/api/trust");
         Json all = trusted.isEmpty()
                 ? api.json(listed)
@@ -58,14 +55,14 @@ public final class GetDevicesCommand extends ShowCommand {
         Json known = ofSendAnything(api, "/api/transfers")
                 .map(transfers -> withSending(all, transfers))
                 .orElse(all);
-        HttpAnswer workers = api.exchange(ApiService.BROKER, "GET", "/api/workers", "", "");
+        HttpAnswer workers = api.ask("/api/workers");
         // An older AION has none, and a service broker that stands by does not know.
         return named.of(workers.status() == OK ? withWorkers(known, api.json(workers)) : known, "name", "get devices");
     }
 
     /** The devices of the file are worth seeing without it, too. */
     private Optional<Json> ofSendAnything(AionApi api, String path) {
-        HttpAnswer answer = api.exchange(ApiService.BROKER, "GET", path, "", "");
+        HttpAnswer answer = api.ask(path);
         if (AWAY.contains(answer.status())) {
             unknown = answer.problem();
         }
@@ -126,58 +123,57 @@ public final class GetDevicesCommand extends ShowCommand {
 
     @Override
     protected List<String> lines(Json answer, int width) {
-        if (answer.items().isEmpty()) {
-            return List.of("none");
-        }
-        List<String> heads = new ArrayList<>(
-                List.of("DEVICE", "ADDRESS", "JOINED", "MAY SEND TO", "CONNECTED", "SSH>", "USER", "AION HOME"));
-        boolean sending =
-                answer.items().stream().anyMatch(device -> !device.at("sending").isNull());
-        if (sending) {
-            heads.addAll(List.of("SENDING", "WHY"));
-        }
-        boolean workers =
-                answer.items().stream().anyMatch(device -> !device.at("worker").isNull());
-        if (workers) {
-            // The columns for SSH make room.
-            heads.subList(5, 8).clear();
-            heads.addAll(1, List.of("HEALTH!", "AGE>", "WAITING>", "PARKED>", "PART", "REVISION!", "AION"));
-        }
-        Table table = new Table(heads.toArray(String[]::new));
+        Table table = new Table(
+                "DEVICE",
+                "HEALTH!",
+                "AGE>",
+                "WAITING>",
+                "PARKED>",
+                "PART",
+                "REVISION!",
+                "AION",
+                "ADDRESS",
+                "JOINED",
+                "MAY SEND TO",
+                "CONNECTED",
+                "SSH>",
+                "USER",
+                "AION HOME",
+                "SENDING",
+                "WHY");
         for (Json device : answer.items()) {
-            List<String> cells = new ArrayList<>(List.of(
+            Json worker = device.at("worker");
+            table.row(
                     device.at("name").text(),
+                    HealthText.headline(worker),
+                    HealthText.age(worker),
+                    worker.at("health", "waiting").text(),
+                    worker.at("health", "dead").text(),
+                    worker.at("state").text(),
+                    // Its date and time, which are enough for 'aionctl rollback'.
+                    worker.at("revision").text().replaceFirst("\\d{3}Z-.*", ""),
+                    worker.at("aionVersion").text(),
                     address(device),
                     device.at("joined").isNull() ? "" : device.at("joined").isTrue() ? "yes" : "no",
-                    device.at("allowed").items().stream().map(Json::text).collect(Collectors.joining(",")),
+                    String.join(",", device.at("allowed").texts()),
                     connected(device),
                     device.at("sshPort").text(),
                     device.at("username").text(),
-                    device.at("aionHome").text()));
-            if (sending) {
-                cells.addAll(
-                        List.of(device.at("sending").text(), device.at("why").text()));
-            }
-            if (workers) {
-                Json worker = device.at("worker");
-                cells.subList(5, 8).clear();
-                cells.addAll(
-                        1,
-                        List.of(
-                                HealthText.headline(worker),
-                                HealthText.age(worker),
-                                worker.at("health", "waiting").text(),
-                                worker.at("health", "dead").text(),
-                                worker.at("state").text(),
-                                // Its date and time, which are enough for 'aionctl rollback'.
-                                worker.at("revision").text().replaceFirst("\\d{3}Z-.*", ""),
-                                worker.at("aionVersion").text()));
-            }
-            table.row(cells.toArray(String[]::new));
+                    device.at("aionHome").text(),
+                    device.at("sending").text(),
+                    device.at("why").text());
         }
+        boolean sending =
+                answer.items().stream().anyMatch(device -> !device.at("sending").isNull());
+        boolean workers =
+                answer.items().stream().anyMatch(device -> !device.at("worker").isNull());
+        table.keepIf(sending, "SENDING", "WHY");
+        table.keepIf(workers, "HEALTH!", "AGE>", "WAITING>", "PARKED>", "PART", "REVISION!", "AION");
+        // The columns for SSH make room.
+        table.keepIf(!workers, "SSH>", "USER", "AION HOME");
         // Below the table, where no reason is cut.
         return Stream.concat(
-                        table.lines(width).stream(),
+                        table.linesOr("none", width).stream(),
                         answer.items().stream()
                                 .flatMap(GetDevicesCommand::reasons)
                                 .map(Table::printable))

@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.CommandAliases;
 import io.aion.ctl.command.DeviceOption;
 import io.aion.ctl.command.Moments;
@@ -113,7 +112,7 @@ public final class GetKanbanCommand extends ShowCommand {
                 query.isEmpty() ? "" : "&" + text(query),
                 from == null ? Instant.EPOCH : Moments.parse("--from", from, now),
                 to == null ? now : Moments.parse("--to", to, now));
-        byte[] inEffect = api.text(ApiService.BROKER, "/api/file", false).getBytes(StandardCharsets.UTF_8);
+        byte[] inEffect = api.text("/api/file", false).getBytes(StandardCharsets.UTF_8);
         RecordingWriter writer = new RecordingWriter(span, file, withFiles);
         writer.write();
         env().say("saved " + Report.number(writer.written()) + " kanban to " + file);
@@ -172,13 +171,10 @@ public final class GetKanbanCommand extends ShowCommand {
 
     @Override
     public List<String> lines(Json answer, int width) {
-        return width < WIDE ? narrow(answer).lines(width) : wide(answer).lines(width);
-    }
-
-    private static Table wide(Json answer) {
-        Table table = new Table("SENT", "SERVICE", "NO>", "KEY", "WORK MS>", "FLOW!", "ID!", "METADATA");
+        Table table = new Table("AGE>", "SENT", "SERVICE", "NO>", "KEY", "WORK MS>", "FLOW!", "ID!", "METADATA");
         for (Json kanban : answer.at("kanban").items()) {
             table.row(
+                    Ages.since(sent(kanban), env().clock().instant()),
                     sent(kanban),
                     kanban.at("service").text(),
                     kanban.at("number").text(),
@@ -189,21 +185,10 @@ public final class GetKanbanCommand extends ShowCommand {
                     kanban.at("id").text(),
                     content(kanban));
         }
-        return table;
-    }
-
-    /** What `trace` needs before all else. */
-    private Table narrow(Json answer) {
-        Table table = new Table("AGE>", "SERVICE", "KEY", "FLOW!", "METADATA");
-        for (Json kanban : answer.at("kanban").items()) {
-            table.row(
-                    Ages.since(sent(kanban), env().clock().instant()),
-                    kanban.at("service").text(),
-                    Keys.way(kanban),
-                    kanban.at("flow").text(),
-                    content(kanban));
-        }
-        return table;
+        // A narrow table keeps what `trace` needs before all else.
+        return table.keepIf(width >= WIDE, "SENT", "NO>", "WORK MS>", "ID!")
+                .keepIf(width < WIDE, "AGE>")
+                .lines(width);
     }
 
     /** A plain AMQP program does not say when it sent. */

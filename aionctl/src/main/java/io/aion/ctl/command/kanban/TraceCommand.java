@@ -3,7 +3,6 @@ package io.aion.ctl.command.kanban;
 import io.aion.ctl.Env;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.api.HttpAnswer;
 import io.aion.ctl.command.DeviceAnswers;
 import io.aion.ctl.command.DeviceOption;
@@ -14,7 +13,6 @@ import io.aion.ctl.output.Keys;
 import io.aion.ctl.output.Table;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -53,8 +51,7 @@ public final class TraceCommand extends ShowCommand {
     protected Json ask(AionApi master) {
         devices = DeviceAnswers.NONE;
         if (device.name().isEmpty() && DeviceAnswers.hasWorkers(master)) {
-            HttpAnswer answer =
-                    master.exchange(ApiService.BROKER, "GET", "/api/workers/trace/" + AionApi.escaped(flow), "", "");
+            HttpAnswer answer = master.ask("/api/workers/trace/" + AionApi.escaped(flow));
             if (answer.status() == OK) {
                 Json way = master.json(answer);
                 devices = new DeviceAnswers(way.at("missing").items(), "");
@@ -67,9 +64,7 @@ public final class TraceCommand extends ShowCommand {
         }
         AionApi api = device.of(master);
         Json trace = LogLagNote.get(api, "/api/trace/" + AionApi.escaped(flow));
-        Map<String, Json> all = new LinkedHashMap<>(trace.fields());
-        all.put("parked", parked(api, trace));
-        return new Json.Obj(all);
+        return trace.with("parked", parked(api, trace));
     }
 
     /** The kanban of the trace that wait for a person. The log does not know that. */
@@ -79,7 +74,7 @@ public final class TraceCommand extends ShowCommand {
                 .collect(Collectors.toSet());
         try {
             return new Json.Arr(Stream.of("dead", "unrouted")
-                    .flatMap(queue -> api.get(ApiService.BROKER, "/api/dead?queue=" + queue).items().stream())
+                    .flatMap(queue -> api.get("/api/dead?queue=" + queue).items().stream())
                     .filter(one -> one.at("trail", "flow").text().equals(flow)
                             || ids.contains(one.at("trail", "id").text()))
                     .toList());
@@ -104,9 +99,7 @@ public final class TraceCommand extends ShowCommand {
     @Override
     public List<String> lines(Json answer, int width) {
         boolean wide = width >= WIDE;
-        Table table = wide
-                ? new Table("SERVICE", "NO>", "KEY", "SENT", "HOP MS>", "WORK MS>", "ID!", "METADATA")
-                : new Table("SERVICE", "NO>", "KEY", "SENT", "HOP MS>", "WORK MS>", "METADATA");
+        Table table = new Table("DEVICE", "SERVICE", "NO>", "KEY", "SENT", "HOP MS>", "WORK MS>", "ID!", "METADATA");
         Map<String, Integer> depths = new HashMap<>();
         for (Json hop : answer.at("hops").items()) {
             int depth = hop.at("parents").items().stream()
@@ -114,32 +107,22 @@ public final class TraceCommand extends ShowCommand {
                     .max()
                     .orElse(0);
             depths.put(hop.at("id").text(), depth);
-            String service =
-                    "  ".repeat(Math.min(depth, 20)) + hop.at("service").text();
-            String number = hop.at("number").text();
             String sent = hop.at("sent").text();
-            String hopMs = Ages.millis(hop.at("hopMs").number(Double.NaN));
-            String workMs = Ages.millis(hop.at("workMs").number(Double.NaN));
-            String metadata = hop.at("metadata").text();
-            if (wide) {
-                table.row(
-                        service,
-                        number,
-                        Keys.way(hop),
-                        sent,
-                        hopMs,
-                        workMs,
-                        hop.at("id").text(),
-                        metadata);
-            } else {
-                table.row(service, number, Keys.way(hop), Ages.timeOfDay(sent), hopMs, workMs, metadata);
-            }
+            table.row(
+                    hop.at("device").text(),
+                    "  ".repeat(Math.min(depth, 20)) + hop.at("service").text(),
+                    hop.at("number").text(),
+                    Keys.way(hop),
+                    wide ? sent : Ages.timeOfDay(sent),
+                    Ages.millis(hop.at("hopMs").number(Double.NaN)),
+                    Ages.millis(hop.at("workMs").number(Double.NaN)),
+                    hop.at("id").text(),
+                    hop.at("metadata").text());
         }
-        List<String> where = answer.at("hops").items().stream()
-                .map(hop -> hop.at("device").text())
-                .toList();
-        boolean across = where.stream().anyMatch(name -> !name.isEmpty());
-        List<String> lines = new ArrayList<>((across ? table.withFirst("DEVICE", where) : table).lines(width));
+        boolean across = answer.at("hops").items().stream()
+                .anyMatch(hop -> !hop.at("device").text().isEmpty());
+        List<String> lines = new ArrayList<>(
+                table.keepIf(across, "DEVICE").keepIf(wide, "ID!").lines(width));
         for (Json parked : answer.at("parked").items()) {
             boolean dead = parked.at("queue").text().equals("dead");
             String by = parked.at(parked.at("service").text().isEmpty() ? "from" : "service")

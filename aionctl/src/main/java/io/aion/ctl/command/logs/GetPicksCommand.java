@@ -2,7 +2,6 @@ package io.aion.ctl.command.logs;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.CycleText;
@@ -20,17 +19,13 @@ public final class GetPicksCommand extends ShowCommand {
 
     @Override
     protected Json ask(AionApi api) {
-        return api.get(ApiService.BROKER, "/api/picks");
+        return api.get("/api/picks");
     }
 
     @Override
     protected List<String> lines(Json answer, int width) {
-        List<Json> picks = answer.at("picks").items();
-        if (picks.isEmpty()) {
-            return List.of("none");
-        }
         Table table = new Table("LAST", "TIMES>", "SEVERITY", "SERVICE", "REASON", "TEXT");
-        for (Json pick : picks) {
+        for (Json pick : answer.at("picks").items()) {
             table.row(
                     pick.at("last").text(),
                     pick.at("count").text(),
@@ -39,7 +34,7 @@ public final class GetPicksCommand extends ShowCommand {
                     reason(pick.at("reason")),
                     text(pick));
         }
-        return table.lines(width);
+        return table.linesOr("none", width);
     }
 
     private static String text(Json pick) {

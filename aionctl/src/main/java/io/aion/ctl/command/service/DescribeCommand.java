@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.CommandAliases;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
@@ -17,9 +16,7 @@ import io.aion.ctl.output.Table;
 import io.aion.ctl.output.UnreportedText;
 import io.aion.ctl.top.BoardView;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -48,14 +45,13 @@ public final class DescribeCommand extends ShowCommand {
     @Override
     protected Json ask(AionApi api) {
         String name = name();
-        Json service = api.get(ApiService.BROKER, "/api/services/" + AionApi.escaped(name));
-        Map<String, Json> all =
-                new LinkedHashMap<>(InstanceCycles.ask(api).addTo(service).fields());
-        all.put("queues", queues(api, name));
-        all.put("board", board(api, name));
-        all.put("removedServices", removed(api, name));
-        all.put("kept", kept(api, name));
-        return new Json.Obj(all);
+        Json service = api.get("/api/services/" + AionApi.escaped(name));
+        return InstanceCycles.ask(api)
+                .addTo(service)
+                .with("queues", queues(api, name))
+                .with("board", board(api, name))
+                .with("removedServices", removed(api, name))
+                .with("kept", api.getOrNull("/api/board/kept/" + AionApi.escaped(name)));
     }
 
     private String name() {
@@ -73,7 +69,7 @@ public final class DescribeCommand extends ShowCommand {
 
     private Json queues(AionApi api, String name) {
         try {
-            return new Json.Arr(Edges.of(api.get(ApiService.BROKER, "/api/queues"), name));
+            return new Json.Arr(Edges.of(api.get("/api/queues"), name));
         } catch (Failure e) {
             env().say("aionctl: the queues named in env are missing: " + e.getMessage());
             return Json.NULL;
@@ -83,7 +79,7 @@ public final class DescribeCommand extends ShowCommand {
     /** Other microservices that the file no longer has, while their kanban wait. They may have come from this one. */
     private static Json removed(AionApi api, String name) {
         try {
-            return new Json.Arr(api.get(ApiService.BROKER, "/api/services").items().stream()
+            return new Json.Arr(api.get("/api/services").items().stream()
                     .filter(other ->
                             isRemoved(other) && !other.at("name").text().equals(name))
                     .toList());
@@ -93,22 +89,13 @@ public final class DescribeCommand extends ShowCommand {
     }
 
     private static boolean isRemoved(Json service) {
-        return service.at("removed") instanceof Json.Bool(boolean removed) && removed;
-    }
-
-    /** Null where status-kanban can't say. */
-    private static Json kept(AionApi api, String name) {
-        try {
-            return api.get(ApiService.STATUS, "/api/board/kept/" + AionApi.escaped(name));
-        } catch (Failure e) {
-            return Json.NULL;
-        }
+        return service.at("removed").isTrue();
     }
 
     /** What flows is worth a look, but not worth a failure. */
     private Json board(AionApi api, String name) {
         try {
-            return new Json.Arr(api.get(ApiService.STATUS, "/api/board").at("services").items().stream()
+            return new Json.Arr(api.get("/api/board").at("services").items().stream()
                     .filter(line -> line.at("service").text().equals(name))
                     .toList());
         } catch (Failure e) {
@@ -233,15 +220,11 @@ public final class DescribeCommand extends ShowCommand {
 
     /** The last flow is for `trace`, so it must be whole: where a line has no room for it, it gets one of its own. */
     private static void flows(List<Json> board, int width, List<String> lines) {
-        List<String> heads = new ArrayList<>(
-                List.of("NO>", "IN>", "OUT>", "IN/S>", "OUT/S>", "HOP P50 MS>", "P99>", "WAITING>", "LAST KEY"));
         boolean wide = width >= WIDE;
-        if (wide) {
-            heads.add("LAST FLOW");
-        }
-        Table table = new Table(heads.toArray(String[]::new));
+        Table table = new Table(
+                "NO>", "IN>", "OUT>", "IN/S>", "OUT/S>", "HOP P50 MS>", "P99>", "WAITING>", "LAST KEY", "LAST FLOW");
         for (Json line : board) {
-            List<String> cells = new ArrayList<>(List.of(
+            table.row(
                     line.at("number").text(),
                     line.at("in").text(),
                     line.at("out").text(),
@@ -250,13 +233,10 @@ public final class DescribeCommand extends ShowCommand {
                     Ages.millis(line.at("hopP50Ms").number(Double.NaN)),
                     Ages.millis(line.at("hopP99Ms").number(Double.NaN)),
                     line.at("waiting").text(),
-                    Keys.way(line.at("lastOut"))));
-            if (wide) {
-                cells.add(line.at("lastOut", "flow").text());
-            }
-            table.row(cells.toArray(String[]::new));
+                    Keys.way(line.at("lastOut")),
+                    line.at("lastOut", "flow").text());
         }
-        table.lines(width - 2).forEach(line -> lines.add("  " + line));
+        table.keepIf(wide, "LAST FLOW").lines(width - 2).forEach(line -> lines.add("  " + line));
         for (Json line : board) {
             if (!line.at("growingSince").isNull()) {
                 lines.add("  " + line.at("number").text() + " " + BoardView.fallsBehind(line));

@@ -2,15 +2,12 @@ package io.aion.ctl.command.service;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.NamedEntries;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -29,14 +26,11 @@ public final class GetQueuesCommand extends ShowCommand {
 
     @Override
     protected Json ask(AionApi api) {
-        return named.of(api.get(ApiService.BROKER, "/api/queues"), "queue", "get queues");
+        return named.of(api.get("/api/queues"), "queue", "get queues");
     }
 
     @Override
     protected List<String> lines(Json answer, int width) {
-        if (answer.items().isEmpty()) {
-            return new ArrayList<>(List.of("none: no microservice names a queue in its env"));
-        }
         Table table = new Table("HOST", "QUEUE", "WRITERS", "READERS", "WAITING>", "CONS>", "IN/S>", "OUT/S>", "STATE");
         for (Json queue : answer.items()) {
             table.row(
@@ -50,7 +44,7 @@ public final class GetQueuesCommand extends ShowCommand {
                     rate(queue.at("deliverRate").text()),
                     state(queue));
         }
-        return table.lines(width);
+        return table.linesOr("none: no microservice names a queue in its env", width);
     }
 
     private static String state(Json queue) {
@@ -59,7 +53,7 @@ public final class GetQueuesCommand extends ShowCommand {
     }
 
     private static String names(Json names) {
-        return names.items().stream().map(Json::text).collect(Collectors.joining(","));
+        return String.join(",", names.texts());
     }
 
     private static String rate(String rate) {

@@ -4,7 +4,6 @@ import io.aion.ctl.Env;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.AionCommand;
 import io.aion.ctl.command.Pause;
 import io.aion.ctl.command.kanban.LogLagNote;
@@ -98,17 +97,18 @@ public final class TopCommand extends AionCommand {
 
     private void look(AionApi api, int round) {
         try {
-            board = api.get(ApiService.STATUS, "/api/board");
+            board = api.get("/api/board");
             said = "";
         } catch (Failure e) {
             trouble(e);
             return;
         }
+        // Flow and states come from two services; the view goes on with the one that answers.
         if (!env().errIsTerminal()) {
             if (round % PLAIN == 0) {
-                String full = broker(api, "/api/topology").at("alarm").text();
+                String full = api.getOrNull("/api/topology").at("alarm").text();
                 env().say(BoardView.line(board) + (full.isEmpty() ? "" : "  " + full));
-                services = broker(api, "/api/services");
+                services = api.getOrNull("/api/services");
                 // Once, not every five seconds: only its figures change.
                 List<String> troubles = BoardView.troubles(board, services);
                 troubles.stream()
@@ -125,10 +125,10 @@ public final class TopCommand extends AionCommand {
         Terminal.Size known = size;
         if (known == null || round % SLOW == 0) {
             known = measured(known);
-            services = broker(api, "/api/services");
+            services = api.getOrNull("/api/services");
             starting = starting(api, services);
-            queues = broker(api, "/api/queues");
-            alarm = broker(api, "/api/topology").at("alarm").text();
+            queues = api.getOrNull("/api/queues");
+            alarm = api.getOrNull("/api/topology").at("alarm").text();
             alarm = alarm.isEmpty() ? LogLagNote.ask(api) : alarm;
         }
         int width = known.width();
@@ -158,7 +158,7 @@ public final class TopCommand extends AionCommand {
             StringBuilder line = new StringBuilder();
             try {
                 String path = "/api/services/" + AionApi.escaped(service) + "/" + number + "/log?lines=1";
-                api.stream(ApiService.BROKER, path, false, line::append);
+                api.stream(path, false, line::append);
                 return line.toString();
             } catch (Failure e) {
                 return ""; // it may have been removed meanwhile
@@ -205,15 +205,6 @@ public final class TopCommand extends AionCommand {
             env().err().flush();
         }
         said = message;
-    }
-
-    private static Json broker(AionApi api, String path) {
-        try {
-            return api.get(ApiService.BROKER, path);
-        } catch (Failure e) {
-            // Flow and states come from two services; the view goes on with the one that answers.
-            return Json.NULL;
-        }
     }
 
     /**

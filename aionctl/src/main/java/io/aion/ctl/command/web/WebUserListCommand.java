@@ -2,7 +2,6 @@ package io.aion.ctl.command.web;
 
 import io.aion.ctl.Env;
 import io.aion.ctl.api.AionApi;
-import io.aion.ctl.api.ApiService;
 import io.aion.ctl.command.ShowCommand;
 import io.aion.ctl.json.Json;
 import io.aion.ctl.output.Table;
@@ -19,18 +18,15 @@ public final class WebUserListCommand extends ShowCommand {
 
     @Override
     protected Json ask(AionApi api) {
-        return api.get(ApiService.BROKER, "/api/users");
+        return api.get("/api/users");
     }
 
     @Override
     protected List<String> lines(Json answer, int width) {
-        if (answer.items().isEmpty()) {
-            return List.of("none");
-        }
         Table table = new Table("NAME", "ROLE");
         answer.items()
                 .forEach(user ->
                         table.row(user.at("name").text(), user.at("role").text()));
-        return table.lines(width);
+        return table.linesOr("none", width);
     }
 }
