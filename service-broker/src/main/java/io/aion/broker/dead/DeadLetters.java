@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,7 +36,6 @@ public final class DeadLetters implements AutoCloseable {
     private final ParkedResender resender;
     private final Supplier<Set<String>> others;
     private final Map<ParkedQueue, HeldQueue> queues = new LinkedHashMap<>();
-    private final ReentrantLock lock = new ReentrantLock();
 
     /** @param others further virtual hosts with a queue {@code dead} of AION's, as they are now */
     public DeadLetters(BrokerAddress address, DeadSettings settings, Supplier<Set<String>> others, Clock clock) {
@@ -64,40 +62,25 @@ public final class DeadLetters implements AutoCloseable {
      * @throws IOException where RabbitMQ does not show AION's own; another virtual host that can't be looked at is left out, which
      *     the log says
      */
-    public List<Parked> list(String queue) throws IOException {
-        lock.lock();
-        try {
-            List<Parked> parked = new ArrayList<>();
-            for (ParkedQueue each : present()) {
-                if (each.name().equals(queue)) {
-                    look(each).forEach(held -> parked.add(ParkedReader.read(each.virtualHost(), queue, held, clock)));
-                }
+    public synchronized List<Parked> list(String queue) throws IOException {
+        List<Parked> parked = new ArrayList<>();
+        for (ParkedQueue each : present()) {
+            if (each.name().equals(queue)) {
+                look(each).forEach(held -> parked.add(ParkedReader.read(each.virtualHost(), queue, held, clock)));
             }
-            return parked;
-        } finally {
-            lock.unlock();
         }
+        return parked;
     }
 
     /** Whether more may be parked than {@link #list} shows. */
-    public boolean hasMore() {
-        lock.lock();
-        try {
-            return queues.values().stream().anyMatch(HeldQueue::full);
-        } finally {
-            lock.unlock();
-        }
+    public synchronized boolean hasMore() {
+        return queues.values().stream().anyMatch(HeldQueue::full);
     }
 
     /** One of them, wherever it is. */
-    public Optional<Parked> get(String id) throws IOException {
-        lock.lock();
-        try {
-            return find(id).map(found ->
-                    ParkedReader.read(found.queue().virtualHost(), found.queue().name(), found.held(), clock));
-        } finally {
-            lock.unlock();
-        }
+    public synchronized Optional<Parked> get(String id) throws IOException {
+        return find(id).map(found ->
+                ParkedReader.read(found.queue().virtualHost(), found.queue().name(), found.held(), clock));
     }
 
     /**
@@ -107,28 +90,19 @@ public final class DeadLetters implements AutoCloseable {
      * @return where it was sent; empty where there is no such kanban
      * @throws CannotResend where the place does not take it; it stays parked
      */
-    public Optional<String> resend(String id) throws IOException, CannotResend {
-        lock.lock();
-        try {
-            Optional<Found> found = find(id);
-            if (found.isEmpty()) {
-                return Optional.empty();
-            }
-            HeldQueue.Held held = found.get().held();
-            Instant now = clock.instant();
-            String place = resender.publish(found.get().queue(), held.message());
-            byHand.write(ByHand.SENT_AGAIN, held.message().getProps(), now);
-            held(found.get().queue()).settle(held);
-            KanbanLogLine.about(log.atInfo(), held.message().getProps())
-                    .log(
-                            "sent kanban {} of {} again to {}",
-                            id,
-                            where(found.get().queue()),
-                            place);
-            return Optional.of(place);
-        } finally {
-            lock.unlock();
+    public synchronized Optional<String> resend(String id) throws IOException, CannotResend {
+        Optional<Found> found = find(id);
+        if (found.isEmpty()) {
+            return Optional.empty();
         }
+        HeldQueue.Held held = found.get().held();
+        Instant now = clock.instant();
+        String place = resender.publish(found.get().queue(), held.message());
+        byHand.write(ByHand.SENT_AGAIN, held.message().getProps(), now);
+        held(found.get().queue()).settle(held);
+        KanbanLogLine.about(log.atInfo(), held.message().getProps())
+                .log("sent kanban {} of {} again to {}", id, where(found.get().queue()), place);
+        return Optional.of(place);
     }
 
     /** Drops it for good. Returns whether there was such a kanban. */
@@ -141,50 +115,33 @@ public final class DeadLetters implements AutoCloseable {
         return drop(id, false);
     }
 
-    private boolean drop(String id, boolean recorded) throws IOException {
-        lock.lock();
-        try {
-            Optional<Found> found = find(id);
-            if (found.isEmpty()) {
-                return false;
-            }
-            held(found.get().queue()).settle(found.get().held());
-            if (recorded) {
-                byHand.write(ByHand.DROPPED, found.get().held().message().getProps(), clock.instant());
-            }
-            KanbanLogLine.about(log.atInfo(), found.get().held().message().getProps())
-                    .log("dropped kanban {} of {}", id, where(found.get().queue()));
-            return true;
-        } finally {
-            lock.unlock();
+    private synchronized boolean drop(String id, boolean recorded) throws IOException {
+        Optional<Found> found = find(id);
+        if (found.isEmpty()) {
+            return false;
         }
+        held(found.get().queue()).settle(found.get().held());
+        if (recorded) {
+            byHand.write(ByHand.DROPPED, found.get().held().message().getProps(), clock.instant());
+        }
+        KanbanLogLine.about(log.atInfo(), found.get().held().message().getProps())
+                .log("dropped kanban {} of {}", id, where(found.get().queue()));
+        return true;
     }
 
     /** Drops all kanban of one queue for good, also those that {@link #list} has no room for. Returns how many. */
-    public int dropAll(String queue) throws IOException {
-        lock.lock();
-        try {
-            int count = 0;
-            for (ParkedQueue each : present()) {
-                count += each.name().equals(queue)
-                        ? held(each).dropAll(() -> connections.channel(each.virtualHost()))
-                        : 0;
-            }
-            log.info("dropped all {} kanban of {}", count, queue);
-            return count;
-        } finally {
-            lock.unlock();
+    public synchronized int dropAll(String queue) throws IOException {
+        int count = 0;
+        for (ParkedQueue each : present()) {
+            count += each.name().equals(queue) ? held(each).dropAll(() -> connections.channel(each.virtualHost())) : 0;
         }
+        log.info("dropped all {} kanban of {}", count, queue);
+        return count;
     }
 
     /** Gives back what is held, so that another service broker can show it. */
-    public void release() {
-        lock.lock();
-        try {
-            queues.values().forEach(HeldQueue::release);
-        } finally {
-            lock.unlock();
-        }
+    public synchronized void release() {
+        queues.values().forEach(HeldQueue::release);
     }
 
     @Override
