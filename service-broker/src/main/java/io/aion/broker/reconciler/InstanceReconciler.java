@@ -30,6 +30,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -61,7 +64,11 @@ public final class InstanceReconciler implements AutoCloseable {
     private final SteadyClock clock;
     private final SteadyRuns steady;
     private final LongSupplier leading;
-    private final Alarm alarm = new Alarm();
+    /** Wakes the owner; rings that come while it is awake count as one. */
+    private final Semaphore alarm = new Semaphore(0);
+    /** Everything has to be looked at. */
+    private final AtomicBoolean allDue = new AtomicBoolean();
+
     private final HeldHints hints;
     private final SeenQueues seen;
     private final Interventions interventions = new Interventions();
@@ -115,7 +122,7 @@ public final class InstanceReconciler implements AutoCloseable {
 
     /** Begins. */
     public void start() {
-        runtime.whenChanged(alarm::ring);
+        runtime.whenChanged(alarm::release);
         owner.start();
     }
 
@@ -131,7 +138,8 @@ public final class InstanceReconciler implements AutoCloseable {
 
     /** Something may have changed: the file, the connection to RabbitMQ. Returns at once. */
     public void wake() {
-        alarm.ringAll();
+        allDue.set(true);
+        alarm.release();
     }
 
     /** Does that to these numbers. The result completes when it is done; cancelling it withdraws the request. */
@@ -177,7 +185,7 @@ public final class InstanceReconciler implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        alarm.ring();
+        alarm.release();
         try {
             if (owner.getState() != Thread.State.NEW) {
                 owner.join(Duration.ofSeconds(15));
@@ -201,7 +209,8 @@ public final class InstanceReconciler implements AutoCloseable {
                 next = clock.now().plus(settings.resync());
             }
             try {
-                alarm.await(Duration.between(clock.now(), next));
+                boolean _ = alarm.tryAcquire(Duration.between(clock.now(), next).toMillis(), TimeUnit.MILLISECONDS);
+                alarm.drainPermits();
             } catch (InterruptedException e) {
                 return;
             }
@@ -222,7 +231,7 @@ public final class InstanceReconciler implements AutoCloseable {
             return now.plus(settings.resync());
         }
         Set<String> hinted = hints.take(now);
-        boolean all = alarm.takeAll() || !now.isBefore(nextResync);
+        boolean all = allDue.getAndSet(false) || !now.isBefore(nextResync);
         if (all) {
             nextResync = now.plus(settings.resync());
             desired.get().ifPresent(this::resolve);
@@ -235,7 +244,7 @@ public final class InstanceReconciler implements AutoCloseable {
             interventions.watch(file.failing(facts));
             queues.listen(file.startedByKanban(), service -> {
                 hints.add(service);
-                alarm.ring();
+                alarm.release();
             });
         }
         Map<Numbered, Examined> examined = new HashMap<>();
