@@ -35,7 +35,7 @@ final class Judge {
         this.now = now;
     }
 
-    Verdict judge(Run run, Exit exit, NumberMemory.Draft memory) {
+    Verdict judge(Run run, Exit exit, NumberMemory memory) {
         return switch (backlog) {
             case Backlog.None none -> new Verdict.Failed(Optional.empty(), false);
             case Backlog.Missing missing -> new Verdict.Failed(Optional.empty(), false);
@@ -48,7 +48,7 @@ final class Judge {
         };
     }
 
-    private Verdict judge(Backlog.Known known, Run run, Exit exit, NumberMemory.Draft memory) {
+    private Verdict judge(Backlog.Known known, Run run, Exit exit, NumberMemory memory) {
         if (othersRun) {
             // The others work on the same queue: its length says nothing about this one.
             return exit.success() || shorter(known, run)

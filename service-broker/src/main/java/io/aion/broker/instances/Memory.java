@@ -19,7 +19,8 @@ public final class Memory {
         return EMPTY;
     }
 
+    /** A copy, which the caller may change. */
     NumberMemory of(Numbered key) {
-        return numbers.getOrDefault(key, NumberMemory.NEW);
+        return numbers.get(key) instanceof NumberMemory known ? new NumberMemory(known) : new NumberMemory();
     }
 }

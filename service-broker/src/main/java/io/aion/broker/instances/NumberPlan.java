@@ -19,7 +19,7 @@ final class NumberPlan {
     private final List<Run> live;
     private final Backlog backlog;
     private final ObservedNumber observed;
-    private final NumberMemory.Draft memory;
+    private final NumberMemory memory;
     private final Limits limits;
     private final Instant now;
 
@@ -34,7 +34,7 @@ final class NumberPlan {
         this.live = runs.stream().filter(Run::alive).toList();
         this.backlog = wanted.hasQueue() ? observed.backlog() : new Backlog.None();
         this.observed = observed;
-        this.memory = memory.draft();
+        this.memory = memory;
         this.limits = limits;
         this.now = now;
         this.wakeUp = new WakeUp(now);
@@ -49,7 +49,7 @@ final class NumberPlan {
         starts();
         return new NumberOutcome(
                 actions,
-                memory.done(),
+                memory,
                 new NumberStatus(wanted, observed, live, backlog, memory, judging, limits, now, wakeUp).statuses(),
                 wakeUp.at(),
                 judging);

@@ -13,7 +13,7 @@ final class NumberStatus {
     private final ObservedNumber observed;
     private final List<Run> live;
     private final Backlog backlog;
-    private final NumberMemory.Draft memory;
+    private final NumberMemory memory;
     private final boolean judging;
     private final Limits limits;
     private final Instant now;
@@ -24,7 +24,7 @@ final class NumberStatus {
             ObservedNumber observed,
             List<Run> live,
             Backlog backlog,
-            NumberMemory.Draft memory,
+            NumberMemory memory,
             boolean judging,
             Limits limits,
             Instant now,

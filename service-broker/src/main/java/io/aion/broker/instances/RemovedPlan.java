@@ -16,9 +16,8 @@ final class RemovedPlan {
     private RemovedPlan() {}
 
     static NumberOutcome plan(
-            ObservedNumber observed, Optional<String> successor, NumberMemory before, Limits limits, Instant now) {
+            ObservedNumber observed, Optional<String> successor, NumberMemory memory, Limits limits, Instant now) {
         List<Run> runs = observed.runs();
-        NumberMemory.Draft memory = before.draft();
         WakeUp wakeUp = new WakeUp(now);
         List<Action> actions = new ArrayList<>();
         List<InstanceStatus> statuses = new ArrayList<>();
@@ -61,11 +60,10 @@ final class RemovedPlan {
                     memory.lastExit,
                     waiting));
         }
-        return new NumberOutcome(actions, memory.done(), statuses, wakeUp.at(), false);
+        return new NumberOutcome(actions, memory, statuses, wakeUp.at(), false);
     }
 
-    private static boolean drained(
-            Backlog backlog, NumberMemory.Draft memory, WakeUp wakeUp, Limits limits, Instant now) {
+    private static boolean drained(Backlog backlog, NumberMemory memory, WakeUp wakeUp, Limits limits, Instant now) {
         return switch (backlog) {
             case Backlog.None none -> true;
             case Backlog.Missing missing -> true;
