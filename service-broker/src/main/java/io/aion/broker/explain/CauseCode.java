@@ -73,19 +73,13 @@ public enum CauseCode {
 
     /** Where it occurs. */
     public enum Where {
-        PROCESS("process"),
-        POD("pod"),
-        BOTH("both");
-
-        private final String text;
-
-        Where(String text) {
-            this.text = text;
-        }
+        PROCESS,
+        POD,
+        BOTH;
 
         /** In the documentation's words. */
         public String text() {
-            return text;
+            return name().toLowerCase(Locale.ROOT);
         }
     }
 

@@ -9,7 +9,18 @@ import java.util.function.UnaryOperator;
 public sealed interface InstanceState {
 
     /** As the HTTP interface writes it. */
-    String text();
+    default String text() {
+        return switch (this) {
+            case Starting _ -> "starting";
+            case Running _, Crashing _, NotHandling _ -> "running";
+            case Stopping _, Stopped _ -> "stopped";
+            case Draining _ -> "draining";
+            case Waiting _ -> "waiting";
+            case BackingOff _ -> "backing-off";
+            case NoCommand _ -> "no-command";
+            case Failed _ -> "failed";
+        };
+    }
 
     /** One sentence for a person; empty where there is nothing to say. */
     String reason(Instant now);
@@ -32,11 +43,6 @@ public sealed interface InstanceState {
     /** Handed to the system, and not yet seen to run, for that reason. */
     record Starting(String what) implements InstanceState {
         @Override
-        public String text() {
-            return "starting";
-        }
-
-        @Override
         public String reason(Instant now) {
             return what;
         }
@@ -44,11 +50,6 @@ public sealed interface InstanceState {
 
     /** Alive. {@code note} says what a person should know of it all the same. */
     record Running(String note) implements InstanceState {
-        @Override
-        public String text() {
-            return "running";
-        }
-
         @Override
         public String reason(Instant now) {
             return note;
@@ -64,11 +65,6 @@ public sealed interface InstanceState {
      */
     record Crashing(int failures, Instant first, Exit last) implements InstanceState {
         @Override
-        public String text() {
-            return "running";
-        }
-
-        @Override
         public String reason(Instant now) {
             return "keeps ending: " + last.described() + ", " + failures + " times in "
                     + Exit.spoken(Duration.between(first, now)) + last.lastLinesClause();
@@ -83,11 +79,6 @@ public sealed interface InstanceState {
     /** Alive, but handles none of the kanban that wait for it. */
     record NotHandling(Stuck stuck) implements InstanceState {
         @Override
-        public String text() {
-            return "running";
-        }
-
-        @Override
         public String reason(Instant now) {
             return stuck.described(now);
         }
@@ -101,11 +92,6 @@ public sealed interface InstanceState {
     /** Asked to end and not yet gone. */
     record Stopping(String why) implements InstanceState {
         @Override
-        public String text() {
-            return "stopped";
-        }
-
-        @Override
         public String reason(Instant now) {
             return "is stopping: " + why;
         }
@@ -114,11 +100,6 @@ public sealed interface InstanceState {
     /** No longer in the file. It still runs, or kanban still wait for it, or both. */
     record Draining(String what) implements InstanceState {
         @Override
-        public String text() {
-            return "draining";
-        }
-
-        @Override
         public String reason(Instant now) {
             return "is no longer in services.yml; " + what;
         }
@@ -126,11 +107,6 @@ public sealed interface InstanceState {
 
     /** Ready to run as soon as what it waits for comes. */
     record Waiting(String what, Optional<Instant> until) implements InstanceState {
-        @Override
-        public String text() {
-            return "waiting";
-        }
-
         @Override
         public String reason(Instant now) {
             return what
@@ -160,11 +136,6 @@ public sealed interface InstanceState {
      */
     record BackingOff(String what, int failures, Instant first, Instant until, String tail) implements InstanceState {
         @Override
-        public String text() {
-            return "backing-off";
-        }
-
-        @Override
         public String reason(Instant now) {
             String times =
                     failures > 1 ? ", " + failures + " times in " + Exit.spoken(Duration.between(first, now)) : "";
@@ -185,11 +156,6 @@ public sealed interface InstanceState {
     /** Has done what it was started for, or does not belong here. */
     record Stopped(String why) implements InstanceState {
         @Override
-        public String text() {
-            return "stopped";
-        }
-
-        @Override
         public String reason(Instant now) {
             return why;
         }
@@ -198,11 +164,6 @@ public sealed interface InstanceState {
     /** There is nothing to run. */
     record NoCommand(String why) implements InstanceState {
         @Override
-        public String text() {
-            return "no-command";
-        }
-
-        @Override
         public String reason(Instant now) {
             return why;
         }
@@ -210,11 +171,6 @@ public sealed interface InstanceState {
 
     /** Failed, and not tried again by itself. */
     record Failed(String why) implements InstanceState {
-        @Override
-        public String text() {
-            return "failed";
-        }
-
         @Override
         public String reason(Instant now) {
             return why;

@@ -1,27 +1,22 @@
 package io.aion.broker.instances;
 
 import io.aion.services.Microservice;
+import java.util.Locale;
 
 /** What makes a microservice run. Where the file says several, the first of these that applies. */
 public enum Mode {
     /** Kept running. */
-    ALWAYS("always"),
+    ALWAYS,
     /** Started at each due time. */
-    INTERVAL("interval"),
+    INTERVAL,
     /** Started when AION is up; after it has ended, by a kanban if it has a queue. */
-    STARTUP("startup"),
+    STARTUP,
     /** Started while kanban wait. */
-    ON_DEMAND("on-demand");
-
-    private final String text;
-
-    Mode(String text) {
-        this.text = text;
-    }
+    ON_DEMAND;
 
     /** As the HTTP interface writes it. */
     public String text() {
-        return text;
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** The mode of a microservice; one without kanban that says nothing else runs once, at start. */
