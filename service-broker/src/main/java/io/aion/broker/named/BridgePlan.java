@@ -134,7 +134,7 @@ final class BridgePlan {
             return;
         }
         if (host.tracedExchange().isEmpty()) {
-            actions.add(new NamedAction.MakeTraced(name));
+            actions.add(new NamedAction.MakeExchange(name, Traced.EXCHANGE, TOPIC));
         }
         copies(actions);
         new TreeSet<>(wanted.values().stream().map(Traced::target).toList())
@@ -166,7 +166,7 @@ final class BridgePlan {
 
     private void bind(Tie tie, List<NamedAction> actions) {
         if (!host.traced().contains(tie)) {
-            actions.add(new NamedAction.BindTraced(new QueueId(name, tie.queue()), tie.key()));
+            actions.add(new NamedAction.Bind(Traced.EXCHANGE, new QueueId(name, tie.queue()), tie.key()));
         }
     }
 

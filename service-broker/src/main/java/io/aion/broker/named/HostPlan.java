@@ -161,7 +161,7 @@ final class HostPlan {
         }
         String type = host.deadExchange().orElse(FANOUT);
         if (host.deadExchange().isEmpty()) {
-            actions.add(new NamedAction.MakeDead(name));
+            actions.add(new NamedAction.MakeExchange(name, Names.DEAD, FANOUT));
         }
         if (queue == null) {
             actions.add(new NamedAction.MakeQueue(new QueueId(name, Names.DEAD)));
@@ -173,7 +173,7 @@ final class HostPlan {
                     "the exchange 'dead' exists as " + type
                             + " but should be fanout; nothing was changed, and given up messages stay in their queue");
         } else if (!host.deadBound()) {
-            actions.add(new NamedAction.BindDead(name));
+            actions.add(new NamedAction.Bind(Names.DEAD, new QueueId(name, Names.DEAD), ""));
         }
     }
 

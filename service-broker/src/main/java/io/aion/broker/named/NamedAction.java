@@ -33,14 +33,11 @@ public sealed interface NamedAction {
 
     record PutPolicy(String virtualHost, Policy policy) implements NamedAction {}
 
-    /** The exchange {@code dead}. */
-    record MakeDead(String virtualHost) implements NamedAction {}
+    /** The exchange {@code dead} or {@code traced}. */
+    record MakeExchange(String virtualHost, String name, String type) implements NamedAction {}
 
-    /** The exchange {@code traced}. */
-    record MakeTraced(String virtualHost) implements NamedAction {}
-
-    /** From the exchange {@code traced} to a queue. */
-    record BindTraced(QueueId queue, String key) implements NamedAction {
+    /** From one of these exchanges to a queue. */
+    record Bind(String exchange, QueueId queue, String key) implements NamedAction {
         @Override
         public String virtualHost() {
             return queue.virtualHost();
@@ -54,7 +51,4 @@ public sealed interface NamedAction {
             return id.virtualHost();
         }
     }
-
-    /** From the exchange {@code dead} to the queue of that name. */
-    record BindDead(String virtualHost) implements NamedAction {}
 }

@@ -5,8 +5,6 @@ import io.aion.broker.named.QueueId;
 import io.aion.broker.named.Rights;
 import io.aion.broker.named.UserAccess;
 import io.aion.broker.topology.Policy;
-import io.aion.topology.Names;
-import io.aion.topology.Traced;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,26 +77,18 @@ final class NamedExecutor {
                 api.put(
                         "/policies/" + ManagementApi.segment(host) + "/" + ManagementApi.segment(policy.name()),
                         TopologyExecutor.policy(policy));
-            case NamedAction.MakeDead(String host) ->
+            case NamedAction.MakeExchange(String host, String name, String type) ->
                 api.put(
-                        "/exchanges/" + ManagementApi.segment(host) + "/" + Names.DEAD,
-                        Map.of("type", "fanout", "durable", true));
+                        "/exchanges/" + ManagementApi.segment(host) + "/" + name,
+                        Map.of("type", type, "durable", true));
             // One that is there with other arguments is refused, and stays as it is.
             case NamedAction.MakeQueue(QueueId id) ->
                 api.put(
                         "/queues/" + ManagementApi.segment(id.virtualHost()) + "/" + ManagementApi.segment(id.name()),
                         Map.of("durable", true, "arguments", Map.of("x-queue-type", "quorum")));
-            case NamedAction.BindDead(String host) ->
+            case NamedAction.Bind(String exchange, QueueId queue, String key) ->
                 api.post(
-                        "/bindings/" + ManagementApi.segment(host) + "/e/" + Names.DEAD + "/q/" + Names.DEAD,
-                        Map.of("routing_key", ""));
-            case NamedAction.MakeTraced(String host) ->
-                api.put(
-                        "/exchanges/" + ManagementApi.segment(host) + "/" + Traced.EXCHANGE,
-                        Map.of("type", "topic", "durable", true));
-            case NamedAction.BindTraced(QueueId queue, String key) ->
-                api.post(
-                        "/bindings/" + ManagementApi.segment(queue.virtualHost()) + "/e/" + Traced.EXCHANGE + "/q/"
+                        "/bindings/" + ManagementApi.segment(queue.virtualHost()) + "/e/" + exchange + "/q/"
                                 + ManagementApi.segment(queue.name()),
                         Map.of("routing_key", key));
         }

@@ -6,8 +6,6 @@ import io.aion.broker.named.QueueId;
 import io.aion.broker.named.Rights;
 import io.aion.broker.named.UserAccess;
 import io.aion.broker.topology.Policy;
-import io.aion.topology.Names;
-import io.aion.topology.Traced;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -30,12 +28,10 @@ final class NamedSummary {
             case NamedAction.Permit(UserAccess access, Rights _) ->
                 "rights of " + access.user() + " in " + access.virtualHost();
             case NamedAction.PutPolicy(String host, Policy policy) -> "policy " + policy.name() + " in " + host;
-            case NamedAction.MakeDead(String host) -> "exchange " + Names.DEAD + " in " + host;
+            case NamedAction.MakeExchange(String host, String name, String _) -> "exchange " + name + " in " + host;
             case NamedAction.MakeQueue(QueueId id) -> "queue " + id.name() + " in " + id.virtualHost();
-            case NamedAction.MakeTraced(String host) -> "exchange " + Traced.EXCHANGE + " in " + host;
-            case NamedAction.BindTraced(QueueId id, String _) ->
-                "binding of " + id.name() + " to " + Traced.EXCHANGE + " in " + id.virtualHost();
-            case NamedAction.BindDead(String host) -> "binding of " + Names.DEAD + " in " + host;
+            case NamedAction.Bind(String exchange, QueueId id, String _) ->
+                "binding of " + id.name() + " to " + exchange + " in " + id.virtualHost();
         };
     }
 
@@ -49,10 +45,8 @@ final class NamedSummary {
                         && (wanted.uses(access.user(), id) || !wanted.access().contains(access));
             case NamedAction.MakeVirtualHost _,
                     NamedAction.PutPolicy _,
-                    NamedAction.MakeDead _,
-                    NamedAction.MakeTraced _,
-                    NamedAction.BindTraced _,
-                    NamedAction.BindDead _ -> action.virtualHost().equals(id.virtualHost());
+                    NamedAction.MakeExchange _,
+                    NamedAction.Bind _ -> action.virtualHost().equals(id.virtualHost());
         };
     }
 }

@@ -184,7 +184,9 @@ final class NamedWorld {
                 assertThat(policy.name()).isIn(AIONS);
                 changes(name).policies.put(policy.name(), new Ranked(policy, Policy.PRIORITY));
             }
-            case NamedAction.MakeDead(String name) -> {
+            case NamedAction.MakeExchange(String name, String exchange, String type)
+            when exchange.equals(Names.DEAD) -> {
+                assertThat(type).isEqualTo("fanout");
                 assertThat(changes(name).deadExchange).isEmpty();
                 changes(name).deadExchange = "fanout";
             }
@@ -198,18 +200,23 @@ final class NamedWorld {
                 made.add(id);
                 assertPassesOn(id);
             }
-            case NamedAction.MakeTraced(String name) -> {
+            case NamedAction.MakeExchange(String name, String exchange, String type) -> {
+                assertThat(exchange).isEqualTo("traced");
+                assertThat(type).isEqualTo("topic");
                 assertThat(changes(name).tracedExchange).isEmpty();
                 changes(name).tracedExchange = "topic";
             }
-            case NamedAction.BindTraced(QueueId id, String key) -> {
+            case NamedAction.Bind(String exchange, QueueId id, String key)
+            when exchange.equals("traced") -> {
                 Vhost host = changes(id.virtualHost());
                 assertThat(host.tracedExchange).isEqualTo("topic");
                 assertThat(host.queues).containsKey(id.name());
                 assertThat(host.traced.add(new Tie(id.name(), key))).isTrue();
             }
-            case NamedAction.BindDead(String name) -> {
-                Vhost host = changes(name);
+            case NamedAction.Bind(String exchange, QueueId id, String _) -> {
+                assertThat(exchange).isEqualTo(Names.DEAD);
+                assertThat(id.name()).isEqualTo(Names.DEAD);
+                Vhost host = changes(id.virtualHost());
                 assertThat(host.deadExchange).isEqualTo("fanout");
                 assertThat(host.queues).containsKey(Names.DEAD);
                 assertThat(host.deadBound).isFalse();
