@@ -30,6 +30,11 @@ public final class ContentHash {
         return HexFormat.of().formatHex(digest.digest());
     }
 
+    /** The first half of {@link #of(byte[])}, for a fingerprint. */
+    public static String half(byte[] content) {
+        return of(content).substring(0, 32);
+    }
+
     private static MessageDigest digest() {
         try {
             return MessageDigest.getInstance("SHA-256");

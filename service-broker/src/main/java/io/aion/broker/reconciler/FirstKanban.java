@@ -10,12 +10,10 @@ import io.aion.messaging.connection.QueueDepths;
 import io.aion.messaging.message.DeadHeaders;
 import io.aion.messaging.message.DeadHeaders.Dead;
 import io.aion.messaging.message.KanbanLogLine;
+import io.aion.programs.ContentHash;
 import io.aion.topology.Names;
 import java.io.IOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -120,15 +118,7 @@ final class FirstKanban {
         long unknownOrNone = delivery.getEnvelope().isRedeliver() ? -1 : 0;
         @Nullable String id = delivery.getProperties().getMessageId();
         return new Head(
-                id == null || id.isEmpty() ? digest(delivery.getBody()) : id,
+                id == null || id.isEmpty() ? ContentHash.half(delivery.getBody()) : id,
                 count instanceof Number number ? number.longValue() : unknownOrNone);
-    }
-
-    private static String digest(byte[] body) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(body), 0, 16);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime has SHA-256", e);
-        }
     }
 }

@@ -1,10 +1,8 @@
 package io.aion.broker.runtime;
 
+import io.aion.programs.ContentHash;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -47,16 +45,16 @@ public record ProcessLaunch(
      */
     @Override
     public String fingerprint() {
-        MessageDigest digest = sha256();
-        command.forEach(part -> add(digest, "command", part));
-        add(digest, "directory", directory.toString());
-        add(digest, "queue", queue);
+        StringBuilder text = new StringBuilder();
+        command.forEach(part -> add(text, "command", part));
+        add(text, "directory", directory.toString());
+        add(text, "queue", queue);
         new TreeMap<>(environment).forEach((name, value) -> {
             if (!name.equals(Variables.SCALE)) {
-                add(digest, name, value);
+                add(text, name, value);
             }
         });
-        return HexFormat.of().formatHex(digest.digest(), 0, 16);
+        return ContentHash.half(text.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
@@ -64,16 +62,8 @@ public record ProcessLaunch(
         return ProgramFiles.checksum(command, directory);
     }
 
-    private static void add(MessageDigest digest, String name, String value) {
-        digest.update((name + '\0' + value + '\0').getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime has SHA-256", e);
-        }
+    private static void add(StringBuilder text, String name, String value) {
+        text.append(name).append('\0').append(value).append('\0');
     }
 
     /** Shows names of variables, no values. */
