@@ -8,18 +8,16 @@ import io.aion.fleet.master.WorkerStatus;
 import io.aion.fleet.master.Workers;
 import io.aion.services.DevicePart;
 import io.aion.spring.AionHome;
+import io.aion.spring.AionVersion;
 import io.aion.spring.SecretFiles;
 import io.aion.spring.WorkerReport.Assignment;
 import io.aion.spring.WorkerReport.FileStatus;
 import io.aion.spring.WorkerReport.Roster;
 import io.aion.spring.programs.UpgradeFiles;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.stream.Stream;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -38,18 +36,16 @@ public final class WorkerController {
     private final ServicesDir place;
     private final SecretFiles secrets;
     private final UpgradeFiles upgrades;
-    private final String aionVersion;
+    private final String aionVersion = AionVersion.current();
 
     public WorkerController(
-            Workers workers, OriginalWorkers original, DesiredFile file, ServicesDir place, AionHome home)
-            throws IOException {
+            Workers workers, OriginalWorkers original, DesiredFile file, ServicesDir place, AionHome home) {
         this.workers = workers;
         this.original = original;
         this.file = file;
         this.place = place;
         secrets = new SecretFiles(home.root().resolve("secrets"));
         upgrades = new UpgradeFiles(home.root());
-        aionVersion = aionVersion();
     }
 
     /** On a master: whether each worker has its part. */
@@ -95,17 +91,5 @@ public final class WorkerController {
                 !file.author().via().equals("master"),
                 aionVersion,
                 upgrades.failure().orElse(null));
-    }
-
-    /** Maven writes it into each jar. */
-    private static String aionVersion() throws IOException {
-        Properties build = new Properties();
-        try (InputStream in =
-                WorkerController.class.getResourceAsStream("/META-INF/maven/io.aion/service-broker/pom.properties")) {
-            if (in != null) {
-                build.load(in);
-            }
-        }
-        return build.getProperty("version", "not packaged");
     }
 }
