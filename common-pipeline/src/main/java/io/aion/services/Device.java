@@ -35,30 +35,6 @@ public record Device(
         allow = List.copyOf(allow);
     }
 
-    /** One that the file gives no rights. */
-    public Device(
-            String name,
-            String addr,
-            int sshPort,
-            String username,
-            String password,
-            String aionHome,
-            int aionPort,
-            long maxRate) {
-        this(name, addr, sshPort, username, password, aionHome, aionPort, maxRate, List.of(), "");
-    }
-
-    /** One without a limit. */
-    public Device(
-            String name, String addr, int sshPort, String username, String password, String aionHome, int aionPort) {
-        this(name, addr, sshPort, username, password, aionHome, aionPort, 0);
-    }
-
-    /** One whose AION has its usual port. */
-    public Device(String name, String addr, int sshPort, String username, String password, String aionHome) {
-        this(name, addr, sshPort, username, password, aionHome, AION_PORT);
-    }
-
     /** Shows everything but the password. */
     @Override
     public String toString() {

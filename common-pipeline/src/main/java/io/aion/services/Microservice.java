@@ -118,11 +118,6 @@ public record Microservice(
         return readyMade.isPresent() && readyMade.get().has(trait);
     }
 
-    /** Started by a waiting kanban and ended by itself: neither {@code always} nor {@code interval} nor only run. */
-    public boolean onDemand() {
-        return !always && !startup && interval.isEmpty() && !withoutKanban;
-    }
-
     /** Each text in which {@code $(NAME)} is filled in: of its command, its environment and its settings. */
     public Stream<String> texts() {
         Stream<String> settings =

@@ -64,7 +64,9 @@ class InstanceRoutesTest {
     @Test
     void thisDeviceIsNoneOfTheOthers() {
         Map<String, Device> devices = new LinkedHashMap<>();
-        List.of("far", "me").forEach(name -> devices.put(name, new Device(name, "192.0.2.1", 22, "", "", "/aion")));
+        List.of("far", "me")
+                .forEach(name -> devices.put(
+                        name, new Device(name, "192.0.2.1", 22, "", "", "/aion", Device.AION_PORT, 0, List.of(), "")));
         assertThat(InstanceRoutes.of(new ServicesFile("me", false, devices, Map.of()))
                         .devices())
                 .containsExactly("far");

@@ -45,7 +45,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.springframework.beans.factory.ObjectProvider;
@@ -101,7 +100,6 @@ class InstanceConfiguration {
                 home.root(),
                 servicesDir.folder(),
                 aion.deviceName(),
-                Set.of(),
                 topology::microserviceUrl,
                 AddressVariables.of(aion, properties.kanbanAddr(), properties.kanbanUrl(), System.getenv()),
                 (service, number, all) -> {

@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -121,14 +120,15 @@ class AddressVariablesTest {
                         "aion.mongodb.url", "mongodb://db:27018/log",
                         "aion.traces.endpoint", collector)))
                 .bindOrCreate("aion", AionProperties.class);
-        Launches launches = new Launches(new LaunchSettings(
-                home,
-                home,
-                "unnamed",
-                Set.of(),
-                () -> Optional.of("amqp://ms:pw@broker/v"),
-                AddressVariables.of(aion, "gateway:11010", "http://gateway:11081", own),
-                LaunchSettings.Anew.NOTHING));
+        Launches launches = new Launches(
+                new LaunchSettings(
+                        home,
+                        home,
+                        "unnamed",
+                        () -> Optional.of("amqp://ms:pw@broker/v"),
+                        AddressVariables.of(aion, "gateway:11010", "http://gateway:11081", own),
+                        (_, _, _) -> Map.of()),
+                Path.of(Launches.READY_MADE_DIR));
         ServicesFile file = ServicesParser.parse(FILE.getBytes(StandardCharsets.UTF_8), "services.yml")
                 .file()
                 .orElseThrow();

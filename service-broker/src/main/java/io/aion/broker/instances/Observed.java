@@ -29,11 +29,6 @@ public record Observed(
         interventions = Map.copyOf(interventions);
     }
 
-    /** Nothing is stuck, and nobody has intervened. */
-    public Observed(List<Run> runs, Map<Numbered, Backlog> backlogs, Map<Numbered, Examined> examined) {
-        this(runs, backlogs, examined, Map.of(), Map.of());
-    }
-
     /** What was seen of one number, with its runs. */
     ObservedNumber of(Numbered key, List<Run> its) {
         return new ObservedNumber(

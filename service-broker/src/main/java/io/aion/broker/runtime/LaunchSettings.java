@@ -5,7 +5,6 @@ import io.aion.services.ServicesFile;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -14,7 +13,6 @@ import java.util.function.Supplier;
  * @param home AION's home, {@code AION_HOME}
  * @param servicesDir folder that a relative program of a command may lie in, {@code AION_SERVICES_DIR}
  * @param deviceName this device's name where the file gives none
- * @param nodeNames names by which {@code targetNode} may mean this device, beside its device name
  * @param rabbitmqUrl address of RabbitMQ for microservices; empty until it is known
  * @param given further variables with their values: {@code KANBAN_ADDR}, {@code REDIS_HOST}, ...
  * @param anew what an instance gets instead of what the file says
@@ -23,16 +21,12 @@ public record LaunchSettings(
         Path home,
         Path servicesDir,
         String deviceName,
-        Set<String> nodeNames,
         Supplier<Optional<String>> rabbitmqUrl,
         Map<String, String> given,
         Anew anew) {
 
     /** Variables that are set anew for an instance when it is started. */
     public interface Anew {
-        /** Nothing is. */
-        Anew NOTHING = (service, number, all) -> Map.of();
-
         /** @param all the environment as the file says it */
         Map<String, String> of(Microservice service, int number, Map<String, String> all);
     }
@@ -40,7 +34,6 @@ public record LaunchSettings(
     public LaunchSettings {
         home = home.toAbsolutePath().normalize();
         servicesDir = servicesDir.toAbsolutePath().normalize();
-        nodeNames = Set.copyOf(nodeNames);
         given = Map.copyOf(given);
     }
 

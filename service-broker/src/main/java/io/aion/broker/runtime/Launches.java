@@ -43,11 +43,6 @@ public final class Launches implements LaunchResolver {
     private final Path readyMadeRun;
     private final Map<String, String> given;
 
-    /** Resolver with these settings, which looks for ready-made microservices where the Debian package has them. */
-    public Launches(LaunchSettings settings) {
-        this(settings, Path.of(READY_MADE_DIR));
-    }
-
     /**
      * Resolver with these settings; secrets lie in {@code <home>/secrets}.
      *
@@ -67,7 +62,7 @@ public final class Launches implements LaunchResolver {
         String queue = Variables.queue(service, number);
         String device = settings.device(file);
         String node = service.targetNode();
-        if (!node.isEmpty() && !node.equals(device) && !settings.nodeNames().contains(node)) {
+        if (!node.isEmpty() && !node.equals(device)) {
             return Resolved.not(
                     new Launchable.Elsewhere("its targetNode is " + node + ", but this node is " + device), queue);
         }

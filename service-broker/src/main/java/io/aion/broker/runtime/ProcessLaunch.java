@@ -33,12 +33,6 @@ public record ProcessLaunch(
         notFoundAt = List.copyOf(notFoundAt);
     }
 
-    /** A launch whose program AION did not have to look for. */
-    public ProcessLaunch(
-            List<String> command, Path directory, Map<String, String> environment, String queue, List<String> secrets) {
-        this(command, directory, environment, queue, secrets, List.of());
-    }
-
     /**
      * A digest of it: a running instance with another one was started from another definition. The scale is left out: one
      * more number, or one less, is no reason to end the others.

@@ -22,8 +22,6 @@ public record ObservedTopology(
         Set<Binding> bindings,
         Map<String, Policy> policies) {
 
-    private static final ObservedTopology NOTHING = new ObservedTopology(Map.of(), Map.of(), Set.of(), Map.of());
-
     public ObservedTopology {
         exchanges = Collections.unmodifiableMap(new LinkedHashMap<>(exchanges));
         queues = Collections.unmodifiableMap(new LinkedHashMap<>(queues));
@@ -34,11 +32,6 @@ public record ObservedTopology(
     /** Queues that something is bound to. */
     Set<String> bound() {
         return Topology.ends(bindings);
-    }
-
-    /** An empty virtual host. */
-    public static ObservedTopology nothing() {
-        return NOTHING;
     }
 
     /**

@@ -151,7 +151,7 @@ class InstanceCausesTest {
             InstancePlan.Outcome outcome = InstancePlan.plan(
                     List.of(wanted),
                     Map.of(),
-                    new Observed(List.of(run), Map.of(), Map.of()),
+                    new Observed(List.of(run), Map.of(), Map.of(), Map.of(), Map.of()),
                     memory,
                     Limits.DEFAULT,
                     NOW);
@@ -197,6 +197,8 @@ class InstanceCausesTest {
                 new Observed(
                         List.of(run(Optional.empty(), false)),
                         Map.of(ID.numbered(), new Backlog.Known(3, 1, 0)),
+                        Map.of(),
+                        Map.of(),
                         Map.of()),
                 Memory.empty(),
                 Limits.DEFAULT,
@@ -240,7 +242,12 @@ class InstanceCausesTest {
     private static InstanceFacts facts(WantedNumber wanted, Backlog backlog, List<Run> runs) {
         Map<Numbered, Backlog> backlogs = Map.of(ID.numbered(), backlog);
         InstancePlan.Outcome outcome = InstancePlan.plan(
-                List.of(wanted), Map.of(), new Observed(runs, backlogs, Map.of()), Memory.empty(), Limits.DEFAULT, NOW);
+                List.of(wanted),
+                Map.of(),
+                new Observed(runs, backlogs, Map.of(), Map.of(), Map.of()),
+                Memory.empty(),
+                Limits.DEFAULT,
+                NOW);
         return new InstanceFacts(
                 outcome.statuses().getFirst(),
                 Optional.of(wanted.launch()),

@@ -130,7 +130,7 @@ final class Device {
             Deque<Card> queue = queues.getOrDefault(key, new ArrayDeque<>());
             backlogs.put(key, rabbit ? backlog(queue.size(), (int) live(key)) : new Backlog.Unknown());
         }
-        return new Observed(runs(), backlogs, examined);
+        return new Observed(runs(), backlogs, examined, Map.of(), Map.of());
     }
 
     Map<Numbered, Examined> carryOut(List<Action> actions) {

@@ -49,7 +49,8 @@ class RenamedInstanceTest {
     }
 
     private static InstancePlan.Outcome plan(Map<String, String> renamed, Backlog ofNew) {
-        Observed observed = new Observed(List.of(RUN), Map.of(OLD, backlog(3, 1), NEW, ofNew), Map.of());
+        Observed observed =
+                new Observed(List.of(RUN), Map.of(OLD, backlog(3, 1), NEW, ofNew), Map.of(), Map.of(), Map.of());
         return InstancePlan.plan(List.of(WANTED), renamed, observed, Memory.empty(), Limits.DEFAULT, NOW);
     }
 }

@@ -42,7 +42,8 @@ class HalfMadeQueuesTest {
                 new ObservedTopology(Map.of(), there, Set.of(new Binding("route.a", "bound", true, "#")), Map.of());
 
         assertThat(queues.in(observed)).containsExactly("half");
-        assertThat(queues.in(ObservedTopology.nothing())).isEmpty();
+        assertThat(queues.in(new ObservedTopology(Map.of(), Map.of(), Set.of(), Map.of())))
+                .isEmpty();
         assertThat(queues.in(observed)).as("made anew").isEmpty();
     }
 

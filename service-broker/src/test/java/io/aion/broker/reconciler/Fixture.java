@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** The owner of the instances on real processes, with pauses short enough to wait for. */
 final class Fixture implements AutoCloseable {
@@ -60,14 +59,15 @@ final class Fixture implements AutoCloseable {
                 new LocalRuntimeSettings(
                         home, Duration.ofSeconds(5), 1_000_000, 2, Duration.ofSeconds(5), Optional.empty()),
                 clock);
-        Launches launches = new Launches(new LaunchSettings(
-                home,
-                home.resolve("config"),
-                "here",
-                Set.of(),
-                () -> Optional.of("amqp://ms:pw@broker/v"),
-                Map.of(),
-                LaunchSettings.Anew.NOTHING));
+        Launches launches = new Launches(
+                new LaunchSettings(
+                        home,
+                        home.resolve("config"),
+                        "here",
+                        () -> Optional.of("amqp://ms:pw@broker/v"),
+                        Map.of(),
+                        (_, _, _) -> Map.of()),
+                Path.of(Launches.READY_MADE_DIR));
         reconciler = new InstanceReconciler(
                 () -> file,
                 launches,

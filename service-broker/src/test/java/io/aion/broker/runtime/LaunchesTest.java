@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -229,7 +228,6 @@ class LaunchesTest {
         assertThat(resolve(file.formatted("there"), 1).launchable())
                 .isEqualTo(new Launchable.Elsewhere("its targetNode is there, but this node is here"));
         assertThat(resolve(file.formatted("here"), 1).launch()).isPresent();
-        assertThat(resolve(file.formatted("host-name"), 1).launch()).isPresent();
     }
 
     @Test
@@ -318,10 +316,9 @@ class LaunchesTest {
                         home,
                         services,
                         "somewhere",
-                        Set.of("host-name"),
                         () -> url,
                         Map.of("KANBAN_ADDR", "localhost:11010"),
-                        LaunchSettings.Anew.NOTHING),
+                        (_, _, _) -> Map.of()),
                 services.resolve("microservices"));
     }
 

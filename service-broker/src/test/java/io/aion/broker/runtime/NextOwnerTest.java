@@ -238,7 +238,8 @@ class NextOwnerTest extends RealProcesses {
                         home.resolve("work"),
                         Map.of("DB", "tiger-42", "API_TOKEN", "lion-43"),
                         "",
-                        List.of("tiger-42", "lion-43")),
+                        List.of("tiger-42", "lion-43"),
+                        List.of()),
                 OptionalInt.empty());
         assertThat(awaitEnd().lastLines()).isEqualTo("the key is *** and ***");
         runtime.close();

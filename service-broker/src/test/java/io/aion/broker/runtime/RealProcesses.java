@@ -66,7 +66,8 @@ abstract class RealProcesses {
                 home.resolve("work"),
                 environment,
                 "",
-                InstanceSecrets.values(environment, List.of()));
+                InstanceSecrets.values(environment, List.of()),
+                List.of());
     }
 
     Run only() {

@@ -36,7 +36,9 @@ public final class Files {
     public static ServicesFile withDevices(ServicesFile file, String... names) {
         Map<String, Device> devices = new LinkedHashMap<>();
         for (String name : names) {
-            devices.put(name, new Device(name, "192.0.2.1", 22, "", "", "/var/lib/aion"));
+            devices.put(
+                    name,
+                    new Device(name, "192.0.2.1", 22, "", "", "/var/lib/aion", Device.AION_PORT, 0, List.of(), ""));
         }
         return new ServicesFile(file.deviceName(), file.debug(), devices, file.microservices());
     }

@@ -246,10 +246,14 @@ class TopologyCompilerTest {
         Instant now = Instant.parse("2026-01-01T00:00:00Z");
         PlanDelays pauses = new PlanDelays(Duration.ofSeconds(10), Duration.ZERO);
         Topology desired = TopologyCompiler.compile(thousand, Files.LIMITS);
-        List<TopologyAction> fresh = TopologyPlan.plan(desired, ObservedTopology.nothing(), now, pauses)
+        List<TopologyAction> fresh = TopologyPlan.plan(
+                        desired, new ObservedTopology(Map.of(), Map.of(), Set.of(), Map.of()), now, pauses)
                 .actions();
         Duration fromNothing = fastest(() -> TopologyPlan.plan(
-                TopologyCompiler.compile(thousand, Files.LIMITS), ObservedTopology.nothing(), now, pauses));
+                TopologyCompiler.compile(thousand, Files.LIMITS),
+                new ObservedTopology(Map.of(), Map.of(), Set.of(), Map.of()),
+                now,
+                pauses));
         World world = World.of(TopologyCompiler.compile(WATCH, Files.LIMITS));
         World.of(desired).queues.values().forEach(queue -> {
             if (!world.queues.containsKey(queue.name())) {
