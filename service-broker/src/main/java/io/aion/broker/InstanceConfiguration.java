@@ -64,23 +64,11 @@ class InstanceConfiguration {
             ObjectProvider<KubernetesSupport> kubernetes,
             Clock clock)
             throws IOException {
+        Optional<Path> javaHome = Optional.of(Path.of(System.getProperty("java.home")));
         return switch (properties.runtime()) {
-            case LOCAL -> localRuntime(home, clock);
+            case LOCAL -> LocalRuntime.open(LocalRuntimeSettings.in(home.root(), javaHome), clock);
             case KUBERNETES -> kubernetes.getObject().runtime(leadership);
         };
-    }
-
-    private static InstanceRuntime localRuntime(AionHome home, Clock clock) throws IOException {
-        LocalRuntimeSettings defaults = LocalRuntimeSettings.in(home.root());
-        return LocalRuntime.open(
-                new LocalRuntimeSettings(
-                        defaults.home(),
-                        defaults.stopLimit(),
-                        defaults.outputSize(),
-                        defaults.outputFiles(),
-                        defaults.rotateEvery(),
-                        Optional.of(Path.of(System.getProperty("java.home")))),
-                clock);
     }
 
     @Bean

@@ -8,7 +8,8 @@ import java.time.Duration;
  * @param firstPause pause after a first failure
  * @param longestPause what the pause doubles up to
  * @param stableAfter running this long makes earlier failures forgotten
- * @param attempts runs that may end without having acknowledged a certain kanban before it is given up
+ * @param attempts runs that may end without having acknowledged a certain kanban before it is given up. At least 2,
+ *     because one failure alone does not tell which kanban was the cause
  * @param drainFor how long the queue of a removed instance has to have been empty before it is ended
  * @param settle how long after the end of a run RabbitMQ is given to notice that its connection is gone
  * @param look how soon to look again at something that changes within milliseconds
@@ -31,17 +32,6 @@ public record Limits(
             Duration.ofSeconds(10),
             Duration.ofSeconds(2),
             Duration.ofMillis(50));
-
-    public Limits {
-        if (attempts < 2) {
-            throw new IllegalArgumentException("attempts must be at least 2, because one failure alone does not tell"
-                    + " which kanban was the cause; not " + attempts);
-        }
-        if (firstPause.isNegative() || firstPause.isZero() || longestPause.compareTo(firstPause) < 0) {
-            throw new IllegalArgumentException("the first pause must be positive and not above the longest, not "
-                    + firstPause + " and " + longestPause);
-        }
-    }
 
     /** The pause after that many failures in a row. */
     Duration pause(int failures) {

@@ -29,16 +29,11 @@ public record LocalRuntimeSettings(
      * The defaults: ten seconds are what container engines give; three files of 5 MB an instance are 400 MB for twenty
      * instances at the most; looking every five seconds costs one system call an instance.
      */
-    public static LocalRuntimeSettings in(Path home) {
-        return new LocalRuntimeSettings(
-                home, Duration.ofSeconds(10), 5 * MEGABYTE, 3, Duration.ofSeconds(5), Optional.empty());
+    public static LocalRuntimeSettings in(Path home, Optional<Path> javaHome) {
+        return new LocalRuntimeSettings(home, Duration.ofSeconds(10), 5 * MEGABYTE, 3, Duration.ofSeconds(5), javaHome);
     }
 
     public LocalRuntimeSettings {
         home = home.toAbsolutePath().normalize();
-        if (outputSize < 1 || outputFiles < 0) {
-            throw new IllegalArgumentException(
-                    "output needs a positive size and no negative count, not " + outputSize + " and " + outputFiles);
-        }
     }
 }
