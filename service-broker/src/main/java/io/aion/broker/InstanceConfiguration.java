@@ -147,14 +147,10 @@ class InstanceConfiguration {
             DesiredFile file,
             Leadership leadership,
             Clock clock) {
-        OwnRabbit own = NamedQueuesOwner.own(address);
         AtomicReference<Runnable> wake = new AtomicReference<>(() -> {});
         InstanceReconciler reconciler = new InstanceReconciler(
                 () -> file.known() ? Optional.of(file.current()) : Optional.empty(),
-                new TracedLaunches(
-                        launches,
-                        (service, number, variables) -> Bridges.of(own, service, number, variables.all()),
-                        namedQueues::notYetTraced),
+                new TracedLaunches(launches, NamedQueuesOwner.own(address), namedQueues::notYetTraced),
                 runtime,
                 RabbitQueues.open(
                         address,

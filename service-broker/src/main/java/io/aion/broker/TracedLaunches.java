@@ -2,6 +2,7 @@ package io.aion.broker;
 
 import io.aion.broker.instances.Launchable;
 import io.aion.broker.named.Bridges;
+import io.aion.broker.named.OwnRabbit;
 import io.aion.broker.runtime.LaunchResolver;
 import io.aion.broker.runtime.Resolved;
 import io.aion.broker.runtime.Variables;
@@ -12,13 +13,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Holds back a traced microservice until its bridges stand: RabbitMQ drops what is published to a queue that is not there. */
-record TracedLaunches(LaunchResolver launches, Tracing tracing, Function<Bridges, Optional<String>> notYet)
+record TracedLaunches(LaunchResolver launches, OwnRabbit own, Function<Bridges, Optional<String>> notYet)
         implements LaunchResolver {
-
-    /** What a number of a microservice writes through bridges. */
-    interface Tracing {
-        Bridges of(Microservice service, int number, Variables variables);
-    }
 
     @Override
     public Resolved resolve(ServicesFile file, Microservice service, int number) {
@@ -27,7 +23,11 @@ record TracedLaunches(LaunchResolver launches, Tracing tracing, Function<Bridges
             return resolved;
         }
         try {
-            return notYet.apply(tracing.of(service, number, variables(file, service, number)))
+            return notYet.apply(Bridges.of(
+                            own,
+                            service,
+                            number,
+                            variables(file, service, number).all()))
                     .map(why -> Resolved.not(new Launchable.NotYet(why), resolved.queue()))
                     .orElse(resolved);
         } catch (IOException e) {

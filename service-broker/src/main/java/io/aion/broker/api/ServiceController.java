@@ -187,7 +187,7 @@ public final class ServiceController {
         if (isRule(name)) {
             throw Problem.notFound(name + " is a rule, and prints nothing; 'aionctl dead list' has what it gave up");
         }
-        Optional<? extends InstanceLog> log = instances.log(name, number);
+        Optional<? extends InstanceLog> log = instances.log(InstanceId.first(name, number));
         if (log.isEmpty() && !(follow && wanted(name, number))) {
             throw Problem.notFound("there is no output of " + name + " number " + number
                     + (wanted(name, number) ? ": it has not run yet" : ""));
@@ -256,7 +256,7 @@ public final class ServiceController {
             throws IOException, InterruptedException {
         Optional<String> read = Optional.empty();
         while (goesOn(caller)) {
-            Optional<? extends InstanceLog> log = instances.log(name, number);
+            Optional<? extends InstanceLog> log = instances.log(InstanceId.first(name, number));
             Optional<String> source = log.map(InstanceLog::source);
             Duration pause = LOOK;
             if (log.isPresent() && !source.equals(read)) {

@@ -8,7 +8,7 @@ import io.aion.broker.instances.InstanceState;
 import io.aion.broker.instances.InstanceStatus;
 import io.aion.broker.instances.Mode;
 import io.aion.broker.rabbit.QueueState;
-import io.aion.broker.rabbit.TopologyView;
+import io.aion.broker.rabbit.TopologyOwner;
 import io.aion.broker.reconciler.InstanceReconciler;
 import io.aion.broker.reconciler.InstanceView;
 import io.aion.broker.topology.Ownership;
@@ -32,10 +32,10 @@ public final class ShownInstances {
 
     private final DesiredFile file;
     private final InstanceReconciler reconciler;
-    private final TopologyView topology;
+    private final TopologyOwner topology;
     private final Clock clock;
 
-    public ShownInstances(DesiredFile file, InstanceReconciler reconciler, TopologyView topology, Clock clock) {
+    public ShownInstances(DesiredFile file, InstanceReconciler reconciler, TopologyOwner topology, Clock clock) {
         this.file = file;
         this.reconciler = reconciler;
         this.topology = topology;

@@ -4,7 +4,7 @@ import io.aion.broker.rabbit.KanbanMover;
 import io.aion.broker.rabbit.KanbanMover.Destination;
 import io.aion.broker.rabbit.KanbanMover.Moved;
 import io.aion.broker.rabbit.QueueState;
-import io.aion.broker.rabbit.TopologyView;
+import io.aion.broker.rabbit.TopologyOwner;
 import io.aion.broker.topology.Ownership;
 import io.aion.services.Microservice;
 import io.aion.topology.Names;
@@ -29,11 +29,11 @@ public final class Drain {
     /** aionctl waits 10 s for an answer, and asks again while kanban move. */
     private static final Duration TURN = Duration.ofSeconds(2);
 
-    private final TopologyView topology;
+    private final TopologyOwner topology;
     private final KanbanMover mover;
     private final Clock clock;
 
-    public Drain(TopologyView topology, KanbanMover mover, Clock clock) {
+    public Drain(TopologyOwner topology, KanbanMover mover, Clock clock) {
         this.topology = topology;
         this.mover = mover;
         this.clock = clock;

@@ -6,7 +6,7 @@ import io.aion.broker.rabbit.KanbanMover;
 import io.aion.broker.rabbit.KanbanMover.Moved;
 import io.aion.broker.rabbit.QueueState;
 import io.aion.broker.rabbit.QueueTakeover;
-import io.aion.broker.rabbit.TopologyView;
+import io.aion.broker.rabbit.TopologyOwner;
 import io.aion.broker.topology.Ownership;
 import io.aion.messaging.message.ByHand;
 import io.aion.messaging.message.DeadHeaders;
@@ -48,13 +48,13 @@ public final class QueueEmptier {
         private static final Emptying RUNNING = new Emptying(true, 0, "");
     }
 
-    private final TopologyView topology;
+    private final TopologyOwner topology;
     private final KanbanMover mover;
     private final Restart restart;
     private final Clock clock;
     private final Map<String, Emptying> last = new ConcurrentHashMap<>();
 
-    public QueueEmptier(TopologyView topology, KanbanMover mover, Restart restart, Clock clock) {
+    public QueueEmptier(TopologyOwner topology, KanbanMover mover, Restart restart, Clock clock) {
         this.topology = topology;
         this.mover = mover;
         this.restart = restart;

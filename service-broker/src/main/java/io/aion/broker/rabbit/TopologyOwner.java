@@ -40,7 +40,7 @@ import tools.jackson.databind.JsonNode;
  * resync, since RabbitMQ does not tell what somebody else did to it. Nothing is remembered that a restart would miss but
  * how long queues have been there and empty, and that only begins anew.
  */
-public final class TopologyOwner implements TopologyView, AutoCloseable {
+public final class TopologyOwner implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(TopologyOwner.class);
     /** A plan that still finds work after this many rounds goes on at the next resync: nothing may spin. */
@@ -153,7 +153,7 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
         return spills.report();
     }
 
-    @Override
+    /** Whether more kanban for that queue may wait on disk now. They come into it as it empties. */
     public boolean hasSpilled(String queue) {
         return spills.holdsKanban(queue);
     }
@@ -202,22 +202,25 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
         return state.isUndeclared(queue);
     }
 
-    @Override
+    /** Whether RabbitMQ answered at the last look; if not, the rest is what was seen before. */
     public boolean reachable() {
         return state.status().reachable();
     }
 
-    @Override
+    /** All of AION's queues as they were last seen; at most one resync (2 s) and RabbitMQ's own 5 s old. */
     public Collection<QueueState> queues() {
         return state.queues().values();
     }
 
-    @Override
+    /** One queue, if it exists. */
     public Optional<QueueState> queue(String name) {
         return Optional.ofNullable(state.queues().get(name));
     }
 
-    @Override
+    /**
+     * The address microservices use: the same virtual host, a user of their own that may publish and consume but not
+     * configure. Absent until that user has been made.
+     */
     public Optional<String> microserviceUrl() {
         return virtualHost.microserviceUrl();
     }

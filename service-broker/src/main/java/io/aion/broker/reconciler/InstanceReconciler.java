@@ -172,11 +172,6 @@ public final class InstanceReconciler implements AutoCloseable {
     }
 
     /** What an instance printed; empty where it never ran here. */
-    public Optional<? extends InstanceLog> log(String service, int number) {
-        return log(InstanceId.first(service, number));
-    }
-
-    /** The same of any copy. */
     public Optional<? extends InstanceLog> log(InstanceId id) {
         return runtime.log(id);
     }
