@@ -52,7 +52,6 @@ public final class TopologyOwner implements AutoCloseable {
     private final SteadyClock steady;
     private final LongSupplier leading;
     private final ManagementApi api;
-    private final VirtualHostSetup server;
     private final VirtualHost virtualHost;
     private final TopologyObserver observer;
     private final KanbanMover mover;
@@ -78,12 +77,10 @@ public final class TopologyOwner implements AutoCloseable {
         this.settings = settings;
         this.state = new TopologyState(settings);
         this.steady = new SteadyClock(clock);
-        String place = parts.toString();
         this.api = new ManagementApi(settings.managementUrl(), settings.requestTimeout());
-        this.server = new VirtualHostSetup(api, parts);
         this.virtualHost = new VirtualHost(
-                server, new MicroserviceUser(api, parts, settings.passwordFile(), settings.amqpAddr()), place);
-        this.report = new TopologyReport(state, virtualHost, place, settings, clock);
+                api, parts, new MicroserviceUser(api, parts, settings.passwordFile(), settings.amqpAddr()));
+        this.report = new TopologyReport(state, virtualHost, parts.toString(), settings, clock);
         this.observer = new TopologyObserver(api, parts.virtualHost(), steady);
         this.connections = connections(address, "topology", settings);
         this.pumping = connections(address, "spills", settings);
@@ -181,7 +178,7 @@ public final class TopologyOwner implements AutoCloseable {
     /** Bytes free on RabbitMQ's disk; absent while it does not answer or can't tell. */
     public Optional<Long> diskFree() throws InterruptedException {
         try {
-            return server.diskFree();
+            return virtualHost.diskFree();
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -287,7 +284,7 @@ public final class TopologyOwner implements AutoCloseable {
         }
         try {
             virtualHost.prepare();
-            JsonNode nodes = server.nodes();
+            JsonNode nodes = virtualHost.nodes();
             report.alarm(ServerAlarm.of(nodes));
             if (wanted != null) {
                 more = reconcile(wanted, nodes);
@@ -346,8 +343,7 @@ public final class TopologyOwner implements AutoCloseable {
             }
             boolean releases = moveEdges(held, plan, wanted);
             if (state.fileOf(wanted).orElse(null) instanceof ServicesFile file) {
-                SpillRoom room =
-                        VirtualHostSetup.room(nodes, settings.home().root().toFile());
+                SpillRoom room = VirtualHost.room(nodes, settings.home().root().toFile());
                 boolean blocked = !ServerAlarm.of(nodes).isEmpty();
                 releases |= spills.look(
                         new SpillOwner.Look(spilled, file, observer.loads(), room, blocked),

@@ -1,39 +1,46 @@
 package io.aion.broker.rabbit;
 
+import io.aion.broker.named.Rights;
+import io.aion.broker.named.UserAccess;
+import io.aion.broker.topology.SpillRoom;
+import java.io.File;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 /** AION's virtual host and its users, made ready once for each RabbitMQ that answers there. */
 final class VirtualHost {
 
     private static final Logger log = LoggerFactory.getLogger(VirtualHost.class);
+    private static final Rights EVERYTHING = new Rights(".*", ".*", ".*");
 
-    private final VirtualHostSetup server;
+    private final ManagementApi api;
+    private final VirtualHostAddress address;
     private final MicroserviceUser user;
-    private final String place;
     private boolean ready;
     private volatile List<String> differences = List.of();
     private volatile @Nullable String microserviceUrl;
 
-    VirtualHost(VirtualHostSetup server, MicroserviceUser user, String place) {
-        this.server = server;
+    VirtualHost(ManagementApi api, VirtualHostAddress address, MicroserviceUser user) {
+        this.api = api;
+        this.address = address;
         this.user = user;
-        this.place = place;
     }
 
     void prepare() throws IOException, InterruptedException {
         if (ready) {
             return;
         }
-        if (server.ensureVirtualHost()) {
-            log.info("made the virtual host of {}", place);
-        }
+        ensureExists();
         microserviceUrl = user.ensure();
-        differences = server.differences();
+        differences = readDifferences();
         differences.forEach(difference -> log.warn("RabbitMQ is not set as AION ships it: {}", difference));
         ready = true;
     }
@@ -51,5 +58,59 @@ final class VirtualHost {
     /** Where microservices connect; empty before the first {@link #prepare}. */
     Optional<String> microserviceUrl() {
         return Optional.ofNullable(microserviceUrl);
+    }
+
+    /** Free bytes on RabbitMQ's disk, the least of all nodes; empty where RabbitMQ could not measure it. */
+    Optional<Long> diskFree() throws IOException, InterruptedException {
+        Optional<Long> least = Optional.empty();
+        for (JsonNode node : api.get("/nodes?columns=disk_free,disk_free_alarm")) {
+            long free = node.path("disk_free").asLong(0);
+            // It says 0 when it could not ask the system, for example for a folder whose name it can't pass on.
+            boolean measured = free > 0 || node.path("disk_free_alarm").asBoolean(false);
+            if (measured && free < least.orElse(Long.MAX_VALUE)) {
+                least = Optional.of(free);
+            }
+        }
+        return least;
+    }
+
+    /** What is left of RabbitMQ's disk and memory. */
+    JsonNode nodes() throws IOException, InterruptedException {
+        return api.get("/nodes?columns=disk_free,disk_free_alarm,disk_free_limit,mem_used,mem_alarm,mem_limit");
+    }
+
+    /** RabbitMQ does not tell its disk's size. If AION's folder has as much free, they share a disk. */
+    static SpillRoom room(JsonNode nodes, File home) {
+        long own = home.getUsableSpace();
+        long measured = nodes.path(0).path("disk_free").asLong(0);
+        long free = measured > 0 ? measured : own;
+        boolean shared = Math.abs(free - own) < free / 10;
+        return new SpillRoom(free, nodes.path(0).path("disk_free_limit").asLong(0), shared ? home.getTotalSpace() : 0);
+    }
+
+    /** Makes the virtual host if it is missing, and gives the service broker's own user its rights there if it has none. */
+    private void ensureExists() throws IOException, InterruptedException {
+        String host = "/vhosts/" + ManagementApi.segment(address.virtualHost());
+        if (!api.exists(host)) {
+            api.put(host, Map.of("description", "AION"));
+            log.info("made the virtual host of {}", address);
+        }
+        String permissions = Permissions.path(new UserAccess(address.user(), address.virtualHost()));
+        if (!api.exists(permissions)) {
+            api.put(permissions, Permissions.body(EVERYTHING));
+        }
+    }
+
+    private List<String> readDifferences() throws IOException, InterruptedException {
+        String version = api.get("/overview").path("rabbitmq_version").asString("");
+        Set<String> plugins = new HashSet<>();
+        long diskFreeLimit = 0;
+        long memoryLimit = 0;
+        for (JsonNode node : api.get("/nodes?columns=enabled_plugins,disk_free_limit,mem_limit")) {
+            node.path("enabled_plugins").forEach(plugin -> plugins.add(plugin.asString("")));
+            memoryLimit = node.path("mem_limit").asLong(0);
+            diskFreeLimit = node.path("disk_free_limit").asLong(0);
+        }
+        return ServerSettings.differences(new ServerSettings.Facts(version, plugins, diskFreeLimit, memoryLimit));
     }
 }
