@@ -196,7 +196,7 @@ class InstanceConfiguration {
             ServiceBrokerProperties properties, InstanceReconciler reconciler, TopologyOwner topology) {
         return new StuckQueuePoller(properties.kanbanUrl(), stuck -> {
             reconciler.stuck(stuck);
-            topology.stuck(stuck);
+            topology.spills().stuck(stuck);
         });
     }
 
@@ -218,7 +218,7 @@ class InstanceConfiguration {
                 instances::facts,
                 queue -> {
                     TopologyStatus status = topology.status();
-                    List<String> full = topology.spills().full().stream()
+                    List<String> full = topology.spills().report().full().stream()
                             .map(SpillReport.FullQueue::queue)
                             .toList();
                     return new RabbitFacts(

@@ -66,7 +66,7 @@ public final class BrokerFactsController {
                         ? new HealthFacts.StoppedRollout(rollout.summary(), at)
                         : null,
                 workers.workers().stream().map(BrokerFactsController::worker).toList(),
-                room(topology.spills()),
+                room(topology.spills().report()),
                 ports.refusedPages());
     }
 

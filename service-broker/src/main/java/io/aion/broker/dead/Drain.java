@@ -93,7 +93,7 @@ public final class Drain {
         long end = System.nanoTime() + TURN.toNanos();
         int count = 0;
         do {
-            boolean spilled = topology.hasSpilled(queue);
+            boolean spilled = topology.spills().holdsKanban(queue);
             Moved moved = mover.move(queue, to, false);
             count += moved.count();
             if (!spilled || !moved.trouble().isEmpty()) {

@@ -2,12 +2,12 @@ package io.aion.broker.dead;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ConnectionFactory;
+import io.aion.broker.rabbit.Connections;
 import io.aion.messaging.BrokerAddress;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import org.springframework.amqp.AmqpException;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 
 /** One connection to each virtual host in which something is parked, made when it is needed. Not for several threads at once. */
@@ -22,26 +22,14 @@ final class ParkedConnections implements AutoCloseable {
         this.timeout = timeout;
     }
 
-    /** A channel of its own: closing it must give back what it held, so it may not be a cached one. */
     Channel channel(String virtualHost) throws IOException {
-        try {
-            return connections
-                    .computeIfAbsent(virtualHost, this::open)
-                    .createConnection()
-                    .getDelegate()
-                    .createChannel();
-        } catch (AmqpException e) {
-            throw new IOException("RabbitMQ does not answer: " + e.getMessage(), e);
-        }
+        return Connections.ownChannel(connections.computeIfAbsent(virtualHost, this::open));
     }
 
     private CachingConnectionFactory open(String virtualHost) {
         ConnectionFactory factory = address.connections();
         factory.setVirtualHost(virtualHost);
-        CachingConnectionFactory connection = new CachingConnectionFactory(factory);
-        connection.setConnectionNameStrategy(ignored -> "aion service-broker dead letters");
-        connection.setConnectionTimeout((int) timeout.toMillis());
-        return connection;
+        return Connections.named(factory, "dead letters", timeout);
     }
 
     void close(String virtualHost) {

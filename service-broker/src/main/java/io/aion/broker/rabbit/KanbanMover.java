@@ -23,7 +23,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import org.springframework.amqp.AmqpException;
 import org.springframework.amqp.rabbit.connection.ConnectionFactory;
 
 /**
@@ -274,12 +273,7 @@ public final class KanbanMover {
                 .build();
     }
 
-    /** A channel of its own: closing it must give back what it held, so it may not be a cached one. */
     Channel channel() throws IOException {
-        try {
-            return connections.createConnection().getDelegate().createChannel();
-        } catch (AmqpException e) {
-            throw new IOException("RabbitMQ does not answer: " + e.getMessage(), e);
-        }
+        return Connections.ownChannel(connections);
     }
 }

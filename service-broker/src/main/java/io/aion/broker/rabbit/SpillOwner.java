@@ -5,14 +5,12 @@ import io.aion.broker.rabbit.SpillPump.Figures;
 import io.aion.broker.rabbit.SpillPump.Orders;
 import io.aion.broker.rabbit.SpillPump.Surplus;
 import io.aion.broker.topology.Ownership;
-import io.aion.broker.topology.QueueLoad;
 import io.aion.broker.topology.RouteSwitch;
 import io.aion.broker.topology.SpillPlan;
 import io.aion.broker.topology.SpillPlan.Spill;
-import io.aion.broker.topology.SpillRoom;
 import io.aion.broker.topology.TopologyAction;
+import io.aion.messaging.BrokerAddress;
 import io.aion.services.Microservice;
-import io.aion.services.ServicesFile;
 import io.aion.spring.SpillFile;
 import io.aion.time.SteadyClock;
 import io.aion.topology.Names;
@@ -31,9 +29,10 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 
 /** Begins a {@linkplain SpillPlan spill} for each stalled receiver, steers its pump, and ends it. For the topology's thread. */
-final class SpillOwner {
+public final class SpillOwner {
     private static final Logger log = LoggerFactory.getLogger(SpillOwner.class);
     /** Refuses every kanban. It is exclusive, so it goes with a service broker that is killed. */
     private static final Map<String, Object> BRAKE =
@@ -48,7 +47,9 @@ final class SpillOwner {
 
     private final TopologyExecutor executor;
     private final KanbanMover mover;
-    private final KanbanMover pumping;
+    /** The pumps have a connection of their own: RabbitMQ blocks one that publishes while the disk is full. */
+    private final CachingConnectionFactory pumping;
+
     private final TopologySettings settings;
     private final SteadyClock steady;
     private final Clock clock;
@@ -59,38 +60,17 @@ final class SpillOwner {
     private volatile Set<String> stuck = Set.of();
     private Instant nextReturn = Instant.MIN;
 
-    /**
-     * What one look has found.
-     *
-     * @param loads by queue
-     * @param blocked whether RabbitMQ takes nothing from anybody
-     */
-    record Look(SpillPlan plan, ServicesFile file, Map<String, QueueLoad> loads, SpillRoom room, boolean blocked) {
-        QueueLoad load(String queue) {
-            return loads.getOrDefault(queue, QueueLoad.NONE);
-        }
-
-        Optional<Microservice> receiver(String queue) {
-            return file.microservice(Names.instanceOf(queue).service());
-        }
-
-        boolean dropsOldest(String queue) {
-            return receiver(queue).filter(Microservice::dropsOldest).isPresent();
-        }
-    }
-
-    /** @param pumping has a connection of its own: RabbitMQ blocks one that publishes while the disk is full */
     SpillOwner(
             TopologyExecutor executor,
             KanbanMover mover,
-            KanbanMover pumping,
+            BrokerAddress address,
             TopologySettings settings,
             SteadyClock steady,
             Clock clock,
             BooleanSupplier mayAct) {
         this.executor = executor;
         this.mover = mover;
-        this.pumping = pumping;
+        this.pumping = Connections.named(address.connections(), "spills", settings.requestTimeout());
         this.settings = settings;
         this.steady = steady;
         this.clock = clock;
@@ -98,19 +78,20 @@ final class SpillOwner {
         report = new SpillReport(settings, clock);
     }
 
-    /** For any thread. */
-    void stuck(List<StuckQueue> queues) {
+    /** These instances are stuck or report an outage, and no others. For any thread. */
+    public void stuck(List<StuckQueue> queues) {
         stuck = queues.stream()
                 .map(one -> Names.beforeQueue(one.service(), one.number()))
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    SpillReport report() {
+    /** Spills and full queues at the last look. */
+    public SpillReport report() {
         return report;
     }
 
-    /** Whether kanban for this queue may wait outside it now. For any thread. */
-    boolean holdsKanban(String queue) {
+    /** Whether kanban for this queue may wait on disk now. They come into it as it empties. For any thread. */
+    public boolean holdsKanban(String queue) {
         return pumps.get(queue) instanceof SpillPump pump && !pump.isEmpty();
     }
 
@@ -119,7 +100,7 @@ final class SpillOwner {
      *
      * @param settled whether the topology still is as the look has found it
      */
-    boolean look(Look look, boolean settled) throws IOException, InterruptedException {
+    boolean look(SpillLook look, boolean settled) throws IOException, InterruptedException {
         List<Spill> spills = look.plan().spills();
         long taken =
                 spills.stream().mapToLong(one -> look.load(one.packs()).bytes()).sum();
@@ -154,13 +135,23 @@ final class SpillOwner {
         report.forget();
     }
 
+    /** Stops, and connects anew when it next needs to. */
+    void standBy() {
+        stop();
+        pumping.resetConnection();
+    }
+
+    void disconnect() {
+        pumping.destroy();
+    }
+
     private void stop(String queue) {
         if (pumps.remove(queue) instanceof SpillPump pump) {
             pump.stop();
         }
     }
 
-    private void steer(Spill spill, Look look, long left) {
+    private void steer(Spill spill, SpillLook look, long left) {
         SpillPump pump = pumps.computeIfAbsent(spill.queue(), queue -> {
             Optional<SpillFile.Spill> known = report.known(queue);
             long packed = Math.max(
@@ -178,7 +169,7 @@ final class SpillOwner {
                 !isStalled(spill.target(), look) ? Surplus.HOLD : left > 0 ? Surplus.PACK : whenFull));
     }
 
-    private boolean step(Spill spill, Look look, long left) throws IOException, InterruptedException {
+    private boolean step(Spill spill, SpillLook look, long left) throws IOException, InterruptedException {
         SpillPlan plan = look.plan();
         if (!(pumps.get(spill.queue()) instanceof SpillPump pump)
                 || !plan.complete(spill).isEmpty()) {
@@ -238,7 +229,7 @@ final class SpillOwner {
         return true;
     }
 
-    private boolean needsSpill(String queue, Look look, long left) {
+    private boolean needsSpill(String queue, SpillLook look, long left) {
         return look.load(queue).isHalfFull(settings.limits().queueBytes())
                 && isStalled(queue, look)
                 && (left > 0 || look.dropsOldest(queue))
@@ -247,18 +238,18 @@ final class SpillOwner {
     }
 
     /** Only the board knows how long a handler may take. It does not watch the queues of other devices. */
-    private boolean isStalled(String queue, Look look) {
+    private boolean isStalled(String queue, SpillLook look) {
         return isStill(queue, look)
                 && (look.load(queue).consumers() == 0
                         || stuck.contains(queue)
                         || !Names.deviceOf(queue).isEmpty());
     }
 
-    private boolean isStill(String queue, Look look) {
+    private boolean isStill(String queue, SpillLook look) {
         return look.load(queue).isStill(steady.now().minus(settings.drainQuiet())) && Ownership.isRead(queue);
     }
 
-    private void report(Look look, long left) {
+    private void report(SpillLook look, long left) {
         List<SpillReport.FullQueue> full = new ArrayList<>();
         boolean sendersWait = look.blocked();
         for (String queue : look.loads().keySet()) {

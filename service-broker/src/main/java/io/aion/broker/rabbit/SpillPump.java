@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.springframework.amqp.rabbit.connection.ConnectionFactory;
 
 /**
  * The thread of one spill. It packs what comes into the intake, and feeds the receiver's queue whenever that is nearly empty: first the
@@ -46,7 +47,7 @@ final class SpillPump {
     record Orders(String target, Surplus surplus) {}
 
     private final Spill spill;
-    private final KanbanMover mover;
+    private final ConnectionFactory connection;
     private final long packBytes;
     private final Duration confirm;
     private final Clock clock;
@@ -76,10 +77,10 @@ final class SpillPump {
      */
     record Figures(long packed, @Nullable Dropped dropped, long takenBytes, double shrink) {}
 
-    SpillPump(Spill spill, Figures figures, KanbanMover mover, TopologySettings settings, Clock clock) {
+    SpillPump(Spill spill, Figures figures, ConnectionFactory connection, TopologySettings settings, Clock clock) {
         this.spill = spill;
         this.figures = figures;
-        this.mover = mover;
+        this.connection = connection;
         this.clock = clock;
         packBytes = Math.clamp(settings.limits().queueBytes() / 8, 1, PACK_BYTES);
         confirm = settings.requestTimeout();
@@ -140,7 +141,7 @@ final class SpillPump {
         try {
             while (!stopped) {
                 try {
-                    serve(mover.channel());
+                    serve(Connections.ownChannel(connection));
                 } catch (IOException | RuntimeException | OutOfMemoryError e) {
                     complaints.say(stopped ? List.of() : List.of(BrokerConnection.describe(e) + "; trying again"));
                     Thread.sleep(RETRY);

@@ -5,7 +5,6 @@ import io.aion.broker.topology.HoldPlan;
 import io.aion.broker.topology.ObservedTopology;
 import io.aion.broker.topology.PlanDelays;
 import io.aion.broker.topology.SpillPlan;
-import io.aion.broker.topology.SpillRoom;
 import io.aion.broker.topology.Topology;
 import io.aion.broker.topology.TopologyAction.Plan;
 import io.aion.broker.topology.TopologyPlan;
@@ -15,13 +14,11 @@ import io.aion.services.ServicesFile;
 import io.aion.services.change.MovedEdges;
 import io.aion.time.SteadyClock;
 import io.aion.topology.Names.Instance;
-import io.aion.topology.StuckQueue;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
@@ -61,7 +58,6 @@ public final class TopologyOwner implements AutoCloseable {
     private final OwnerThread thread;
     private final TopologyState state;
     private final SourceHold hold;
-    private final CachingConnectionFactory pumping;
     private final SpillOwner spills;
     private volatile Optional<WaitingFile> waiting = Optional.empty();
     private volatile BooleanSupplier rulesFollow = () -> false;
@@ -82,21 +78,12 @@ public final class TopologyOwner implements AutoCloseable {
                 api, parts, new MicroserviceUser(api, parts, settings.passwordFile(), settings.amqpAddr()));
         this.report = new TopologyReport(state, virtualHost, parts.toString(), settings, clock);
         this.observer = new TopologyObserver(api, parts.virtualHost(), steady);
-        this.connections = connections(address, "topology", settings);
-        this.pumping = connections(address, "spills", settings);
+        this.connections = Connections.named(address.connections(), "topology", settings.requestTimeout());
         this.mover = new KanbanMover(connections, settings.requestTimeout(), settings.resync());
         this.executor = new TopologyExecutor(new RabbitTemplate(connections), api, mover, parts.virtualHost());
         this.hold = new SourceHold(executor, mover, steady, settings.newQueuePause(), this::mayAct);
-        KanbanMover pumps = new KanbanMover(pumping, settings.requestTimeout(), settings.resync());
-        this.spills = new SpillOwner(executor, mover, pumps, settings, steady, clock, this::mayAct);
+        this.spills = new SpillOwner(executor, mover, address, settings, steady, clock, this::mayAct);
         this.thread = new OwnerThread("topology", this::timedLook, this::pause);
-    }
-
-    private static CachingConnectionFactory connections(BrokerAddress address, String use, TopologySettings settings) {
-        CachingConnectionFactory factory = new CachingConnectionFactory(address.connections());
-        factory.setConnectionNameStrategy(_ -> "aion service-broker " + use);
-        factory.setConnectionTimeout((int) settings.requestTimeout().toMillis());
-        return factory;
     }
 
     /**
@@ -140,19 +127,9 @@ public final class TopologyOwner implements AutoCloseable {
         }
     }
 
-    /** These instances are stuck or report an outage, and no others. Returns at once. */
-    public void stuck(List<StuckQueue> queues) {
-        spills.stuck(queues);
-    }
-
-    /** Spills and full queues at the last look. */
-    public SpillReport spills() {
-        return spills.report();
-    }
-
-    /** Whether more kanban for that queue may wait on disk now. They come into it as it empties. */
-    public boolean hasSpilled(String queue) {
-        return spills.holdsKanban(queue);
+    /** What keeps kanban on disk for stalled receivers. */
+    public SpillOwner spills() {
+        return spills;
     }
 
     /** This service broker may have begun or ceased to act. Returns at once. */
@@ -243,7 +220,7 @@ public final class TopologyOwner implements AutoCloseable {
                     .name("close-topology")
                     .start(() -> {
                         connections.destroy();
-                        pumping.destroy();
+                        spills.disconnect();
                     })
                     .join(DISCONNECT);
         } catch (InterruptedException e) {
@@ -305,8 +282,7 @@ public final class TopologyOwner implements AutoCloseable {
         virtualHost.forget();
         observer.forget();
         hold.forget();
-        spills.stop();
-        pumping.resetConnection();
+        spills.standBy();
         connections.resetConnection();
         state.forget();
     }
@@ -343,14 +319,21 @@ public final class TopologyOwner implements AutoCloseable {
             }
             boolean releases = moveEdges(held, plan, wanted);
             if (state.fileOf(wanted).orElse(null) instanceof ServicesFile file) {
-                SpillRoom room = VirtualHost.room(nodes, settings.home().root().toFile());
-                boolean blocked = !ServerAlarm.of(nodes).isEmpty();
-                releases |= spills.look(
-                        new SpillOwner.Look(spilled, file, observer.loads(), room, blocked),
-                        outcome.done() == 0 && !releases && !plan.changesRoutes());
+                SpillLook look = SpillLook.of(
+                        spilled,
+                        file,
+                        observer.loads(),
+                        nodes,
+                        settings.home().root().toFile());
+                releases |= spills.look(look, outcome.done() == 0 && !releases && !plan.changesRoutes());
             }
             // What was sent before its hint was bound is found by looking.
-            if (report.seen(plan.withPending(hold.pending()), outcome, observed, wanted, spills().spills())
+            if (report.seen(
+                            plan.withPending(hold.pending()),
+                            outcome,
+                            observed,
+                            wanted,
+                            spills.report().spills())
                     || outcome.done() > 0) {
                 changed.run();
             }

@@ -2,8 +2,6 @@ package io.aion.broker.rabbit;
 
 import io.aion.broker.named.Rights;
 import io.aion.broker.named.UserAccess;
-import io.aion.broker.topology.SpillRoom;
-import java.io.File;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -77,15 +75,6 @@ final class VirtualHost {
     /** What is left of RabbitMQ's disk and memory. */
     JsonNode nodes() throws IOException, InterruptedException {
         return api.get("/nodes?columns=disk_free,disk_free_alarm,disk_free_limit,mem_used,mem_alarm,mem_limit");
-    }
-
-    /** RabbitMQ does not tell its disk's size. If AION's folder has as much free, they share a disk. */
-    static SpillRoom room(JsonNode nodes, File home) {
-        long own = home.getUsableSpace();
-        long measured = nodes.path(0).path("disk_free").asLong(0);
-        long free = measured > 0 ? measured : own;
-        boolean shared = Math.abs(free - own) < free / 10;
-        return new SpillRoom(free, nodes.path(0).path("disk_free_limit").asLong(0), shared ? home.getTotalSpace() : 0);
     }
 
     /** Makes the virtual host if it is missing, and gives the service broker's own user its rights there if it has none. */

@@ -132,7 +132,7 @@ final class SpillScene implements AutoCloseable {
     }
 
     List<Double> hoursLeft() {
-        return owner.spills().spills().stream()
+        return owner.spills().report().spills().stream()
                 .map(SpillFile.Spill::hoursLeft)
                 .filter(Objects::nonNull)
                 .toList();

@@ -81,12 +81,14 @@ class SpillTest {
         try (SpillScene scene = scene(home, PLENTY, "{name: store}", "store: {always: yes}")) {
             scene.hold(STORE);
             scene.sendUntil(600);
-            soon("its queue is full", () -> !scene.owner().spills().full().isEmpty());
+            soon(
+                    "its queue is full",
+                    () -> !scene.owner().spills().report().full().isEmpty());
             soon("it has stood still long enough", () -> scene.noted().sendersWait());
             assertThat(scene.hasSpill()).isFalse();
             assertThat(scene.sent()).isLessThan(600);
 
-            scene.owner().stuck(List.of(new StuckQueue("store", 1, 0, 0, 0, 0, "", "", "no database")));
+            scene.owner().spills().stuck(List.of(new StuckQueue("store", 1, 0, 0, 0, 0, "", "", "no database")));
             scene.sendAll(600);
         }
     }
@@ -155,7 +157,7 @@ class SpillTest {
             soon("the room has ended", () -> scene.hoursLeft().equals(List.of(0.0)));
             scene.sendUntil(1_500);
 
-            soon("AION knows it", () -> scene.owner().spills().full().contains(new FullQueue(STORE, true)));
+            soon("AION knows it", () -> scene.owner().spills().report().full().contains(new FullQueue(STORE, true)));
             assertThat(scene.sent()).isLessThan(1_500);
             SpillScene.Reader store = scene.read(STORE);
             soon("all have arrived", () -> store.count() == 1_500);

@@ -1,0 +1,32 @@
+package io.aion.broker.rabbit;
+
+import com.rabbitmq.client.Channel;
+import java.io.IOException;
+import java.time.Duration;
+import org.springframework.amqp.AmqpException;
+import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
+import org.springframework.amqp.rabbit.connection.ConnectionFactory;
+
+/** Connections to RabbitMQ that are made when they are needed, and again after a loss. */
+public final class Connections {
+
+    private Connections() {}
+
+    /** One that RabbitMQ lists with this use in its name. */
+    public static CachingConnectionFactory named(
+            com.rabbitmq.client.ConnectionFactory to, String use, Duration timeout) {
+        CachingConnectionFactory factory = new CachingConnectionFactory(to);
+        factory.setConnectionNameStrategy(_ -> "aion service-broker " + use);
+        factory.setConnectionTimeout((int) timeout.toMillis());
+        return factory;
+    }
+
+    /** A channel of its own: closing it must give back what it held, so it may not be a cached one. */
+    public static Channel ownChannel(ConnectionFactory connection) throws IOException {
+        try {
+            return connection.createConnection().getDelegate().createChannel();
+        } catch (AmqpException e) {
+            throw new IOException("RabbitMQ does not answer: " + e.getMessage(), e);
+        }
+    }
+}
