@@ -25,6 +25,7 @@ import java.util.function.BooleanSupplier;
 import org.springframework.amqp.AmqpException;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
 import org.springframework.amqp.rabbit.support.RabbitExceptionTranslator;
+import org.springframework.core.NestedExceptionUtils;
 
 /** Carries out a plan's actions, in order. What is added and fails stops what would be removed. */
 final class TopologyExecutor {
@@ -242,10 +243,7 @@ final class TopologyExecutor {
     }
 
     private static String rootReason(Throwable e) {
-        Throwable cause = e;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
+        Throwable cause = NestedExceptionUtils.getMostSpecificCause(e);
         return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
     }
 }

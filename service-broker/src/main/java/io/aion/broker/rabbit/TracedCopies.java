@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Brings copies of what traced microservices sent in other virtual hosts into AION's log, for as long as this service broker acts.
@@ -33,8 +32,8 @@ final class TracedCopies implements AutoCloseable {
     /** Takes from exactly these virtual hosts, from now on. */
     synchronized void follow(Set<String> hosts) {
         for (String gone : Set.copyOf(lines.keySet())) {
-            if (!hosts.contains(gone)) {
-                close(lines.remove(gone));
+            if (!hosts.contains(gone) && lines.remove(gone) instanceof TracedLine line) {
+                line.close();
             }
         }
         if (!closed) {
@@ -47,11 +46,5 @@ final class TracedCopies implements AutoCloseable {
     public synchronized void close() {
         closed = true;
         follow(Set.of());
-    }
-
-    private static void close(@Nullable TracedLine line) {
-        if (line != null) {
-            line.close();
-        }
     }
 }

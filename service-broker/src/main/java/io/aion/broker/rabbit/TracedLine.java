@@ -38,7 +38,7 @@ final class TracedLine implements AutoCloseable {
     private final Duration timeout;
     private final TracedCopy copy;
     private final OwnerThread thread;
-    private String said = "";
+    private final OnceLogged complaints;
 
     private TracedLine(BrokerAddress address, String host, Duration retry, Duration timeout) {
         this.address = address;
@@ -46,6 +46,8 @@ final class TracedLine implements AutoCloseable {
         this.queue = Traced.copies(address.virtualHost());
         this.timeout = timeout;
         this.copy = new TracedCopy(host, Clock.systemUTC());
+        this.complaints = new OnceLogged(
+                TracedLine.class, "what is traced in the virtual host " + host + " can't be brought to the log");
         this.thread = new OwnerThread("traced " + host, this::look, () -> retry);
     }
 
@@ -70,7 +72,10 @@ final class TracedLine implements AutoCloseable {
             to = connect(address.virtualHost());
             move(channel(from), channel(to));
         } catch (IOException | TimeoutException | ShutdownSignalException e) {
-            say(BrokerConnection.describe(e));
+            if (!thread.stopped()) {
+                complaints.say(
+                        List.of(BrokerConnection.describe(e) + "; it waits in " + queue + " there, trying again"));
+            }
         } finally {
             // Gives back what was taken and is not in the log, in front and in order.
             abort(from);
@@ -89,7 +94,7 @@ final class TracedLine implements AutoCloseable {
         // Cancelled when the queue is deleted: the next look finds it again, or not.
         from.basicConsume(queue, false, (tag, delivery) -> taken.add(delivery), tag -> from.abort());
         log.info("what is traced in the virtual host {} goes to the log", host);
-        said = "";
+        complaints.say(List.of());
         while (!thread.stopped() && from.isOpen()) {
             List<Delivery> batch = taken.next(LOOK);
             if (batch.isEmpty()) {
@@ -143,18 +148,6 @@ final class TracedLine implements AutoCloseable {
     private static void abort(@Nullable Connection connection) {
         if (connection != null) {
             connection.abort(ABORT_MILLIS);
-        }
-    }
-
-    /** Each reason once for as long as it stands. */
-    private void say(String reason) {
-        if (!reason.equals(said) && !thread.stopped()) {
-            log.warn(
-                    "what is traced in the virtual host {} can't be brought to the log: {}; it waits in {} there, trying again",
-                    host,
-                    reason,
-                    queue);
-            said = reason;
         }
     }
 }

@@ -1,9 +1,10 @@
 package io.aion.broker.rabbit;
 
+import static io.aion.broker.rabbit.ManagementApi.segment;
+
 import io.aion.messaging.BrokerAddress;
 import java.net.URI;
 import java.net.URLDecoder;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -27,18 +28,14 @@ record VirtualHostAddress(String user, String virtualHost, URI uri) {
     String forUser(String name, String password, String amqpAddr) {
         String port = uri.getPort() < 0 ? "" : ":" + uri.getPort();
         String query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();
-        String user = encode(name) + ":" + encode(password) + "@";
+        String user = segment(name) + ":" + segment(password) + "@";
         return amqpAddr.isEmpty()
-                ? uri.getScheme() + "://" + user + uri.getHost() + port + "/" + encode(virtualHost) + query
-                : "amqp://" + user + amqpAddr + "/" + encode(virtualHost);
+                ? uri.getScheme() + "://" + user + uri.getHost() + port + "/" + segment(virtualHost) + query
+                : "amqp://" + user + amqpAddr + "/" + segment(virtualHost);
     }
 
     private static String decode(String text) {
         return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
-    }
-
-    private static String encode(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
     /** Without the password. */

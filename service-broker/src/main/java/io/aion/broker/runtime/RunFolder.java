@@ -14,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Properties;
@@ -200,11 +201,7 @@ final class RunFolder {
     }
 
     private static String text(Properties record, String name) {
-        String value = record.getProperty(name);
-        if (value == null) {
-            throw new IllegalArgumentException("the record has no " + name);
-        }
-        return value;
+        return Objects.requireNonNull(record.getProperty(name), name);
     }
 
     /** Its process, once that has been written down. */

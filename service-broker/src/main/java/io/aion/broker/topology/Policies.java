@@ -5,6 +5,7 @@ import io.aion.routes.InstanceRoutes;
 import io.aion.services.Microservice;
 import io.aion.topology.Names;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -89,25 +90,11 @@ final class Policies {
     /** A kanban in {@code to.<service>.<NNN>} expires at once and goes on as one that this instance has finished. */
     private static void bridge(Map<String, Policy> policies, String service, int number, TopologyLimits limits) {
         String queue = Names.toQueue(service, number);
-        add(
-                policies,
-                queue,
-                "^" + Policy.literal(queue) + "$",
-                Map.of(
-                        "message-ttl",
-                        0L,
-                        "max-length-bytes",
-                        limits.queueBytes(),
-                        "overflow",
-                        "reject-publish",
-                        "delivery-limit",
-                        DELIVERY_LIMIT,
-                        "dead-letter-exchange",
-                        Names.after(service),
-                        "dead-letter-routing-key",
-                        Names.afterKey(Kanban.DEFAULT_KEY, number),
-                        "dead-letter-strategy",
-                        "at-least-once"));
+        Map<String, Object> definition = new HashMap<>(waiting(limits));
+        definition.put("message-ttl", 0L);
+        definition.put("dead-letter-exchange", Names.after(service));
+        definition.put("dead-letter-routing-key", Names.afterKey(Kanban.DEFAULT_KEY, number));
+        add(policies, queue, "^" + Policy.literal(queue) + "$", definition);
     }
 
     private static void add(Map<String, Policy> policies, String name, String pattern, Map<String, Object> definition) {

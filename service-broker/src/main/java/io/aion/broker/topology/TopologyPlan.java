@@ -184,8 +184,7 @@ public final class TopologyPlan {
     }
 
     private void removeQueues() {
-        Set<String> bound = new HashSet<>();
-        observed.bindings().stream().filter(Binding::toQueue).forEach(binding -> bound.add(binding.destination()));
+        Set<String> bound = observed.bound();
         for (String name : drained.done()) {
             ObservedQueue queue = observed.queues().get(name);
             if (queue != null && !bound.contains(name)) {
