@@ -1,6 +1,5 @@
 package io.aion.broker;
 
-import io.aion.broker.leadership.LeaseSettings;
 import io.aion.broker.runtime.Launches;
 import io.aion.broker.topology.TopologyLimits;
 import java.time.Duration;
@@ -240,13 +239,27 @@ public record ServiceBrokerProperties(
                 throw new IllegalArgumentException(
                         "aion.service-broker.leader-election.name must say what this broker is called: HOSTNAME is not set");
             }
-            LeaseSettings _ =
-                    new LeaseSettings(lease, name, leaseDuration, renewDeadline, renewEvery, lookEvery, requestTimeout);
+            longer("lease-duration", leaseDuration, "renew-deadline", renewDeadline);
+            // So that one renewal may fail.
+            longer(
+                    "renew-deadline",
+                    renewDeadline,
+                    "renew-every and request-timeout together",
+                    renewEvery.plus(requestTimeout));
+            longer("look-every", lookEvery, "0 s", Duration.ZERO);
+            longer("renew-every", renewEvery, "0 s", Duration.ZERO);
+            longer("request-timeout", requestTimeout, "0 s", Duration.ZERO);
+            if (leaseDuration.toSeconds() < 2) {
+                throw new IllegalArgumentException(
+                        "aion.service-broker.leader-election.lease-duration must be 2 s or more");
+            }
         }
 
-        /** These values as the election takes them. */
-        public LeaseSettings settings() {
-            return new LeaseSettings(lease, name, leaseDuration, renewDeadline, renewEvery, lookEvery, requestTimeout);
+        private static void longer(String name, Duration one, String than, Duration other) {
+            if (one.compareTo(other) <= 0) {
+                throw new IllegalArgumentException("aion.service-broker.leader-election." + name + " (" + one.toMillis()
+                        + " ms) must be longer than " + than + " (" + other.toMillis() + " ms)");
+            }
         }
     }
 }

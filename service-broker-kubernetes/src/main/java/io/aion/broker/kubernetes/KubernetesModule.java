@@ -90,7 +90,7 @@ public final class KubernetesModule implements KubernetesSupport {
 
     @Override
     public Leadership leadership() {
-        return LeaseLeadership.of(access, election.settings(), clock);
+        return LeaseLeadership.of(access, election, clock);
     }
 
     @Override

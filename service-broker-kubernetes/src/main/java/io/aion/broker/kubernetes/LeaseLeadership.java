@@ -1,9 +1,9 @@
 package io.aion.broker.kubernetes;
 
+import io.aion.broker.ServiceBrokerProperties.LeaderElection;
 import io.aion.broker.leadership.ClockReading;
 import io.aion.broker.leadership.HeldLease;
 import io.aion.broker.leadership.Leadership;
-import io.aion.broker.leadership.LeaseSettings;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.extended.leaderelection.LeaderCallbacks;
@@ -29,7 +29,7 @@ public final class LeaseLeadership implements Leadership {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaseLeadership.class);
 
-    private final LeaseSettings settings;
+    private final LeaderElection settings;
     private final KubernetesClient client;
     private final Clock clock;
     private final BrokerLease lease;
@@ -43,7 +43,7 @@ public final class LeaseLeadership implements Leadership {
     private volatile boolean closed;
     private volatile @Nullable CompletableFuture<?> standing;
 
-    private LeaseLeadership(KubernetesAccess access, LeaseSettings settings, Clock clock) {
+    private LeaseLeadership(KubernetesAccess access, LeaderElection settings, Clock clock) {
         this.settings = settings;
         this.clock = clock;
         this.client = access.client(settings.requestTimeout());
@@ -68,7 +68,7 @@ public final class LeaseLeadership implements Leadership {
     }
 
     /** Takes no part before it is started. */
-    public static LeaseLeadership of(KubernetesAccess access, LeaseSettings settings, Clock clock) {
+    public static LeaseLeadership of(KubernetesAccess access, LeaderElection settings, Clock clock) {
         return new LeaseLeadership(access, settings, clock);
     }
 
@@ -78,9 +78,10 @@ public final class LeaseLeadership implements Leadership {
 
     @Override
     public long term() {
-        return tenure.termAt(now(), settings.deadline());
+        return tenure.termAt(now(), settings.renewDeadline());
     }
 
+    /** A pod's own name, so that a container that starts again has its lease at once. */
     @Override
     public String name() {
         return settings.name();
@@ -135,8 +136,8 @@ public final class LeaseLeadership implements Leadership {
                 new LeaderCallbacks(() -> {}, () -> ended("the lease is not ours any more"), this::leaderIs);
         return new LeaderElectionConfig(
                 lease,
-                settings.duration(),
-                settings.deadline(),
+                settings.leaseDuration(),
+                settings.renewDeadline(),
                 settings.renewEvery(),
                 callbacks,
                 true,
@@ -162,7 +163,7 @@ public final class LeaseLeadership implements Leadership {
         }
         trouble = "";
         long before = tenure.term();
-        tenure = tenure.renewed(asked, now(), settings.deadline());
+        tenure = tenure.renewed(asked, now(), settings.renewDeadline());
         leader = name();
         long term = tenure.term();
         if (term != before) {

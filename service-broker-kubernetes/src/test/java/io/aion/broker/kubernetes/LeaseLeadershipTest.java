@@ -3,7 +3,7 @@ package io.aion.broker.kubernetes;
 import static io.aion.testing.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.broker.leadership.LeaseSettings;
+import io.aion.broker.ServiceBrokerProperties.LeaderElection;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.IOException;
@@ -113,7 +113,8 @@ class LeaseLeadershipTest {
         open.push(access);
         LeaseLeadership leadership = LeaseLeadership.of(
                 access,
-                new LeaseSettings(
+                new LeaderElection(
+                        true,
                         "lease",
                         name,
                         duration,

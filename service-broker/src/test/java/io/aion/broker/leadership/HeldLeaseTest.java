@@ -3,6 +3,7 @@ package io.aion.broker.leadership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.aion.broker.ServiceBrokerProperties.LeaderElection;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -78,11 +79,12 @@ class HeldLeaseTest {
         assertThatThrownBy(() -> settings(15, 15, 2)).hasMessageContaining("lease-duration (15000 ms) must be longer");
         assertThatThrownBy(() -> settings(15, 5, 3)).hasMessageContaining("renew-deadline (5000 ms)");
         assertThatThrownBy(() -> settings(15, 10, 0)).hasMessageContaining("renew-every");
-        assertThat(settings(15, 10, 2).deadline()).isEqualTo(DEADLINE);
+        assertThat(settings(15, 10, 2).renewDeadline()).isEqualTo(DEADLINE);
     }
 
-    private static LeaseSettings settings(int duration, int deadline, int every) {
-        return new LeaseSettings(
+    private static LeaderElection settings(int duration, int deadline, int every) {
+        return new LeaderElection(
+                true,
                 "lease",
                 "me",
                 Duration.ofSeconds(duration),
