@@ -40,22 +40,17 @@ final class Cluster implements AutoCloseable {
 
     private final BooleanSupplier acts;
 
-    private Cluster(KubernetesClient client, KubernetesSettings settings, BooleanSupplier acts, Runnable changed) {
+    private Cluster(KubernetesClient client, String namespace, int page, BooleanSupplier acts, Runnable changed) {
         this.client = client;
         this.acts = acts;
-        this.namespace = settings.pods().namespace();
+        this.namespace = namespace;
         String aion = Labels.AION;
         deployments = informer(
-                client.apps().deployments().inNamespace(namespace).withLabel(Labels.MANAGED_BY, aion),
-                settings,
-                changed);
+                client.apps().deployments().inNamespace(namespace).withLabel(Labels.MANAGED_BY, aion), page, changed);
         jobs = informer(
-                client.batch().v1().jobs().inNamespace(namespace).withLabel(Labels.MANAGED_BY, aion),
-                settings,
-                changed);
-        pods = informer(client.pods().inNamespace(namespace).withLabel(Labels.MANAGED_BY, aion), settings, changed);
-        services = informer(
-                client.services().inNamespace(namespace).withLabel(Labels.MANAGED_BY, aion), settings, changed);
+                client.batch().v1().jobs().inNamespace(namespace).withLabel(Labels.MANAGED_BY, aion), page, changed);
+        pods = informer(client.pods().inNamespace(namespace).withLabel(Labels.MANAGED_BY, aion), page, changed);
+        services = informer(client.services().inNamespace(namespace).withLabel(Labels.MANAGED_BY, aion), page, changed);
     }
 
     /**
@@ -64,15 +59,15 @@ final class Cluster implements AutoCloseable {
      * @param acts whether something may be changed now; asked before each change
      * @param changed called when it has told something new, from any thread
      */
-    static Cluster open(KubernetesAccess access, KubernetesSettings settings, BooleanSupplier acts, Runnable changed) {
-        return new Cluster(access.client(), settings, acts, changed);
+    static Cluster open(KubernetesAccess access, String namespace, int page, BooleanSupplier acts, Runnable changed) {
+        return new Cluster(access.client(), namespace, page, acts, changed);
     }
 
     private static <T extends HasMetadata> SharedIndexInformer<T> informer(
-            Informable<T> ours, KubernetesSettings settings, Runnable changed) {
+            Informable<T> ours, int page, Runnable changed) {
         // With a limit the first list is a consistent one: from a server's cache it might not yet tell what the service
         // broker before us has made.
-        SharedIndexInformer<T> informer = ours.withLimit((long) settings.page()).runnableInformer(0);
+        SharedIndexInformer<T> informer = ours.withLimit((long) page).runnableInformer(0);
         informer.addEventHandler(new ChangeListener<>(changed));
         informer.exceptionHandler((started, problem) -> true);
         informer.start();

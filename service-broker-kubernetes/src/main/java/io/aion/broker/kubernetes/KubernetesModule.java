@@ -37,7 +37,8 @@ public final class KubernetesModule implements KubernetesSupport {
     }
 
     private final KubernetesAccess access;
-    private final KubernetesSettings settings;
+    private final ServiceBrokerProperties.Kubernetes settings;
+    private final PodSettings podSettings;
     private final ServiceBrokerProperties.LeaderElection election;
     private final Entrances entrances;
     private final Clock clock;
@@ -47,7 +48,8 @@ public final class KubernetesModule implements KubernetesSupport {
             throws IOException {
         this.access =
                 KubernetesAccess.open(properties.namespace(), properties.requestTimeout(), properties.firstPause());
-        this.settings = settings(properties, access.namespace());
+        this.settings = properties;
+        this.podSettings = podSettings(properties, access.namespace());
         this.entrances = new Entrances(access.namespace(), properties.nodeAddress());
         this.election = election;
         this.clock = clock;
@@ -55,12 +57,12 @@ public final class KubernetesModule implements KubernetesSupport {
 
     @Override
     public InstanceRuntime runtime(Leadership leadership) throws IOException {
-        return KubernetesRuntime.open(access, settings, leadership::acts, clock);
+        return KubernetesRuntime.open(access, settings, podSettings, leadership::acts, clock);
     }
 
     @Override
     public LaunchResolver resolver(LaunchSettings launches, InstanceRuntime runtime) throws IOException {
-        return PodLaunches.open(launches, settings.pods(), ((KubernetesRuntime) runtime)::notYet);
+        return PodLaunches.open(launches, podSettings, ((KubernetesRuntime) runtime)::notYet);
     }
 
     @Override
@@ -103,27 +105,19 @@ public final class KubernetesModule implements KubernetesSupport {
         access.close();
     }
 
-    private static KubernetesSettings settings(ServiceBrokerProperties.Kubernetes properties, String namespace)
+    private static PodSettings podSettings(ServiceBrokerProperties.Kubernetes properties, String namespace)
             throws IOException {
-        return new KubernetesSettings(
-                new PodSettings(
-                        namespace,
-                        properties.node(),
-                        properties.nodeHome().isEmpty() ? "/var/lib/aion/" + namespace : properties.nodeHome(),
-                        properties.claim(),
-                        properties.restricted(),
-                        properties.repositoryPrefix(),
-                        properties.registrySecret(),
-                        properties.gpuResource(),
-                        properties.stopLimit().toSeconds(),
-                        Math.toIntExact(properties.readyWithin().toSeconds()),
-                        Hosts.given(Path.of("/etc/hosts"))),
-                properties.requestTimeout(),
-                properties.firstPause(),
-                properties.longestPause(),
-                properties.seenWithin(),
-                properties.runsKept(),
-                properties.workers(),
-                properties.page());
+        return new PodSettings(
+                namespace,
+                properties.node(),
+                properties.nodeHome().isEmpty() ? "/var/lib/aion/" + namespace : properties.nodeHome(),
+                properties.claim(),
+                properties.restricted(),
+                properties.repositoryPrefix(),
+                properties.registrySecret(),
+                properties.gpuResource(),
+                properties.stopLimit().toSeconds(),
+                Math.toIntExact(properties.readyWithin().toSeconds()),
+                Hosts.given(Path.of("/etc/hosts")));
     }
 }

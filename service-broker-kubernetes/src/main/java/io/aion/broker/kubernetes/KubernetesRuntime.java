@@ -1,5 +1,6 @@
 package io.aion.broker.kubernetes;
 
+import io.aion.broker.ServiceBrokerProperties.Kubernetes;
 import io.aion.broker.instances.InstanceId;
 import io.aion.broker.instances.InstanceId.Numbered;
 import io.aion.broker.instances.Launchable;
@@ -13,6 +14,7 @@ import io.aion.broker.kubernetes.objects.ObservedRun;
 import io.aion.broker.kubernetes.objects.Overlay;
 import io.aion.broker.kubernetes.objects.PendingRequest;
 import io.aion.broker.kubernetes.objects.PodLaunch;
+import io.aion.broker.kubernetes.objects.PodSettings;
 import io.aion.broker.leadership.ClockReading;
 import io.aion.broker.runtime.InstanceLog;
 import io.aion.broker.runtime.InstanceRuntime;
@@ -45,7 +47,8 @@ public final class KubernetesRuntime implements InstanceRuntime {
 
     private static final Logger LOG = LoggerFactory.getLogger(KubernetesRuntime.class);
 
-    private final KubernetesSettings settings;
+    private final Kubernetes settings;
+    private final PodSettings pods;
     private final Supplier<ClockReading> clock;
     private final Cluster cluster;
     private final SupportingObjects beside;
@@ -58,12 +61,14 @@ public final class KubernetesRuntime implements InstanceRuntime {
     private volatile Map<Numbered, PodLaunch> wanted = Map.of();
     private volatile Runnable listener = () -> {};
 
-    private KubernetesRuntime(KubernetesAccess access, KubernetesSettings settings, BooleanSupplier acts, Clock clock) {
+    private KubernetesRuntime(
+            KubernetesAccess access, Kubernetes settings, PodSettings pods, BooleanSupplier acts, Clock clock) {
         this.settings = settings;
+        this.pods = pods;
         this.clock = () -> new ClockReading(System.nanoTime(), clock.instant());
-        this.cluster = Cluster.open(access, settings, acts, this::changed);
-        this.beside = new SupportingObjects(cluster, settings.pods().namespace(), this::running);
-        this.requests = new Requests(cluster, beside, settings, orders, this::secrets, this.clock, this::changed);
+        this.cluster = Cluster.open(access, pods.namespace(), settings.page(), acts, this::changed);
+        this.beside = new SupportingObjects(cluster, pods.namespace(), this::running);
+        this.requests = new Requests(cluster, beside, settings, pods, orders, this::secrets, this.clock, this::changed);
     }
 
     /**
@@ -73,8 +78,8 @@ public final class KubernetesRuntime implements InstanceRuntime {
      * @param acts whether something may be changed now; asked before each change
      */
     public static KubernetesRuntime open(
-            KubernetesAccess access, KubernetesSettings settings, BooleanSupplier acts, Clock clock) {
-        return new KubernetesRuntime(access, settings, acts, clock);
+            KubernetesAccess access, Kubernetes settings, PodSettings pods, BooleanSupplier acts, Clock clock) {
+        return new KubernetesRuntime(access, settings, pods, acts, clock);
     }
 
     /** Why nothing can be started now; empty where it can. */
@@ -96,7 +101,7 @@ public final class KubernetesRuntime implements InstanceRuntime {
 
     private List<ObservedRun> seen() {
         return Observation.of(cluster.deployments(), cluster.jobs(), cluster.pods()).stream()
-                .map(one -> Addresses.check(one, settings.pods().hosts()))
+                .map(one -> Addresses.check(one, pods.hosts()))
                 .toList();
     }
 
@@ -263,9 +268,7 @@ public final class KubernetesRuntime implements InstanceRuntime {
         LOG.info("all microservices are taken out of Kubernetes");
         orders.clear();
         requests.endAll();
-        long end = System.nanoTime()
-                + settings.seenWithin().toNanos()
-                + TimeUnit.SECONDS.toNanos(settings.pods().stopSeconds());
+        long end = System.nanoTime() + settings.seenWithin().toNanos() + TimeUnit.SECONDS.toNanos(pods.stopSeconds());
         synchronized (news) {
             for (long left = end - System.nanoTime();
                     left > 0 && !requests.allEnded();

@@ -1,10 +1,13 @@
 package io.aion.broker.kubernetes;
 
+import io.aion.broker.ServiceBrokerProperties.Kubernetes;
+import io.aion.broker.instances.Doubling;
 import io.aion.broker.instances.InstanceId;
 import io.aion.broker.kubernetes.objects.Jobs;
 import io.aion.broker.kubernetes.objects.Observation;
 import io.aion.broker.kubernetes.objects.PendingRequest;
 import io.aion.broker.kubernetes.objects.PodLaunch;
+import io.aion.broker.kubernetes.objects.PodSettings;
 import io.aion.broker.kubernetes.objects.Rollback;
 import io.aion.broker.kubernetes.objects.Workloads;
 import io.aion.broker.leadership.ClockReading;
@@ -36,7 +39,8 @@ final class Requests implements AutoCloseable {
     private final Cluster cluster;
     private final SupportingObjects beside;
     private final NewJobs newJobs;
-    private final KubernetesSettings settings;
+    private final Kubernetes settings;
+    private final PodSettings pods;
     private final Map<InstanceId, PendingRequest> orders;
     private final Function<InstanceId, List<String>> secrets;
     private final Supplier<ClockReading> clock;
@@ -58,7 +62,8 @@ final class Requests implements AutoCloseable {
     Requests(
             Cluster cluster,
             SupportingObjects beside,
-            KubernetesSettings settings,
+            Kubernetes settings,
+            PodSettings pods,
             Map<InstanceId, PendingRequest> orders,
             Function<InstanceId, List<String>> secrets,
             Supplier<ClockReading> clock,
@@ -66,11 +71,12 @@ final class Requests implements AutoCloseable {
         this.cluster = cluster;
         this.beside = beside;
         this.settings = settings;
+        this.pods = pods;
         this.orders = orders;
         this.secrets = secrets;
         this.clock = clock;
         this.changed = changed;
-        this.newJobs = new NewJobs(cluster, settings.pods().namespace());
+        this.newJobs = new NewJobs(cluster, pods.namespace());
         workers = new ScheduledThreadPoolExecutor(
                 settings.workers(),
                 Thread.ofPlatform().daemon().name("kubernetes-", 1).factory());
@@ -79,10 +85,11 @@ final class Requests implements AutoCloseable {
 
     /** Asks for it now, or after the pause that so many failures make. */
     void ask(PendingRequest order, int failures) {
+        Doubling pauses = new Doubling(settings.firstPause(), settings.longestPause());
         try {
             workers.schedule(
                     () -> carryOut(order, failures),
-                    failures == 0 ? 0 : settings.pause(failures).toMillis(),
+                    failures == 0 ? 0 : pauses.pause(failures).toMillis(),
                     TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             LOG.debug("{} is not asked for: this process ends", order.id());
@@ -162,7 +169,7 @@ final class Requests implements AutoCloseable {
     }
 
     private String deployment(PendingRequest order, PodLaunch launch) {
-        Deployment wanted = Workloads.deployment(launch, order.id(), settings.pods());
+        Deployment wanted = Workloads.deployment(launch, order.id(), pods);
         boolean ours = cluster.deployments().stream()
                 .anyMatch(there -> there.getMetadata()
                         .getName()

@@ -2,6 +2,7 @@ package io.aion.broker.kubernetes;
 
 import static io.aion.testing.Patience.await;
 
+import io.aion.broker.ServiceBrokerProperties.Kubernetes;
 import io.aion.broker.instances.InstanceId;
 import io.aion.broker.kubernetes.objects.Labels;
 import io.aion.broker.kubernetes.objects.PodLaunch;
@@ -14,13 +15,14 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import java.io.IOException;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 /** What is asked of Kubernetes where it has not told of everything. */
 class KubernetesRuntimeTest {
@@ -104,17 +106,11 @@ class KubernetesRuntimeTest {
     }
 
     private KubernetesRuntime runtime() {
-        KubernetesSettings settings = new KubernetesSettings(
-                new PodSettings(
-                        "prj", "", "/var/lib/aion/prj", "", false, "latonaio", "", "nvidia.com/gpu", 10, 300, Map.of()),
-                Duration.ofSeconds(10),
-                Duration.ofMillis(50),
-                Duration.ofSeconds(1),
-                Duration.ofSeconds(30),
-                3,
-                2,
-                500);
-        KubernetesRuntime runtime = KubernetesRuntime.open(access, settings, () -> true, Clock.systemUTC());
+        PodSettings pods = new PodSettings(
+                "prj", "", "/var/lib/aion/prj", "", false, "latonaio", "", "nvidia.com/gpu", 10, 300, Map.of());
+        Map<String, String> given = Map.of("first-pause", "50ms", "longest-pause", "1s", "workers", "2");
+        Kubernetes settings = new Binder(new MapConfigurationPropertySource(given)).bindOrCreate("", Kubernetes.class);
+        KubernetesRuntime runtime = KubernetesRuntime.open(access, settings, pods, () -> true, Clock.systemUTC());
         await().until(() -> runtime.notYet().isEmpty());
         return runtime;
     }
