@@ -152,7 +152,7 @@ class InstanceConfiguration {
                 () -> file.known() ? Optional.of(file.current()) : Optional.empty(),
                 new TracedLaunches(launches, NamedQueuesOwner.own(address), namedQueues::notYetTraced),
                 runtime,
-                RabbitQueues.open(
+                new RabbitQueues(
                         address,
                         clock,
                         notYetReadable(properties, topology),

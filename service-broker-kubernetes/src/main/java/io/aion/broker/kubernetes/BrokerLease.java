@@ -14,6 +14,7 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -22,20 +23,22 @@ import java.util.function.Supplier;
  */
 final class BrokerLease extends LeaseLock {
 
-    /** What becomes of requests. */
-    interface Owner {
-        /** It was made or renewed by us. */
-        void renewed(ClockReading asked);
-
-        /** A request failed. */
-        void failed(RuntimeException why);
-    }
-
-    private final Owner owner;
+    private final Consumer<ClockReading> renewed;
+    private final Consumer<RuntimeException> failed;
     private final Supplier<ClockReading> clock;
     private ObservedLease sighting;
 
-    BrokerLease(String namespace, String name, String identity, Owner owner, Supplier<ClockReading> clock) {
+    /**
+     * @param renewed told when it was made or renewed by us
+     * @param failed told when a request failed
+     */
+    BrokerLease(
+            String namespace,
+            String name,
+            String identity,
+            Consumer<ClockReading> renewed,
+            Consumer<RuntimeException> failed,
+            Supplier<ClockReading> clock) {
         super(
                 new ObjectMetaBuilder()
                         .withNamespace(namespace)
@@ -43,7 +46,8 @@ final class BrokerLease extends LeaseLock {
                         .addToLabels("app.kubernetes.io/part-of", "aion")
                         .build(),
                 identity);
-        this.owner = owner;
+        this.renewed = renewed;
+        this.failed = failed;
         this.clock = clock;
         this.sighting = new ObservedLease("", clock.get());
     }
@@ -70,7 +74,7 @@ final class BrokerLease extends LeaseLock {
             return true;
         });
         if (identity().equals(lease.getHolderIdentity())) {
-            owner.renewed(asked);
+            renewed.accept(asked);
         }
     }
 
@@ -79,10 +83,10 @@ final class BrokerLease extends LeaseLock {
         try {
             return request.get();
         } catch (KubernetesClientException e) {
-            owner.failed(e);
+            failed.accept(e);
             throw e;
         } catch (RuntimeException e) {
-            owner.failed(e);
+            failed.accept(e);
             throw new KubernetesClientException("the lease could not be read or written", e);
         }
     }

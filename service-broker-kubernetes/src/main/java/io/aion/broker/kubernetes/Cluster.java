@@ -40,7 +40,13 @@ final class Cluster implements AutoCloseable {
 
     private final BooleanSupplier acts;
 
-    private Cluster(KubernetesClient client, String namespace, int page, BooleanSupplier acts, Runnable changed) {
+    /**
+     * Begins to listen; returns at once, whether or not it answers.
+     *
+     * @param acts whether something may be changed now; asked before each change
+     * @param changed called when it has told something new, from any thread
+     */
+    Cluster(KubernetesClient client, String namespace, int page, BooleanSupplier acts, Runnable changed) {
         this.client = client;
         this.acts = acts;
         this.namespace = namespace;
@@ -51,16 +57,6 @@ final class Cluster implements AutoCloseable {
                 client.batch().v1().jobs().inNamespace(namespace).withLabel(Labels.MANAGED_BY, aion), page, changed);
         pods = informer(client.pods().inNamespace(namespace).withLabel(Labels.MANAGED_BY, aion), page, changed);
         services = informer(client.services().inNamespace(namespace).withLabel(Labels.MANAGED_BY, aion), page, changed);
-    }
-
-    /**
-     * Begins to listen; returns at once, whether or not it answers.
-     *
-     * @param acts whether something may be changed now; asked before each change
-     * @param changed called when it has told something new, from any thread
-     */
-    static Cluster open(KubernetesAccess access, String namespace, int page, BooleanSupplier acts, Runnable changed) {
-        return new Cluster(access.client(), namespace, page, acts, changed);
     }
 
     private static <T extends HasMetadata> SharedIndexInformer<T> informer(

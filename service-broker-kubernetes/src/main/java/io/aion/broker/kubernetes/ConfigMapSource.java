@@ -27,7 +27,8 @@ public final class ConfigMapSource implements ServicesSource {
     private final SharedIndexInformer<ConfigMap> informer;
     private volatile String trouble = "";
 
-    private ConfigMapSource(KubernetesAccess access, String map) {
+    /** The ConfigMap of that name; nothing is asked before it is followed. */
+    public ConfigMapSource(KubernetesAccess access, String map) {
         this.namespace = access.namespace();
         this.map = map;
         this.informer = access.client()
@@ -35,11 +36,6 @@ public final class ConfigMapSource implements ServicesSource {
                 .inNamespace(namespace)
                 .withName(map)
                 .runnableInformer(LOOK_AGAIN.toMillis());
-    }
-
-    /** The ConfigMap of that name; nothing is asked before it is followed. */
-    public static ConfigMapSource of(KubernetesAccess access, String map) {
-        return new ConfigMapSource(access, map);
     }
 
     @Override

@@ -13,7 +13,7 @@ public final class KubernetesAccess implements AutoCloseable {
     private final KubernetesClient client;
     private final String namespace;
 
-    private KubernetesAccess(KubernetesClient client, String namespace) {
+    KubernetesAccess(KubernetesClient client, String namespace) {
         this.client = client;
         this.namespace = namespace;
     }
@@ -44,10 +44,6 @@ public final class KubernetesAccess implements AutoCloseable {
                 .build();
         return new KubernetesAccess(
                 new KubernetesClientBuilder().withConfig(limited).build(), own);
-    }
-
-    static KubernetesAccess of(KubernetesClient client, String namespace) {
-        return new KubernetesAccess(client, namespace);
     }
 
     /** The namespace. */

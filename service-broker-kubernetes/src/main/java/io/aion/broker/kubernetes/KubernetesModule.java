@@ -57,12 +57,12 @@ public final class KubernetesModule implements KubernetesSupport {
 
     @Override
     public InstanceRuntime runtime(Leadership leadership) throws IOException {
-        return KubernetesRuntime.open(access, settings, podSettings, leadership::acts, clock);
+        return new KubernetesRuntime(access, settings, podSettings, leadership::acts, clock);
     }
 
     @Override
     public LaunchResolver resolver(LaunchSettings launches, InstanceRuntime runtime) throws IOException {
-        return PodLaunches.open(launches, podSettings, ((KubernetesRuntime) runtime)::notYet);
+        return new PodLaunches(launches, podSettings, ((KubernetesRuntime) runtime)::notYet);
     }
 
     @Override
@@ -92,12 +92,12 @@ public final class KubernetesModule implements KubernetesSupport {
 
     @Override
     public Leadership leadership() {
-        return LeaseLeadership.of(access, election, clock);
+        return new LeaseLeadership(access, election, clock);
     }
 
     @Override
     public ServicesSource services(String configMap) {
-        return ConfigMapSource.of(access, configMap);
+        return new ConfigMapSource(access, configMap);
     }
 
     @Override

@@ -61,25 +61,20 @@ public final class KubernetesRuntime implements InstanceRuntime {
     private volatile Map<Numbered, PodLaunch> wanted = Map.of();
     private volatile Runnable listener = () -> {};
 
-    private KubernetesRuntime(
-            KubernetesAccess access, Kubernetes settings, PodSettings pods, BooleanSupplier acts, Clock clock) {
-        this.settings = settings;
-        this.pods = pods;
-        this.clock = () -> new ClockReading(System.nanoTime(), clock.instant());
-        this.cluster = Cluster.open(access, pods.namespace(), settings.page(), acts, this::changed);
-        this.beside = new SupportingObjects(cluster, pods.namespace(), this::running);
-        this.requests = new Requests(cluster, beside, settings, pods, orders, this::secrets, this.clock, this::changed);
-    }
-
     /**
      * Begins to listen to Kubernetes; returns at once, whether or not it answers.
      *
      * @param access where it is, and as whom it is asked
      * @param acts whether something may be changed now; asked before each change
      */
-    public static KubernetesRuntime open(
+    public KubernetesRuntime(
             KubernetesAccess access, Kubernetes settings, PodSettings pods, BooleanSupplier acts, Clock clock) {
-        return new KubernetesRuntime(access, settings, pods, acts, clock);
+        this.settings = settings;
+        this.pods = pods;
+        this.clock = () -> new ClockReading(System.nanoTime(), clock.instant());
+        this.cluster = new Cluster(access.client(), pods.namespace(), settings.page(), acts, this::changed);
+        this.beside = new SupportingObjects(cluster, pods.namespace(), this::running);
+        this.requests = new Requests(cluster, beside, settings, pods, orders, this::secrets, this.clock, this::changed);
     }
 
     /** Why nothing can be started now; empty where it can. */

@@ -43,33 +43,15 @@ public final class LeaseLeadership implements Leadership {
     private volatile boolean closed;
     private volatile @Nullable CompletableFuture<?> standing;
 
-    private LeaseLeadership(KubernetesAccess access, LeaderElection settings, Clock clock) {
+    /** Takes no part before it is started. */
+    public LeaseLeadership(KubernetesAccess access, LeaderElection settings, Clock clock) {
         this.settings = settings;
         this.clock = clock;
         this.client = access.client(settings.requestTimeout());
         this.label = new ActingLabel(client, access.namespace(), settings.name());
         this.tenure = HeldLease.none(now());
         this.lease = new BrokerLease(
-                access.namespace(),
-                settings.lease(),
-                settings.name(),
-                new BrokerLease.Owner() {
-                    @Override
-                    public void renewed(ClockReading asked) {
-                        LeaseLeadership.this.renewed(asked);
-                    }
-
-                    @Override
-                    public void failed(RuntimeException why) {
-                        LeaseLeadership.this.failed(why);
-                    }
-                },
-                this::now);
-    }
-
-    /** Takes no part before it is started. */
-    public static LeaseLeadership of(KubernetesAccess access, LeaderElection settings, Clock clock) {
-        return new LeaseLeadership(access, settings, clock);
+                access.namespace(), settings.lease(), settings.name(), this::renewed, this::failed, this::now);
     }
 
     private ClockReading now() {

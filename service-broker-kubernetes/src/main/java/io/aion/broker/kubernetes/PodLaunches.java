@@ -37,18 +37,6 @@ public final class PodLaunches implements LaunchResolver {
     private final PodSettings pods;
     private final PodCompiler compiler;
     private final Supplier<Optional<String>> notYet;
-    private final Map<String, String> given;
-
-    private PodLaunches(
-            LaunchSettings settings, PodSettings pods, PodCompiler compiler, Supplier<Optional<String>> notYet) {
-        this.settings = settings;
-        this.pods = pods;
-        this.compiler = compiler;
-        this.notYet = notYet;
-        Map<String, String> all = new LinkedHashMap<>(settings.given());
-        all.put("AION_HOME", PodSettings.HOME);
-        this.given = all;
-    }
 
     /**
      * Resolver with these settings. The key of its fingerprints is kept in AION's home, so that the next service broker knows again
@@ -56,9 +44,12 @@ public final class PodLaunches implements LaunchResolver {
      *
      * @param notYet why nothing can be started now; empty where it can
      */
-    public static PodLaunches open(LaunchSettings settings, PodSettings pods, Supplier<Optional<String>> notYet)
+    public PodLaunches(LaunchSettings settings, PodSettings pods, Supplier<Optional<String>> notYet)
             throws IOException {
-        return new PodLaunches(settings, pods, new PodCompiler(pods, key(settings.home())), notYet);
+        this.settings = settings;
+        this.pods = pods;
+        this.compiler = new PodCompiler(pods, key(settings.home()));
+        this.notYet = notYet;
     }
 
     @Override
@@ -87,7 +78,8 @@ public final class PodLaunches implements LaunchResolver {
     /** The name {@code rabbitmq} is there in every namespace. */
     @Override
     public Variables variables(ServicesFile file, Microservice service, int number) throws IOException {
-        Map<String, String> all = new LinkedHashMap<>(given);
+        Map<String, String> all = new LinkedHashMap<>(settings.given());
+        all.put("AION_HOME", PodSettings.HOME);
         Neighbours.of(file, service)
                 .forEach(other -> all.put(Neighbours.variable(other.name()), ObjectNames.service(other.name(), 1)));
         if (NamedFiles.neededInPod(service)

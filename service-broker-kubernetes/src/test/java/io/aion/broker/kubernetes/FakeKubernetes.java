@@ -37,7 +37,7 @@ final class FakeKubernetes implements AutoCloseable {
     }
 
     KubernetesAccess access() {
-        return KubernetesAccess.of(
+        return new KubernetesAccess(
                 new KubernetesClientBuilder()
                         .withConfig(new ConfigBuilder()
                                 .withAutoConfigure(false)

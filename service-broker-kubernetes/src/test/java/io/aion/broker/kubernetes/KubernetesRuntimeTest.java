@@ -110,7 +110,7 @@ class KubernetesRuntimeTest {
                 "prj", "", "/var/lib/aion/prj", "", false, "latonaio", "", "nvidia.com/gpu", 10, 300, Map.of());
         Map<String, String> given = Map.of("first-pause", "50ms", "longest-pause", "1s", "workers", "2");
         Kubernetes settings = new Binder(new MapConfigurationPropertySource(given)).bindOrCreate("", Kubernetes.class);
-        KubernetesRuntime runtime = KubernetesRuntime.open(access, settings, pods, () -> true, Clock.systemUTC());
+        KubernetesRuntime runtime = new KubernetesRuntime(access, settings, pods, () -> true, Clock.systemUTC());
         await().until(() -> runtime.notYet().isEmpty());
         return runtime;
     }

@@ -101,7 +101,7 @@ class LeaseLeadershipTest {
     }
 
     private LeaseLeadership broker(String name, FakeLeases.Way way, Duration duration) {
-        KubernetesAccess access = KubernetesAccess.of(
+        KubernetesAccess access = new KubernetesAccess(
                 new KubernetesClientBuilder()
                         .withConfig(new ConfigBuilder()
                                 .withAutoConfigure(false)
@@ -111,7 +111,7 @@ class LeaseLeadershipTest {
                         .build(),
                 "ns");
         open.push(access);
-        LeaseLeadership leadership = LeaseLeadership.of(
+        LeaseLeadership leadership = new LeaseLeadership(
                 access,
                 new LeaderElection(
                         true,

@@ -52,14 +52,6 @@ public final class RabbitQueues implements QueueWatch {
     private final QueueDepths depths = new QueueDepths();
     private @Nullable Channel asking;
 
-    private RabbitQueues(
-            Reconnecting connection, Clock clock, Predicate<String> isNew, ToLongFunction<String> counted) {
-        this.connection = connection;
-        this.clock = clock;
-        this.isNew = isNew;
-        this.counted = counted;
-    }
-
     /**
      * Begins to connect and returns at once.
      *
@@ -68,13 +60,16 @@ public final class RabbitQueues implements QueueWatch {
      *     not: a passive declaration says nothing of these
      * @param connected called each time a connection has been made, from any thread
      */
-    public static RabbitQueues open(
+    public RabbitQueues(
             BrokerAddress address,
             Clock clock,
             Predicate<String> isNew,
             ToLongFunction<String> counted,
             Runnable connected) {
-        return new RabbitQueues(Reconnecting.open(address, connected), clock, isNew, counted);
+        this.connection = Reconnecting.open(address, connected);
+        this.clock = clock;
+        this.isNew = isNew;
+        this.counted = counted;
     }
 
     @Override

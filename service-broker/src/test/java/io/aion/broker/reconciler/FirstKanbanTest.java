@@ -53,7 +53,7 @@ class FirstKanbanTest {
             channel.waitForConfirmsOrDie(LIMIT.toMillis());
             dieWithManyInHand(host);
             await().atMost(LIMIT).until(() -> host.countMessages(QUEUE) == all.size());
-            try (RabbitQueues queues = RabbitQueues.open(
+            try (RabbitQueues queues = new RabbitQueues(
                     new BrokerAddress(host.amqp()), Clock.systemUTC(), _ -> false, _ -> -1, connected::countDown)) {
                 assertThat(connected.await(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
                 Examined answer = queues.examine(
