@@ -2,13 +2,11 @@ package io.aion.broker.kubernetes;
 
 import io.aion.broker.runtime.InstanceLog;
 import io.aion.broker.runtime.OutputReader;
-import io.aion.broker.runtime.Unfinished;
 import io.aion.broker.runtime.Variables;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.LogWatch;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import io.fabric8.kubernetes.client.dsl.TailPrettyLoggable;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -18,9 +16,6 @@ import java.util.List;
 
 /** What a pod printed, as its node keeps it. */
 final class PodLog implements InstanceLog {
-
-    /** What comes while nobody reads on; then the stream waits. */
-    private static final int BUFFER = 256 * 1024;
 
     private final String name;
     private final PodResource pod;
@@ -84,80 +79,30 @@ final class PodLog implements InstanceLog {
         }
     }
 
-    private final class Follower extends OutputStream implements InstanceLog.Follower {
-        private final ByteArrayOutputStream come = new ByteArrayOutputStream();
+    private final class Follower implements InstanceLog.Follower {
+        private final LogBuffer incoming = new LogBuffer(limit);
         private final LogWatch watch;
-        private boolean closed;
-        /** Bytes behind the last line end at the last call. */
-        private int waited;
 
         Follower(int lines) {
-            watch = pod.tailingLines(lines).watchLog(this);
-        }
-
-        @Override
-        public void write(int one) throws IOException {
-            write(new byte[] {(byte) one}, 0, 1);
-        }
-
-        @Override
-        public synchronized void write(byte[] bytes, int from, int length) throws IOException {
-            try {
-                long patience = limit.toMillis();
-                while (come.size() > BUFFER && !closed && patience > 0) {
-                    long before = System.nanoTime();
-                    wait(patience);
-                    patience -= (System.nanoTime() - before) / 1_000_000;
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IOException("interrupted", e);
-            }
-            if (closed || come.size() > BUFFER) {
-                throw new IOException("nobody reads on");
-            }
-            come.write(bytes, from, length);
+            watch = pod.tailingLines(lines).watchLog(incoming);
         }
 
         @Override
         public boolean copyTo(OutputStream out) throws IOException {
-            String ready = ready();
+            String ready = incoming.linesOrBeginning(secrets);
             out.write(Variables.mask(ready, secrets).getBytes(StandardCharsets.UTF_8));
             return !ready.isEmpty();
         }
 
-        /** Whole lines; the beginning of one only where it is long, or nothing was added since the last call. */
-        private synchronized String ready() {
-            byte[] all = come.toByteArray();
-            int end = all.length;
-            while (end > 0 && all[end - 1] != '\n') {
-                end--;
-            }
-            if (end == 0 && (all.length > BUFFER || all.length == waited)) {
-                end = Unfinished.safe(all, all.length, secrets);
-                end = end == 0 && all.length > BUFFER ? all.length : end;
-            }
-            waited = all.length - end;
-            if (end == 0) {
-                return "";
-            }
-            come.reset();
-            come.write(all, end, all.length - end);
-            notifyAll();
-            return new String(all, 0, end, StandardCharsets.UTF_8);
-        }
-
         @Override
-        public synchronized boolean ended() {
-            return come.size() == 0 && watch.onClose().toCompletableFuture().isDone();
+        public boolean ended() {
+            // In this order: nothing comes after the watch has closed.
+            return watch.onClose().toCompletableFuture().isDone() && incoming.isEmpty();
         }
 
         @Override
         public void close() {
-            synchronized (this) {
-                closed = true;
-                notifyAll();
-            }
+            incoming.end();
             watch.close();
         }
     }

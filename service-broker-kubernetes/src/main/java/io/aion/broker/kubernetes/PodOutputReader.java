@@ -4,10 +4,6 @@ import io.aion.broker.runtime.OutputReader;
 import io.aion.broker.runtime.Variables;
 import io.fabric8.kubernetes.client.dsl.LogWatch;
 import io.fabric8.kubernetes.client.dsl.PodResource;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -19,14 +15,12 @@ import java.util.Queue;
 /** Reads the output of a pod on, from the time of a line: Kubernetes gives each line one, to the nanosecond. */
 final class PodOutputReader implements OutputReader {
 
-    /** What comes while nobody reads on; then the stream waits. */
-    private static final int BUFFER = 256 * 1024;
     /** Lines of so long a time have one date. They are masked together, as a secret may have several lines. */
     private static final Duration TOGETHER = Duration.ofSeconds(1);
 
     private final String name;
     private final List<String> secrets;
-    private final Incoming incoming;
+    private final LogBuffer incoming;
     private final Queue<Printed> ready = new ArrayDeque<>();
     private final LogWatch watch;
     private Instant last;
@@ -39,7 +33,7 @@ final class PodOutputReader implements OutputReader {
     PodOutputReader(String name, PodResource pod, List<String> secrets, Duration limit, String reached) {
         this.name = name;
         this.secrets = secrets;
-        this.incoming = new Incoming(limit);
+        this.incoming = new LogBuffer(limit);
         this.last = reached.startsWith(name + " ") ? date(reached.substring(name.length() + 1)) : Instant.EPOCH;
         // Kubernetes counts from whole seconds, and gives some lines again.
         this.watch = last.equals(Instant.EPOCH)
@@ -99,60 +93,5 @@ final class PodOutputReader implements OutputReader {
     public void close() {
         incoming.end();
         watch.close();
-    }
-
-    /** What Kubernetes sends, until it is read. */
-    private static final class Incoming extends OutputStream {
-        private final long patience;
-        private final ByteArrayOutputStream come = new ByteArrayOutputStream();
-        private boolean closed;
-
-        Incoming(Duration limit) {
-            this.patience = limit.toNanos();
-        }
-
-        @Override
-        public void write(int one) throws IOException {
-            write(new byte[] {(byte) one}, 0, 1);
-        }
-
-        @Override
-        public synchronized void write(byte[] bytes, int from, int length) throws IOException {
-            long end = System.nanoTime() + patience;
-            try {
-                while (come.size() > BUFFER && !closed && System.nanoTime() < end) {
-                    wait(1 + (end - System.nanoTime()) / 1_000_000);
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IOException("interrupted", e);
-            }
-            if (closed || come.size() > BUFFER) {
-                throw new IOException("nobody reads on");
-            }
-            come.write(bytes, from, length);
-        }
-
-        /** Whole lines. Kubernetes itself cuts those of more than 16 KiB. */
-        synchronized String lines() {
-            byte[] all = come.toByteArray();
-            int end = all.length;
-            while (end > 0 && all[end - 1] != '\n') {
-                end--;
-            }
-            come.reset();
-            come.write(all, end, all.length - end);
-            notifyAll();
-            return new String(all, 0, end, StandardCharsets.UTF_8);
-        }
-
-        synchronized boolean noLine() {
-            return come.toString(StandardCharsets.UTF_8).indexOf('\n') < 0;
-        }
-
-        synchronized void end() {
-            closed = true;
-            notifyAll();
-        }
     }
 }
