@@ -1,12 +1,12 @@
 package io.aion.broker.kubernetes;
 
+import io.aion.broker.kubernetes.objects.Containers;
 import io.aion.broker.runtime.OutputReader;
 import io.aion.broker.runtime.Variables;
 import io.fabric8.kubernetes.client.dsl.LogWatch;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -42,11 +42,7 @@ final class PodOutputReader implements OutputReader {
     }
 
     private static Instant date(String text) {
-        try {
-            return Instant.parse(text);
-        } catch (DateTimeParseException e) {
-            return Instant.EPOCH;
-        }
+        return Containers.time(text).orElse(Instant.EPOCH);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.aion.broker.kubernetes.explain;
 
 import io.aion.broker.explain.Cause;
 import io.aion.broker.explain.CauseCode;
+import io.aion.broker.kubernetes.objects.Containers;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -101,7 +102,7 @@ final class ContainerCauses {
     }
 
     private Optional<Cause> running() {
-        boolean again = last().flatMap(end -> KubernetesMessages.time(end.getFinishedAt()))
+        boolean again = last().flatMap(end -> Containers.time(end.getFinishedAt()))
                 .filter(end -> end.plus(PodCauses.SETTLED).isAfter(facts.now()))
                 .isPresent();
         if (again) {

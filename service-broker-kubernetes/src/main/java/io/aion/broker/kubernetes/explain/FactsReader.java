@@ -1,6 +1,7 @@
 package io.aion.broker.kubernetes.explain;
 
 import io.aion.broker.instances.InstanceId;
+import io.aion.broker.kubernetes.objects.Containers;
 import io.aion.broker.kubernetes.objects.Labels;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -68,7 +69,7 @@ final class FactsReader {
         Optional<Deployment> deployment = deployments.stream().findFirst();
         Optional<Job> job = deployment.isPresent()
                 ? Optional.empty()
-                : jobs.stream().max(Comparator.comparing(FactsReader::created));
+                : jobs.stream().max(Comparator.comparing(Containers::created));
         List<Pod> own = job.isEmpty()
                 ? pods
                 : pods.stream().filter(pod -> ownedBy(pod, job.get())).toList();
@@ -76,7 +77,7 @@ final class FactsReader {
         Stream.concat(
                         job.stream(),
                         own.stream()
-                                .sorted(Comparator.comparing(FactsReader::created)
+                                .sorted(Comparator.comparing(Containers::created)
                                         .reversed())
                                 .limit(PODS))
                 .forEach(object -> events.addAll(events(object, unseen)));
@@ -86,11 +87,6 @@ final class FactsReader {
     /** A new one for each call: the client writes the call's own selectors into it. */
     private ListOptions limited() {
         return new ListOptionsBuilder().withLimit((long) page).build();
-    }
-
-    private static String created(HasMetadata object) {
-        String at = object.getMetadata().getCreationTimestamp();
-        return at == null ? "" : at;
     }
 
     private static boolean ownedBy(Pod pod, Job job) {

@@ -2,12 +2,11 @@ package io.aion.broker.kubernetes.explain;
 
 import io.aion.broker.explain.Cause;
 import io.aion.broker.explain.CauseCode;
+import io.aion.broker.kubernetes.objects.Containers;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.DeploymentCondition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -24,6 +23,8 @@ public final class PodCauses {
 
     /** So long after a start one that was put out or ended before it is not yet counted as running. */
     static final Duration SETTLED = Duration.ofSeconds(60);
+
+    private static final Comparator<Pod> BY_CREATION = Comparator.comparing(Containers::created);
 
     private final PodFacts facts;
     private final String name;
@@ -48,9 +49,9 @@ public final class PodCauses {
         if (held.isPresent()) {
             return held;
         }
-        Optional<Pod> current = facts.pods().stream().filter(pod -> !going(pod)).max(PodCauses::older);
+        Optional<Pod> current = facts.pods().stream().filter(pod -> !going(pod)).max(BY_CREATION);
         Optional<Pod> predecessor =
-                facts.pods().stream().filter(PodCauses::going).max(PodCauses::older);
+                facts.pods().stream().filter(PodCauses::going).max(BY_CREATION);
         // Its successor waits for it, or is on the same node.
         Optional<Cause> away = predecessor.flatMap(this::away);
         if (away.isPresent()) {
@@ -67,10 +68,7 @@ public final class PodCauses {
     }
 
     private Optional<Cause> held() {
-        if (facts.deployment()
-                .filter(deployment -> deployment.getSpec() != null
-                        && Objects.equals(deployment.getSpec().getReplicas(), 0))
-                .isPresent()) {
+        if (facts.deployment().filter(Containers::isScaledToZero).isPresent()) {
             String deployment = facts.deployment().get().getMetadata().getName();
             return Optional.of(new Cause(
                     CauseCode.SCALED_TO_ZERO,
@@ -89,26 +87,16 @@ public final class PodCauses {
 
     /** Why there is no pod at all. */
     private Optional<Cause> notMade() {
-        Optional<String> told = facts.deployment().flatMap(PodCauses::replicaFailure);
+        Optional<String> told = facts.deployment().flatMap(Containers::replicaFailure);
         return told.or(() -> events("FailedCreate").max(PodCauses::earlier).map(Event::getMessage))
                 .map(message -> RefusalCauses.of(name, message));
-    }
-
-    private static Optional<String> replicaFailure(Deployment deployment) {
-        return deployment.getStatus() == null
-                ? Optional.empty()
-                : deployment.getStatus().getConditions().stream()
-                        .filter(condition -> condition.getType().equals("ReplicaFailure")
-                                && condition.getStatus().equals("True"))
-                        .map(DeploymentCondition::getMessage)
-                        .findFirst();
     }
 
     private Optional<Cause> pod(Pod pod) {
         return away(pod)
                 .or(() -> evicted(pod))
                 .or(() -> unscheduled(pod))
-                .or(() -> container(pod).flatMap(status -> container(pod, status)))
+                .or(() -> Containers.of(pod).flatMap(status -> container(pod, status)))
                 .or(() -> putOutBefore(pod));
     }
 
@@ -118,10 +106,6 @@ public final class PodCauses {
                         event.getInvolvedObject().getUid(), pod.getMetadata().getUid()))
                 .toList();
         return new ContainerCauses(facts, pod, status, own).cause();
-    }
-
-    private static Optional<ContainerStatus> container(Pod pod) {
-        return pod.getStatus().getContainerStatuses().stream().findFirst();
     }
 
     /**
@@ -169,21 +153,18 @@ public final class PodCauses {
 
     /** One that was put out, was made again and will be put out again. */
     private Optional<Cause> putOutBefore(Pod pod) {
-        Optional<Instant> started = KubernetesMessages.time(pod.getStatus().getStartTime());
+        Optional<Instant> started = Containers.time(pod.getStatus().getStartTime());
         boolean fresh = started.isEmpty() || started.get().plus(SETTLED).isAfter(facts.now());
         return fresh
                 ? facts.pods().stream()
                         .filter(before -> !going(before) && before != pod)
-                        .max(PodCauses::older)
+                        .max(BY_CREATION)
                         .flatMap(this::evicted)
                 : Optional.empty();
     }
 
     private Optional<Cause> unscheduled(Pod pod) {
-        return pod.getStatus().getConditions().stream()
-                .filter(condition -> condition.getType().equals("PodScheduled")
-                        && condition.getStatus().equals("False"))
-                .findFirst()
+        return Containers.unscheduled(pod)
                 .map(condition -> new SchedulingCauses(
                                 name, pod, KubernetesMessages.of(condition.getMessage()), facts.nodes())
                         .cause());
@@ -201,13 +182,6 @@ public final class PodCauses {
 
     private static boolean going(Pod pod) {
         return pod.getMetadata().getDeletionTimestamp() != null;
-    }
-
-    private static int older(Pod one, Pod other) {
-        return Comparator.<Pod, Instant>comparing(
-                        pod -> KubernetesMessages.time(pod.getMetadata().getCreationTimestamp())
-                                .orElse(Instant.EPOCH))
-                .compare(one, other);
     }
 
     private static int earlier(Event one, Event other) {

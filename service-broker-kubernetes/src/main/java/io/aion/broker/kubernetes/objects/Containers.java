@@ -4,8 +4,11 @@ import io.aion.broker.instances.Exit;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentCondition;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -16,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the one container of a pod does, in a person's words. */
-final class Containers {
+public final class Containers {
 
     static final String NO_POD = "its pod is being created";
 
@@ -28,7 +31,9 @@ final class Containers {
     /** Why it is not up; empty where it is. */
     static Optional<String> coming(Pod pod, Optional<ContainerStatus> container) {
         if (container.isEmpty()) {
-            return Optional.of(unscheduled(pod).orElse("its pod is waiting for a node"));
+            return Optional.of(unscheduled(pod)
+                    .map(condition -> "no node accepts it: " + shortened(String.valueOf(condition.getMessage())))
+                    .orElse("its pod is waiting for a node"));
         }
         if (container.get().getState() == null) {
             return Optional.of("its container is being created");
@@ -45,29 +50,41 @@ final class Containers {
         return Optional.of("its container is waiting: " + reason + (message == null ? "" : ", " + shortened(message)));
     }
 
-    private static Optional<String> unscheduled(Pod pod) {
+    /** The condition that says that no node accepts it. */
+    public static Optional<PodCondition> unscheduled(Pod pod) {
         return pod.getStatus() == null
                 ? Optional.empty()
                 : pod.getStatus().getConditions().stream()
                         .filter(condition -> condition.getType().equals("PodScheduled")
                                 && condition.getStatus().equals("False"))
-                        .findFirst()
-                        .map(condition -> "no node accepts it: " + shortened(String.valueOf(condition.getMessage())));
+                        .findFirst();
     }
 
     /** Why a Deployment has no pod. */
     static String withoutPod(Deployment deployment) {
-        if (deployment.getSpec() != null && Objects.equals(deployment.getSpec().getReplicas(), 0)) {
+        if (isScaledToZero(deployment)) {
             return "somebody scaled it to 0";
         }
+        return replicaFailure(deployment)
+                .map(why -> "Kubernetes creates no pod for it: " + shortened(why))
+                .orElse(NO_POD);
+    }
+
+    /** Whether somebody has told it to have no pod. */
+    public static boolean isScaledToZero(Deployment deployment) {
+        return deployment.getSpec() != null
+                && Objects.equals(deployment.getSpec().getReplicas(), 0);
+    }
+
+    /** Why Kubernetes creates no pod for it, in its own words. */
+    public static Optional<String> replicaFailure(Deployment deployment) {
         return deployment.getStatus() == null
-                ? NO_POD
+                ? Optional.empty()
                 : deployment.getStatus().getConditions().stream()
                         .filter(condition -> condition.getType().equals("ReplicaFailure")
                                 && condition.getStatus().equals("True"))
-                        .findFirst()
-                        .map(condition -> "Kubernetes creates no pod for it: " + shortened(condition.getMessage()))
-                        .orElse(NO_POD);
+                        .map(DeploymentCondition::getMessage)
+                        .findFirst();
     }
 
     /** How one that is kept ended; empty once Kubernetes has started it again. */
@@ -101,40 +118,48 @@ final class Containers {
                 last(lines));
     }
 
-    private static String last(String text) {
+    /** The last lines of a text in one line, of bounded length. */
+    public static String last(String text) {
         List<String> lines = text.strip().lines().toList();
         String last = String.join(" | ", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
         return last.length() > LAST_CHARACTERS ? "..." + last.substring(last.length() - LAST_CHARACTERS) : last;
     }
 
-    private static String shortened(String text) {
+    /** The beginning of a text, of bounded length. */
+    public static String shortened(String text) {
         return text.length() > LAST_CHARACTERS ? text.substring(0, LAST_CHARACTERS) + "..." : text;
     }
 
     /** Since when it runs, or ran. */
     static Optional<Instant> startedAt(@Nullable Pod pod) {
-        if (pod == null || pod.getStatus() == null) {
-            return Optional.empty();
-        }
-        return pod.getStatus().getContainerStatuses().stream()
+        return of(pod).flatMap(container -> Stream.of(container.getState(), container.getLastState())
+                .filter(Objects::nonNull)
+                .map(state -> state.getRunning() != null
+                        ? state.getRunning().getStartedAt()
+                        : state.getTerminated() != null ? state.getTerminated().getStartedAt() : null)
+                .filter(Objects::nonNull)
                 .findFirst()
-                .flatMap(container -> Stream.of(container.getState(), container.getLastState())
-                        .filter(Objects::nonNull)
-                        .map(state -> state.getRunning() != null
-                                ? state.getRunning().getStartedAt()
-                                : state.getTerminated() != null
-                                        ? state.getTerminated().getStartedAt()
-                                        : null)
-                        .filter(Objects::nonNull)
-                        .findFirst()
-                        .flatMap(Containers::time));
+                .flatMap(Containers::time));
     }
 
-    static Optional<Instant> time(@Nullable String text) {
+    /** A time as Kubernetes writes it; empty if there is none. */
+    public static Optional<Instant> time(@Nullable String text) {
         try {
             return text == null ? Optional.empty() : Optional.of(Instant.parse(text));
         } catch (DateTimeParseException e) {
             return Optional.empty();
         }
+    }
+
+    /** When Kubernetes made it. */
+    public static Instant created(HasMetadata object) {
+        return time(object.getMetadata().getCreationTimestamp()).orElse(Instant.EPOCH);
+    }
+
+    /** There is one container in each of our pods. */
+    public static Optional<ContainerStatus> of(@Nullable Pod pod) {
+        return pod == null || pod.getStatus() == null
+                ? Optional.empty()
+                : pod.getStatus().getContainerStatuses().stream().findFirst();
     }
 }

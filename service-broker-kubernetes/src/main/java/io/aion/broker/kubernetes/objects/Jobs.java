@@ -3,10 +3,12 @@ package io.aion.broker.kubernetes.objects;
 import io.aion.broker.instances.InstanceId;
 import io.aion.broker.instances.InstanceId.Numbered;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Runs of a number, by their Jobs. */
 public final class Jobs {
@@ -61,10 +63,15 @@ public final class Jobs {
 
     /** By Kubernetes' own word: its pod has ended before that is said, and is not to be lost meanwhile. */
     public static boolean ended(Job job) {
-        return job.getStatus() != null
-                && job.getStatus().getConditions().stream()
-                        .anyMatch(condition -> "True".equals(condition.getStatus())
-                                && (condition.getType().equals("Complete")
-                                        || condition.getType().equals("Failed")));
+        return end(job).isPresent();
+    }
+
+    static Optional<JobCondition> end(Job job) {
+        return Stream.ofNullable(job.getStatus())
+                .flatMap(status -> status.getConditions().stream())
+                .filter(condition -> "True".equals(condition.getStatus()))
+                .filter(condition -> condition.getType().equals("Complete")
+                        || condition.getType().equals("Failed"))
+                .findFirst();
     }
 }

@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -66,7 +65,7 @@ public final class Observation {
     public static Optional<Pod> pod(Collection<Pod> pods, InstanceId id) {
         return pods.stream()
                 .filter(pod -> Labels.instance(pod.getMetadata().getLabels()).equals(Optional.of(id)))
-                .max(Comparator.comparing(Observation::created));
+                .max(Comparator.comparing(Containers::created));
     }
 
     private static Optional<InstanceId> instance(HasMetadata object) {
@@ -85,7 +84,7 @@ public final class Observation {
     }
 
     private static Pod newer(Pod one, Pod other) {
-        return created(one).isBefore(created(other)) ? other : one;
+        return Containers.created(one).isBefore(Containers.created(other)) ? other : one;
     }
 
     /** A living one before one that has ended, what is kept before what runs once, and a later one before an earlier. */
@@ -108,7 +107,7 @@ public final class Observation {
 
     private ObservedRun kept(InstanceId id, Deployment deployment) {
         Pod pod = keptPods.get(id);
-        Optional<ContainerStatus> container = container(pod);
+        Optional<ContainerStatus> container = Containers.of(pod);
         boolean stopping = deployment.getMetadata().getDeletionTimestamp() != null;
         Optional<Exit> exit = stopping || pod == null ? Optional.empty() : container.flatMap(Containers::crashed);
         String life = pod == null
@@ -122,7 +121,7 @@ public final class Observation {
 
     private ObservedRun job(InstanceId id, Job job) {
         @Nullable Pod pod = podsByOwner.get(job.getMetadata().getUid());
-        Optional<ContainerStatus> container = container(pod);
+        Optional<ContainerStatus> container = Containers.of(pod);
         boolean stopping = job.getMetadata().getDeletionTimestamp() != null;
         Optional<Exit> exit = container.flatMap(Containers::ended).or(() -> ended(job));
         Optional<String> coming = exit.isPresent()
@@ -157,7 +156,7 @@ public final class Observation {
                         annotations.getOrDefault(Labels.REFUSED, annotations.getOrDefault(Labels.FINGERPRINT, "")),
                         annotations.getOrDefault(Labels.QUEUE, ""),
                         waiting(annotations),
-                        Containers.startedAt(pod).orElseGet(() -> created(object)),
+                        Containers.startedAt(pod).orElseGet(() -> Containers.created(object)),
                         kind,
                         OptionalLong.empty(),
                         coming,
@@ -176,26 +175,12 @@ public final class Observation {
         }
     }
 
-    /** There is one container in each of our pods. */
-    private static Optional<ContainerStatus> container(@Nullable Pod pod) {
-        return pod == null || pod.getStatus() == null
-                ? Optional.empty()
-                : pod.getStatus().getContainerStatuses().stream().findFirst();
-    }
-
     /** One whose pod is gone, or never was. */
     private static Optional<Exit> ended(Job job) {
-        if (job.getStatus() == null) {
-            return Optional.empty();
-        }
-        return job.getStatus().getConditions().stream()
-                .filter(condition -> "True".equals(condition.getStatus()))
-                .filter(condition -> condition.getType().equals("Complete")
-                        || condition.getType().equals("Failed"))
-                .findFirst()
+        return Jobs.end(job)
                 .map(condition -> new Exit(
                         condition.getType().equals("Complete") ? OptionalInt.of(0) : OptionalInt.empty(),
-                        Containers.time(condition.getLastTransitionTime()).orElseGet(() -> created(job)),
+                        Containers.time(condition.getLastTransitionTime()).orElseGet(() -> Containers.created(job)),
                         false,
                         why(condition)));
     }
@@ -204,9 +189,5 @@ public final class Observation {
         return condition.getType().equals("Complete")
                 ? ""
                 : "Kubernetes says: " + condition.getReason() + ", " + condition.getMessage();
-    }
-
-    private static Instant created(HasMetadata object) {
-        return Containers.time(object.getMetadata().getCreationTimestamp()).orElse(Instant.EPOCH);
     }
 }
