@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -81,19 +81,17 @@ final class Requests implements AutoCloseable {
                 settings.workers(),
                 Thread.ofPlatform().daemon().name("kubernetes-", 1).factory());
         workers.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        // It rejects a request only when this process ends.
+        workers.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     }
 
     /** Asks for it now, or after the pause that so many failures make. */
     void ask(PendingRequest order, int failures) {
         Doubling pauses = new Doubling(settings.firstPause(), settings.longestPause());
-        try {
-            workers.schedule(
-                    () -> carryOut(order, failures),
-                    failures == 0 ? 0 : pauses.pause(failures).toMillis(),
-                    TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("{} is not asked for: this process ends", order.id());
-        }
+        workers.schedule(
+                () -> carryOut(order, failures),
+                failures == 0 ? 0 : pauses.pause(failures).toMillis(),
+                TimeUnit.MILLISECONDS);
     }
 
     private void carryOut(PendingRequest order, int failures) {
@@ -193,27 +191,23 @@ final class Requests implements AutoCloseable {
         if (!putting.compareAndSet(false, true)) {
             return;
         }
-        try {
-            workers.execute(() -> {
-                try {
-                    if (beside.due()) {
-                        beside.put();
-                    }
-                    cluster.deployments().stream().filter(Rollback::due).forEach(this::rollBack);
-                    told = "";
-                } catch (RuntimeException e) {
-                    String why = why(e);
-                    if (!why.equals(told)) {
-                        LOG.warn("Services or secrets of microservices: {}; tried again at each look", why);
-                    }
-                    told = why;
-                } finally {
-                    putting.set(false);
+        workers.execute(() -> {
+            try {
+                if (beside.due()) {
+                    beside.put();
                 }
-            });
-        } catch (RejectedExecutionException e) {
-            putting.set(false);
-        }
+                cluster.deployments().stream().filter(Rollback::due).forEach(this::rollBack);
+                told = "";
+            } catch (RuntimeException e) {
+                String why = why(e);
+                if (!why.equals(told)) {
+                    LOG.warn("Services or secrets of microservices: {}; tried again at each look", why);
+                }
+                told = why;
+            } finally {
+                putting.set(false);
+            }
+        });
     }
 
     private void rollBack(Deployment deployment) {
@@ -244,17 +238,13 @@ final class Requests implements AutoCloseable {
         if (ended.isEmpty()) {
             return;
         }
-        try {
-            workers.execute(() -> ended.forEach(job -> {
-                try {
-                    cluster.delete(job);
-                } catch (RuntimeException e) {
-                    LOG.warn("{} could not be taken away: {}", job.getMetadata().getName(), why(e));
-                }
-            }));
-        } catch (RejectedExecutionException e) {
-            LOG.debug("{} is not forgotten: this process ends", id);
-        }
+        workers.execute(() -> ended.forEach(job -> {
+            try {
+                cluster.delete(job);
+            } catch (RuntimeException e) {
+                LOG.warn("{} could not be taken away: {}", job.getMetadata().getName(), why(e));
+            }
+        }));
     }
 
     /** Takes all of ours away. */
