@@ -63,7 +63,7 @@ final class ProtocolChecks {
             return;
         }
         Stream.of("read", "write")
-                .flatMap(key -> ServicesDraft.child(settings, key).stream())
+                .flatMap(key -> Values.group(settings, key).stream())
                 .flatMap(devices -> devices.fields().keySet().stream().flatMap(name -> literal(devices, name).stream()))
                 .filter(device -> NOT_OCTAL.matcher(device.value().toString()).matches())
                 .forEach(device -> faults.errorIfNew(
@@ -74,7 +74,7 @@ final class ProtocolChecks {
 
     private static void needsTagList(String key, Fields settings, Faults faults) {
         Field field = settings.fields().get(key);
-        if (field != null && ServicesDraft.child(settings, "read").isPresent()) {
+        if (field != null && Values.group(settings, "read").isPresent()) {
             faults.errorIfNew(field.keyAt(), "'" + key + "' has no effect unless 'read' names a tag list", "remove it");
         }
     }

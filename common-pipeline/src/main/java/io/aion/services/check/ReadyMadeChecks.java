@@ -12,6 +12,7 @@ import io.aion.services.shape.Item.Field;
 import io.aion.services.shape.Item.Fields;
 import io.aion.services.shape.Item.Items;
 import io.aion.services.shape.Item.Leaf;
+import io.aion.services.shape.Values;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -29,15 +30,13 @@ public final class ReadyMadeChecks implements ServicesCheck {
     @Override
     public void check(ServicesDraft draft, Faults faults) {
         for (Microservice service : draft.file().microservices().values()) {
-            ServicesDraft.child(draft.root(), "microservices")
-                    .flatMap(services -> ServicesDraft.child(services, service.name()))
-                    .ifPresent(entry -> entry(draft, service, entry, faults));
+            draft.entry(service).ifPresent(entry -> entry(draft, service, entry, faults));
         }
     }
 
     private static void entry(ServicesDraft draft, Microservice service, Fields entry, Faults faults) {
         Optional.ofNullable(entry.empty().get(KEY)).ifPresent(at -> none(at, faults));
-        ServicesDraft.child(entry, KEY).ifPresent(chosen -> {
+        Values.group(entry, KEY).ifPresent(chosen -> {
             chosen.empty()
                     .forEach((name, at) -> faults.error(
                             at, "'" + name + "' has no settings", "as in: " + ReadyMadeKeys.example(name)));

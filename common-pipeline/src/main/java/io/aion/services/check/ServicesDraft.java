@@ -7,6 +7,7 @@ import io.aion.services.shape.Item;
 import io.aion.services.shape.Item.Field;
 import io.aion.services.shape.Item.Fields;
 import io.aion.services.shape.Item.Items;
+import io.aion.services.shape.Values;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -41,16 +42,13 @@ public record ServicesDraft(ServicesFile file, Fields root) {
 
     /** Whether nothing of that key of a microservice was wrong, so that what it says may be built on. */
     boolean sound(Microservice service, String key) {
-        return fields("microservices")
-                .flatMap(services -> child(services, service.name()))
-                .map(fields -> !fields.bad().contains(key))
-                .orElse(false);
+        return entry(service).map(fields -> !fields.bad().contains(key)).orElse(false);
     }
 
     /** The names below {@code microservices} or {@code devices}, of those that are right and of those that are wrong. */
     Set<String> names(String section) {
         Set<String> names = new LinkedHashSet<>();
-        fields(section).ifPresent(fields -> {
+        Values.group(root, section).ifPresent(fields -> {
             names.addAll(fields.fields().keySet());
             names.addAll(fields.bad());
         });
@@ -59,27 +57,19 @@ public record ServicesDraft(ServicesFile file, Fields root) {
 
     /** Whether a key of a microservice is given and right. */
     boolean given(Microservice service, String key) {
-        return fields("microservices")
-                .flatMap(services -> child(services, service.name()))
-                .map(fields -> fields.fields().containsKey(key))
-                .orElse(false);
+        return entry(service).map(fields -> fields.fields().containsKey(key)).orElse(false);
     }
 
     /** Where a key without a value stands, in a group of a microservice. */
     Optional<At> empty(Microservice service, String group, String key) {
-        return fields("microservices")
-                .flatMap(services -> child(services, service.name()))
-                .flatMap(fields -> child(fields, group))
+        return entry(service)
+                .flatMap(fields -> Values.group(fields, group))
                 .map(fields -> fields.empty().get(key));
     }
 
-    private Optional<Fields> fields(String section) {
-        return child(root, section);
-    }
-
-    static Optional<Fields> child(Fields fields, String key) {
-        Field field = fields.fields().get(key);
-        return field != null && field.value() instanceof Fields inner ? Optional.of(inner) : Optional.empty();
+    /** The keys of a microservice, as they were read. */
+    Optional<Fields> entry(Microservice service) {
+        return Values.group(root, "microservices").flatMap(services -> Values.group(services, service.name()));
     }
 
     private static Object[] full(Microservice service, Object... path) {

@@ -60,8 +60,8 @@ final class ShowChecks {
 
     void check() {
         for (UserPage page : draft.file().pages().values()) {
-            ServicesDraft.child(draft.root(), "pages")
-                    .flatMap(pages -> ServicesDraft.child(pages, page.name()))
+            Values.group(draft.root(), "pages")
+                    .flatMap(pages -> Values.group(pages, page.name()))
                     .ifPresent(fields -> Values.groups(fields, "show").forEach(this::entry));
         }
         long curves = draft.file().pages().values().stream()

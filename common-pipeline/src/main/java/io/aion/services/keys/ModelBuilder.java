@@ -1,5 +1,11 @@
 package io.aion.services.keys;
 
+import static io.aion.services.shape.Values.group;
+import static io.aion.services.shape.Values.groups;
+import static io.aion.services.shape.Values.list;
+import static io.aion.services.shape.Values.whole;
+import static io.aion.services.shape.Values.yes;
+
 import io.aion.services.Amounts;
 import io.aion.services.Cycle;
 import io.aion.services.Device;
@@ -23,6 +29,7 @@ import io.aion.services.shape.Item.Field;
 import io.aion.services.shape.Item.Fields;
 import io.aion.services.shape.Item.Items;
 import io.aion.services.shape.Item.Leaf;
+import io.aion.services.shape.Values;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.LinkedHashMap;
@@ -42,7 +49,7 @@ public final class ModelBuilder {
                 named(root, "microservices", (field, name) -> microservice(field, name, deviceName));
         return new ServicesFile(
                 deviceName,
-                bool(root, "debug"),
+                yes(root, "debug"),
                 Optional.of(text(root, "timeZone", ""))
                         .filter(name ->
                                 !name.isEmpty() && ZoneId.getAvailableZoneIds().contains(name))
@@ -56,8 +63,7 @@ public final class ModelBuilder {
     }
 
     private static TroubleTargets trouble(Fields root) {
-        return Optional.ofNullable(root.fields().get("trouble"))
-                .map(field -> fields(field.value()))
+        return group(root, "trouble")
                 .map(keys -> new TroubleTargets(text(keys, "to", ""), text(keys, "heartbeat", "")))
                 .orElse(TroubleTargets.NONE);
     }
@@ -74,7 +80,7 @@ public final class ModelBuilder {
                 (int) whole(fields, "aionPort", Device.AION_PORT),
                 // A 0 in the file is no missing limit.
                 fields.fields().containsKey("maxRate") ? Math.max(1, Amounts.bytes(text(fields, "maxRate", ""))) : 0,
-                texts(fields, "allow"),
+                list(fields, "allow"),
                 text(fields, "publicKey", ""));
     }
 
@@ -86,39 +92,37 @@ public final class ModelBuilder {
         Optional<ReadyMade> readyMade = readyMade(fields);
         return new Microservice(
                 name,
-                texts(fields, "command"),
-                bool(fields, "fromFolder"),
-                bool(fields, "startup", readyMade.isPresent()),
-                bool(fields, "always", readyMade.isPresent()),
+                list(fields, "command"),
+                yes(fields, "fromFolder"),
+                yes(fields, "startup", readyMade.isPresent()),
+                yes(fields, "always", readyMade.isPresent()),
                 (int) whole(fields, "scale", 1),
-                bool(fields, "multiple"),
+                yes(fields, "multiple"),
                 minInstances,
                 (int) whole(fields, "maxInstances", Math.max(4, minInstances)),
                 interval == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(interval)),
                 named(fields, "env", (value, key) -> text(value.value())),
                 named(fields, "nextService", (value, key) -> next(value, deviceName)),
-                items(fields, "ports").stream().map(item -> port(fields(item))).toList(),
+                groups(fields, "ports").stream().map(ModelBuilder::port).toList(),
                 text(fields, "network", "").equals("NodePort") ? Network.NODE_PORT : Network.CLUSTER_IP,
                 text(fields, "tag", "latest"),
                 position(text(fields, "position", "")),
                 text(fields, "directoryPath", name),
-                texts(fields, "volumeMountPathList").stream()
-                        .map(Volumes::parse)
-                        .toList(),
-                bool(fields, "privileged"),
+                list(fields, "volumeMountPathList").stream().map(Volumes::parse).toList(),
+                yes(fields, "privileged"),
                 text(fields, "serviceAccount", "default"),
-                bool(fields, "withoutKanban"),
+                yes(fields, "withoutKanban"),
                 text(fields, "targetNode", ""),
-                resources(fields),
+                new Resources(amounts(fields, "requests"), amounts(fields, "limits")),
                 text(fields, "runtimeClass", ""),
                 (int) whole(fields, "gpu", 0),
                 text(fields, "order", "").equals("strict") ? Order.STRICT : Order.NORMAL,
-                bool(fields, "fast") || bool(fields, "inMemory"),
-                bool(fields, "inMemory"),
+                yes(fields, "fast") || yes(fields, "inMemory"),
+                yes(fields, "inMemory"),
                 Optional.of(text(fields, "cycle", ""))
                         .filter(length -> !length.isEmpty())
                         .map(length -> Cycle.read(length, goal.isEmpty() ? Cycle.DEFAULT_GOAL : goal)),
-                bool(fields, "traced"),
+                yes(fields, "traced"),
                 text(fields, "renamedFrom", ""),
                 text(fields, "whenFull", "").equals("dropOldest"),
                 personalData(fields),
@@ -156,27 +160,18 @@ public final class ModelBuilder {
         return Position.RUNTIME;
     }
 
-    private static Resources resources(Fields service) {
-        Field field = service.fields().get("resources");
-        if (field == null) {
-            return new Resources(Map.of(), Map.of());
-        }
-        return new Resources(amounts(fields(field.value()), "requests"), amounts(fields(field.value()), "limits"));
-    }
-
     private static Optional<PersonalData> personalData(Fields service) {
-        return Optional.ofNullable(service.fields().get("personalData"))
-                .map(field -> fields(field.value()))
+        return group(service, "personalData")
                 .map(data -> new PersonalData(
                         Optional.of(text(data, "keep", ""))
                                 .filter(keep -> !keep.isEmpty())
                                 .map(TimeSpans::read),
                         data.fields().containsKey("folders")
-                                ? texts(data, "folders").stream()
+                                ? list(data, "folders").stream()
                                         .map(folder -> folder.replaceFirst("/+$", ""))
                                         .toList()
                                 : PersonalData.ALL,
-                        texts(data, "metadata")));
+                        list(data, "metadata")));
     }
 
     private static Optional<ReadyMade> readyMade(Fields service) {
@@ -200,26 +195,17 @@ public final class ModelBuilder {
         };
     }
 
-    private static Map<String, String> amounts(Fields resources, String key) {
-        return named(resources, key, (value, name) -> text(value.value()));
+    private static Map<String, String> amounts(Fields service, String key) {
+        return group(service, "resources")
+                .map(resources -> named(resources, key, (value, _) -> text(value.value())))
+                .orElse(Map.of());
     }
 
     private static <V> Map<String, V> named(Fields parent, String key, BiFunction<Field, String, V> make) {
         Map<String, V> made = new LinkedHashMap<>();
-        Field field = parent.fields().get(key);
-        if (field != null) {
-            fields(field.value()).fields().forEach((name, value) -> made.put(name, make.apply(value, name)));
-        }
+        group(parent, key)
+                .ifPresent(all -> all.fields().forEach((name, value) -> made.put(name, make.apply(value, name))));
         return made;
-    }
-
-    private static List<Item> items(Fields fields, String key) {
-        Field field = fields.fields().get(key);
-        return field == null ? List.of() : ((Items) field.value()).items();
-    }
-
-    private static List<String> texts(Fields fields, String key) {
-        return items(fields, key).stream().map(ModelBuilder::text).toList();
     }
 
     private static Fields fields(Item item) {
@@ -231,21 +217,6 @@ public final class ModelBuilder {
     }
 
     private static String text(Fields fields, String key, String otherwise) {
-        Field field = fields.fields().get(key);
-        return field == null ? otherwise : text(field.value());
-    }
-
-    private static boolean bool(Fields fields, String key) {
-        return bool(fields, key, false);
-    }
-
-    private static boolean bool(Fields fields, String key, boolean otherwise) {
-        Field field = fields.fields().get(key);
-        return field == null ? otherwise : (Boolean) ((Leaf) field.value()).value();
-    }
-
-    private static long whole(Fields fields, String key, long otherwise) {
-        Field field = fields.fields().get(key);
-        return field == null ? otherwise : (Long) ((Leaf) field.value()).value();
+        return Values.text(fields, key).orElse(otherwise);
     }
 }

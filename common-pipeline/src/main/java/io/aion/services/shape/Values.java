@@ -21,6 +21,11 @@ public final class Values {
         return Optional.ofNullable(fields.fields().get(key)).map(Field::value);
     }
 
+    /** The mapping below a key; empty where the key is not there, or has something else. */
+    public static Optional<Fields> group(Fields fields, String key) {
+        return value(fields, key).filter(Fields.class::isInstance).map(Fields.class::cast);
+    }
+
     /** The groups below a key: those of a list, or the only one. */
     public static List<Fields> groups(Fields fields, String key) {
         return value(fields, key).stream()
@@ -49,6 +54,11 @@ public final class Values {
 
     /** Whether the key says yes. */
     public static boolean yes(Fields fields, String key) {
-        return value(fields, key).map(value -> (Boolean) ((Leaf) value).value()).orElse(false);
+        return yes(fields, key, false);
+    }
+
+    /** The same with a default. */
+    public static boolean yes(Fields fields, String key, boolean otherwise) {
+        return value(fields, key).map(value -> (Boolean) ((Leaf) value).value()).orElse(otherwise);
     }
 }
