@@ -1,10 +1,7 @@
 package io.aion.services.change;
 
-import io.aion.services.Faults;
 import io.aion.services.yaml.NodeFacts;
-import io.aion.services.yaml.WrongYaml;
 import io.aion.services.yaml.YamlNodes;
-import io.aion.services.yaml.YamlReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
@@ -29,7 +26,7 @@ public final class ServicesEdits {
      * @return empty if it has none of them
      */
     public static Optional<byte[]> without(byte[] content, Set<String> names) {
-        return root(content)
+        return YamlNodes.root(content)
                 .flatMap(root -> YamlNodes.find(root, SERVICES)
                         .filter(all ->
                                 !Collections.disjoint(YamlNodes.entries(all).keySet(), names))
@@ -46,7 +43,7 @@ public final class ServicesEdits {
      * @param lines from 1
      */
     public static List<String> keysAt(byte[] content, List<Integer> lines) {
-        Optional<Node> root = root(content);
+        Optional<Node> root = YamlNodes.root(content);
         return lines.stream()
                 .map(line -> root.map(node -> keysAt(node, line)).orElse(""))
                 .toList();
@@ -62,13 +59,5 @@ public final class ServicesEdits {
             }
         }
         return "";
-    }
-
-    private static Optional<Node> root(byte[] content) {
-        try {
-            return YamlReader.read(content).map(document -> YamlNodes.merged(document.root(), new Faults("")));
-        } catch (WrongYaml e) {
-            return Optional.empty(); // the parser reports it
-        }
     }
 }

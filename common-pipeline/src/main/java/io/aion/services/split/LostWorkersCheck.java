@@ -30,8 +30,7 @@ public final class LostWorkersCheck {
             byte[] content, String fileName, Collection<Worker> workers, Map<String, DevicePart> running) {
         Faults faults = new Faults(fileName);
         if (!running.isEmpty()) {
-            ServicesSplitter.read(content).ifPresent(document -> {
-                Node root = YamlNodes.merged(document.root(), new Faults(fileName));
+            YamlNodes.root(content).ifPresent(root -> {
                 Placement placement = new Placement(root, workers);
                 placement.services().forEach((name, service) -> check(name, service, placement, running, faults));
             });

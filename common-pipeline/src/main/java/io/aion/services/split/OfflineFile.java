@@ -1,16 +1,12 @@
 package io.aion.services.split;
 
 import io.aion.services.Device;
-import io.aion.services.Faults;
 import io.aion.services.parser.ServicesParser;
 import io.aion.services.shape.TextRules;
-import io.aion.services.yaml.WrongYaml;
 import io.aion.services.yaml.YamlNodes;
-import io.aion.services.yaml.YamlReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -54,7 +50,7 @@ public record OfflineFile(SplitFile split, SortedSet<String> nodes, SortedSet<St
         SortedSet<String> nodes = new TreeSet<>();
         SortedSet<String> secrets = new TreeSet<>();
         List<Worker> workers = new ArrayList<>();
-        root(content).ifPresent(root -> {
+        YamlNodes.root(content).ifPresent(root -> {
             String own = YamlNodes.textAt(root, "deviceName");
             for (Node service : entries(root, "microservices").values()) {
                 nodes.add(YamlNodes.textAt(service, Placement.TARGET_NODE));
@@ -88,13 +84,5 @@ public record OfflineFile(SplitFile split, SortedSet<String> nodes, SortedSet<St
 
     private static Map<String, Node> entries(Node root, String key) {
         return YamlNodes.find(root, key).map(YamlNodes::entries).orElse(Map.of());
-    }
-
-    private static Optional<Node> root(byte[] content) {
-        try {
-            return YamlReader.read(content).map(document -> YamlNodes.merged(document.root(), new Faults("")));
-        } catch (WrongYaml e) {
-            return Optional.empty(); // the parser reports it
-        }
     }
 }

@@ -122,7 +122,7 @@ public final class ServicesSplitter {
         return new String(content, StandardCharsets.UTF_8).contains(Placement.TARGET_NODE);
     }
 
-    static Optional<YamlDocument> read(byte[] content) {
+    private static Optional<YamlDocument> read(byte[] content) {
         try {
             return YamlReader.read(content);
         } catch (WrongYaml e) {

@@ -58,17 +58,22 @@ public final class YamlNodes {
                                                 text(entry.key(), mark(entry.at())), merged(entry.value(), faults)))
                                         .toList());
             case SequenceNode list ->
-                new SequenceNode(
-                        Tag.SEQ,
-                        true,
+                list(
+                        list,
                         list.getValue().stream()
                                 .map(item -> merged(item, faults))
-                                .toList(),
-                        node.getStartMark(),
-                        node.getEndMark(),
-                        list.getFlowStyle());
+                                .toList());
             default -> node;
         };
+    }
+
+    /** A whole file, {@linkplain #merged merged}. Empty if it has no content or is no YAML, which the parser reports. */
+    public static Optional<Node> root(byte[] content) {
+        try {
+            return YamlReader.read(content).map(document -> merged(document.root(), new Faults("")));
+        } catch (WrongYaml e) {
+            return Optional.empty();
+        }
     }
 
     /** The values of a mapping by their keys, in its order. */
