@@ -16,6 +16,12 @@ public final class Volumes {
         return new VolumeMount(parts[0], parts[1], parts.length > 2 ? parts[2] : "");
     }
 
+    /** As the file has it. */
+    public static String write(VolumeMount volume) {
+        String propagation = volume.propagation().isEmpty() ? "" : ":" + volume.propagation();
+        return volume.container() + ":" + volume.host() + propagation;
+    }
+
     /** Why a text is no volume; empty where only the general reason can be given. */
     public static String explain(String text) {
         String[] parts = text.split(":", -1);

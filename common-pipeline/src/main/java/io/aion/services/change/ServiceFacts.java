@@ -5,11 +5,11 @@ import io.aion.services.Microservice;
 import io.aion.services.Microservice.Network;
 import io.aion.services.Microservice.Order;
 import io.aion.services.Microservice.Port;
-import io.aion.services.Microservice.VolumeMount;
 import io.aion.services.Secrets;
 import io.aion.services.ShowItem;
 import io.aion.services.TimeSpans;
 import io.aion.services.UserPage;
+import io.aion.services.Volumes;
 import io.aion.services.change.Changes.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -111,9 +111,7 @@ final class ServiceFacts {
         facts.put("directoryPath", Value.of(service.directoryPath()));
         facts.put(
                 "volumeMountPathList",
-                list(service.volumeMountPathList().stream()
-                        .map(ServiceFacts::volume)
-                        .toList()));
+                list(service.volumeMountPathList().stream().map(Volumes::write).toList()));
         facts.put("privileged", bool(service.privileged()));
         facts.put("serviceAccount", Value.of(service.serviceAccount()));
         facts.put("withoutKanban", bool(service.withoutKanban()));
@@ -143,19 +141,8 @@ final class ServiceFacts {
 
     /** A command may hold a password as an argument: what follows such an option is hidden as well. */
     private static Value list(List<String> entries) {
-        StringBuilder shown = new StringBuilder("[");
-        boolean hide = false;
-        for (String entry : entries) {
-            int equals = entry.indexOf('=');
-            String text = hide
-                    ? Secrets.HIDDEN
-                    : equals > 0 && Secrets.isSecret(entry.substring(0, equals))
-                            ? entry.substring(0, equals + 1) + Secrets.HIDDEN
-                            : Secrets.mask(entry);
-            shown.append(shown.length() > 1 ? ", " : "").append(text);
-            hide = equals < 0 && entry.startsWith("-") && Secrets.isSecret(entry);
-        }
-        return new Value(String.join("\n", entries), shown.append("]").toString());
+        return new Value(
+                String.join("\n", entries), Secrets.maskArguments(entries).toString());
     }
 
     private static Value bool(boolean value) {
@@ -172,12 +159,5 @@ final class ServiceFacts {
                 + "/"
                 + port.protocol()
                 + (port.nodePort() == 0 ? "" : " on " + port.nodePort());
-    }
-
-    private static String volume(VolumeMount volume) {
-        return volume.container()
-                + ":"
-                + volume.host()
-                + (volume.propagation().isEmpty() ? "" : ":" + volume.propagation());
     }
 }

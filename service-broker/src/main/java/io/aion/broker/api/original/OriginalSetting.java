@@ -4,6 +4,7 @@ import static java.util.Map.entry;
 
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
+import io.aion.services.Volumes;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,7 +60,7 @@ final class OriginalSetting {
                 entry(
                         "volumeMountPathList",
                         service.volumeMountPathList().stream()
-                                .map(OriginalSetting::volume)
+                                .map(Volumes::write)
                                 .toList()),
                 entry("privileged", service.privileged()),
                 entry("withoutKanban", service.withoutKanban()),
@@ -86,11 +87,6 @@ final class OriginalSetting {
     private static Map<String, Object> port(Microservice.Port port) {
         return Map.of(
                 "name", port.name(), "protocol", port.protocol(), "port", port.port(), "nodePort", port.nodePort());
-    }
-
-    private static String volume(Microservice.VolumeMount volume) {
-        return volume.container() + ":" + volume.host()
-                + (volume.propagation().isEmpty() ? "" : ":" + volume.propagation());
     }
 
     private static <T> Map<String, Object> each(Map<String, T> named, Function<T, Object> convert) {
