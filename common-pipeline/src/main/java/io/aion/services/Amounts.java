@@ -1,8 +1,7 @@
 package io.aion.services;
 
 import java.math.BigDecimal;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.List;
 
 /** Sizes as people write them. */
 public final class Amounts {
@@ -13,27 +12,30 @@ public final class Amounts {
                     ? "has no unit"
                     : text.matches("[0-9.]+ ?[kKMGT]i?[bB]") ? "is not a size: write the unit without B" : "");
 
-    private static final Pattern PARTS = Pattern.compile("([0-9.]+)([A-Za-z]+)");
+    private static final List<String> DECIMAL = List.of("k", "M", "G", "T", "P", "E");
+    private static final List<String> BINARY = List.of("Ki", "Mi", "Gi", "Ti", "Pi", "Ei");
 
     private Amounts() {}
 
     /** A size that {@link #SIZE} takes, in bytes. As in Kubernetes and services.yml, {@code G} is a thousand million and {@code Gi} 1024 Mi. */
     public static long bytes(String size) {
-        Matcher parts = parts(size);
-        String unit = parts.group(2);
-        long thousand = unit.endsWith("i") ? 1024 : 1000;
-        BigDecimal bytes = new BigDecimal(parts.group(1));
-        for (int i = 0; i <= "KMGT".indexOf(Character.toUpperCase(unit.charAt(0))); i++) {
-            bytes = bytes.multiply(BigDecimal.valueOf(thousand));
-        }
-        return bytes.longValue();
+        // Kubernetes takes only 'k' and 'Ki'.
+        return quantity(size.replace('K', 'k').replace("ki", "Ki")).longValue();
     }
 
-    private static Matcher parts(String amount) {
-        Matcher parts = PARTS.matcher(amount);
-        if (!parts.matches()) {
-            throw new IllegalArgumentException(amount);
+    /** A quantity as Kubernetes reads it; the text has been found right before. */
+    public static BigDecimal quantity(String text) {
+        for (int i = 0; i < DECIMAL.size(); i++) {
+            if (text.endsWith(BINARY.get(i))) {
+                return new BigDecimal(text.substring(0, text.length() - 2))
+                        .multiply(BigDecimal.valueOf(1024).pow(i + 1));
+            }
+            if (text.endsWith(DECIMAL.get(i))) {
+                return new BigDecimal(text.substring(0, text.length() - 1)).scaleByPowerOfTen(3 * (i + 1));
+            }
         }
-        return parts;
+        return text.endsWith("m")
+                ? new BigDecimal(text.substring(0, text.length() - 1)).scaleByPowerOfTen(-3)
+                : new BigDecimal(text);
     }
 }

@@ -1,10 +1,10 @@
 package io.aion.services.check;
 
+import io.aion.services.Amounts;
 import io.aion.services.At;
 import io.aion.services.Faults;
 import io.aion.services.Microservice;
 import io.aion.services.Microservice.VolumeMount;
-import java.math.BigDecimal;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,9 +13,6 @@ import java.util.Set;
 /** What a microservice asks of the device: volumes, memory, CPU. */
 public final class ResourceChecks implements ServicesCheck {
 
-    private static final List<String> DECIMAL = List.of("k", "M", "G", "T", "P", "E");
-    private static final List<String> BINARY = List.of("Ki", "Mi", "Gi", "Ti", "Pi", "Ei");
-
     @Override
     public void check(ServicesDraft draft, Faults faults) {
         for (Microservice service : draft.file().microservices().values()) {
@@ -23,7 +20,7 @@ public final class ResourceChecks implements ServicesCheck {
             Map<String, String> limits = service.resources().limits();
             service.resources().requests().forEach((what, request) -> {
                 String limit = limits.get(what);
-                if (limit != null && amount(request).compareTo(amount(limit)) > 0) {
+                if (limit != null && Amounts.quantity(request).compareTo(Amounts.quantity(limit)) > 0) {
                     faults.error(
                             draft.of(service, "resources", "requests", what),
                             "'" + service.name() + "' requests " + request + " " + what + " but is limited to " + limit,
@@ -56,21 +53,5 @@ public final class ResourceChecks implements ServicesCheck {
                 faults.warning(at, "'Bidirectional' needs 'privileged: yes' on Kubernetes", "");
             }
         }
-    }
-
-    /** A quantity as Kubernetes reads it; the text has been found right before. */
-    static BigDecimal amount(String text) {
-        for (int i = 0; i < DECIMAL.size(); i++) {
-            if (text.endsWith(BINARY.get(i))) {
-                return new BigDecimal(text.substring(0, text.length() - 2))
-                        .multiply(BigDecimal.valueOf(1024).pow(i + 1));
-            }
-            if (text.endsWith(DECIMAL.get(i))) {
-                return new BigDecimal(text.substring(0, text.length() - 1)).scaleByPowerOfTen(3 * (i + 1));
-            }
-        }
-        return text.endsWith("m")
-                ? new BigDecimal(text.substring(0, text.length() - 1)).scaleByPowerOfTen(-3)
-                : new BigDecimal(text);
     }
 }
