@@ -18,6 +18,11 @@ public record Fault(Severity severity, String file, int line, int column, String
         WARNING
     }
 
+    /** A warning about what a valid file would do, at the start of a line. */
+    public static Fault warning(int line, String message, String hint) {
+        return new Fault(Severity.WARNING, "services.yml", line, 1, message, hint);
+    }
+
     /** One line, as compilers write it: {@code services.yml:12:5: error: message (hint)}. */
     @Override
     public String toString() {

@@ -16,6 +16,11 @@ public final class Spelling {
                 .min(Comparator.comparingInt(word -> distance(plain(written), plain(word))));
     }
 
+    /** A hint that names the {@link #nearest} word; {@code otherwise} if none is near. */
+    public static String hint(String written, Collection<String> words, String otherwise) {
+        return nearest(written, words).map(word -> "did you mean " + word + "?").orElse(otherwise);
+    }
+
     /** Whether a word is so near that nothing else can have been meant: at most two slips in a long enough word. */
     public static boolean slip(String written, String word) {
         int length = Math.min(written.length(), word.length());

@@ -62,10 +62,7 @@ public record MovedEdges(Set<String> sources, Set<String> between) {
 
     /** For {@code diff} and {@code apply}. */
     public Fault warning() {
-        return new Fault(
-                Fault.Severity.WARNING,
-                "services.yml",
-                1,
+        return Fault.warning(
                 1,
                 "this change moves an edge, so it waits for the kanban that are in " + String.join(", ", between),
                 "new kanban of " + String.join(", ", sources) + " wait meanwhile, usually for about 20 s");

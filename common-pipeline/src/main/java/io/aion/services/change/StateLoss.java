@@ -87,7 +87,6 @@ public final class StateLoss {
     }
 
     private static Optional<Fault> warning(int line, Microservice rule, String loss, String hint) {
-        return Optional.of(new Fault(
-                Fault.Severity.WARNING, "services.yml", line, 1, "the rule '" + rule.name() + "' " + loss, hint));
+        return Optional.of(Fault.warning(line, "the rule '" + rule.name() + "' " + loss, hint));
     }
 }

@@ -152,9 +152,10 @@ public final class EdgeChecks implements ServicesCheck {
     }
 
     private static String suggestion(String name, Set<String> names, String section) {
-        return Spelling.nearest(name, names)
-                .map(ScalarReader::didYouMean)
-                .orElse(names.isEmpty() ? "the file has no " + section : "there are: " + listed(List.copyOf(names)));
+        return Spelling.hint(
+                name,
+                names,
+                names.isEmpty() ? "the file has no " + section : "there are: " + listed(List.copyOf(names)));
     }
 
     private static String listed(List<String> names) {

@@ -98,9 +98,10 @@ public final class RuleChecks implements ServicesCheck {
         if (draft.file().timeZone().isEmpty()
                 && draft.root().fields().get("timeZone") instanceof Item.Field field
                 && field.value() instanceof Item.Leaf written) {
-            String hint = Spelling.nearest(written.value().toString(), new TreeSet<>(ZoneId.getAvailableZoneIds()))
-                    .map(near -> "did you mean " + near + "?")
-                    .orElse("as in: Asia/Tokyo, Europe/Berlin or UTC");
+            String hint = Spelling.hint(
+                    written.value().toString(),
+                    new TreeSet<>(ZoneId.getAvailableZoneIds()),
+                    "as in: Asia/Tokyo, Europe/Berlin or UTC");
             faults.errorIfNew(written.at(), "'timeZone' is not the name of a time zone", hint);
         }
     }

@@ -182,7 +182,7 @@ final class ShowChecks {
     private Optional<Microservice> service(String name, At at) {
         Set<String> known = draft.names("microservices");
         if (!known.contains(name)) {
-            faults.error(at, "'" + name + "' is in 'show' but not in 'microservices'", nearest(name, known, ""));
+            faults.error(at, "'" + name + "' is in 'show' but not in 'microservices'", Spelling.hint(name, known, ""));
         }
         return draft.file().microservice(name);
     }
@@ -218,7 +218,7 @@ final class ShowChecks {
         faults.error(
                 at,
                 "'" + field + "' is in 'show' but not in '" + key + "' of '" + service.name() + "'",
-                nearest(field, names, "add it there, with its address"));
+                Spelling.hint(field, names, "add it there, with its address"));
     }
 
     /** The names in {@code read} or {@code write} of a machine; empty for a tag list, which only the device has, and for other microservices. */
@@ -230,9 +230,5 @@ final class ShowChecks {
                         ? Set.copyOf(
                                 names.keySet().stream().map(Object::toString).toList())
                         : Set.of());
-    }
-
-    private static String nearest(String name, Set<String> known, String otherwise) {
-        return Spelling.nearest(name, known).map(ScalarReader::didYouMean).orElse(otherwise);
     }
 }

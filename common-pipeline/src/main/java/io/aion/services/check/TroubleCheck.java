@@ -3,7 +3,6 @@ package io.aion.services.check;
 import io.aion.catalog.Trait;
 import io.aion.services.Faults;
 import io.aion.services.Spelling;
-import io.aion.services.shape.ScalarReader;
 import java.util.Set;
 
 /** A call for help that could never arrive. */
@@ -18,9 +17,8 @@ public final class TroubleCheck implements ServicesCheck {
             faults.error(
                     draft.at("trouble", "to"),
                     said + "is no microservice of this device",
-                    Spelling.nearest(name, known)
-                            .map(ScalarReader::didYouMean)
-                            .orElse("name one without 'targetNode'; a master also reports its workers' trouble"));
+                    Spelling.hint(
+                            name, known, "name one without 'targetNode'; a master also reports its workers' trouble"));
         } else if (draft.file()
                 .microservice(name)
                 .filter(to -> !to.hasQueue() || (to.isRule() && to.has(Trait.SOURCE)))

@@ -7,7 +7,6 @@ import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.services.Spelling;
 import io.aion.services.UserPage;
-import io.aion.services.shape.ScalarReader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -70,12 +69,7 @@ public final class UserPageChecks implements ServicesCheck {
             At at = draft.at("pages", page.name(), key, i);
             String said = "'" + name + "' is in '" + key + "' of the page '" + page.name() + "'";
             if (!known.contains(name)) {
-                faults.error(
-                        at,
-                        said + " but not in 'microservices'",
-                        Spelling.nearest(name, known)
-                                .map(ScalarReader::didYouMean)
-                                .orElse(""));
+                faults.error(at, said + " but not in 'microservices'", Spelling.hint(name, known, ""));
             } else if (key.equals("sends")
                     && draft.file()
                             .microservice(name)

@@ -33,9 +33,7 @@ public final class ScalarReader {
     Optional<Item> bool(ScalarNode node, String label) {
         Optional<Boolean> value = Scalars.bool(node.getValue());
         if (value.isEmpty()) {
-            String near = Spelling.nearest(node.getValue(), List.of("yes", "no", "true", "false"))
-                    .map(ScalarReader::didYouMean)
-                    .orElse("");
+            String near = Spelling.hint(node.getValue(), List.of("yes", "no", "true", "false"), "");
             faults.error(
                     NodeFacts.at(node),
                     wrong(label, node, "is not yes or no"),
@@ -129,9 +127,7 @@ public final class ScalarReader {
 
     Optional<Item> choice(ScalarNode node, Choice choice, String label) {
         if (!choice.words().contains(node.getValue())) {
-            String hint = Spelling.nearest(node.getValue(), choice.words())
-                    .map(ScalarReader::didYouMean)
-                    .orElse("");
+            String hint = Spelling.hint(node.getValue(), choice.words(), "");
             faults.error(
                     NodeFacts.at(node),
                     wrong(label, node, "is not " + choice.called()),

@@ -5,7 +5,6 @@ import static io.aion.services.Device.isGroup;
 import io.aion.services.At;
 import io.aion.services.Faults;
 import io.aion.services.Spelling;
-import io.aion.services.shape.ScalarReader;
 import io.aion.services.shape.TextRules;
 import io.aion.services.yaml.NodeFacts;
 import io.aion.services.yaml.YamlNodes;
@@ -120,9 +119,7 @@ public final class Placement {
                 ? "it has joined; to make it a worker, run there: aionctl device allow "
                         + (masterName.isEmpty() ? "MASTER" : masterName)
                         + " --manage. If it does not know --manage, update its AION"
-                : Spelling.nearest(target, workers.keySet())
-                        .map(ScalarReader::didYouMean)
-                        .orElse("to make it one, run there: " + HOW_TO_JOIN);
+                : Spelling.hint(target, workers.keySet(), "to make it one, run there: " + HOW_TO_JOIN);
         if (!TextRules.KUBERNETES_NAME.wrong(target).isEmpty()) {
             faults.error(at, "'" + target + "' is no worker, and not " + TextRules.KUBERNETES_NAME.what(), hint);
         } else if (!target.equals(masterName) && (joined.contains(target) || !workers.isEmpty())) {

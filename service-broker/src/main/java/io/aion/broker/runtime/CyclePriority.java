@@ -71,7 +71,6 @@ public final class CyclePriority {
     }
 
     private static Optional<Fault> about(Microservice service, String text, String hint) {
-        return Optional.of(new Fault(
-                Fault.Severity.WARNING, "services.yml", service.line(), 1, "'" + service.name() + "' " + text, hint));
+        return Optional.of(Fault.warning(service.line(), "'" + service.name() + "' " + text, hint));
     }
 }

@@ -1,7 +1,6 @@
 package io.aion.broker.topology;
 
 import io.aion.services.Fault;
-import io.aion.services.Fault.Severity;
 import io.aion.services.ServicesFile;
 import java.util.List;
 import java.util.Optional;
@@ -25,10 +24,7 @@ public final class Capacity {
         if (most <= diskFree.get()) {
             return List.of();
         }
-        return List.of(new Fault(
-                Severity.WARNING,
-                "services.yml",
-                1,
+        return List.of(Fault.warning(
                 1,
                 "if every queue and the log fill up they hold " + most / MEGABYTE + " MB, and RabbitMQ's disk has "
                         + diskFree.get() / MEGABYTE + " MB free",

@@ -2,7 +2,6 @@ package io.aion.broker.topology;
 
 import io.aion.broker.topology.Ownership.Unit;
 import io.aion.services.Fault;
-import io.aion.services.Fault.Severity;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import java.util.List;
@@ -40,10 +39,7 @@ public final class Stranded {
     }
 
     private static Fault warning(String service, long kanban) {
-        return new Fault(
-                Severity.WARNING,
-                "services.yml",
-                1,
+        return Fault.warning(
                 1,
                 kanban + " kanban wait for " + service + ", or for numbers of it, that this file does not have: nothing"
                         + " will handle them",

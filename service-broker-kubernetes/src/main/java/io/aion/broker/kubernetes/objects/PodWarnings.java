@@ -57,8 +57,7 @@ public final class PodWarnings {
 
     /** A warning at the line of a microservice; the text follows its name. */
     public static Fault about(Microservice service, String text, String hint) {
-        return new Fault(
-                Fault.Severity.WARNING, "services.yml", service.line(), 1, "'" + service.name() + "' " + text, hint);
+        return Fault.warning(service.line(), "'" + service.name() + "' " + text, hint);
     }
 
     private void addresses(ServicesFile file, Map<String, String> settings) {
