@@ -45,7 +45,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.springframework.beans.factory.ObjectProvider;
@@ -65,23 +64,11 @@ class InstanceConfiguration {
             ObjectProvider<KubernetesSupport> kubernetes,
             Clock clock)
             throws IOException {
+        Optional<Path> javaHome = Optional.of(Path.of(System.getProperty("java.home")));
         return switch (properties.runtime()) {
-            case LOCAL -> localRuntime(home, clock);
+            case LOCAL -> LocalRuntime.open(LocalRuntimeSettings.in(home.root(), javaHome), clock);
             case KUBERNETES -> kubernetes.getObject().runtime(leadership);
         };
-    }
-
-    private static InstanceRuntime localRuntime(AionHome home, Clock clock) throws IOException {
-        LocalRuntimeSettings defaults = LocalRuntimeSettings.in(home.root());
-        return LocalRuntime.open(
-                new LocalRuntimeSettings(
-                        defaults.home(),
-                        defaults.stopLimit(),
-                        defaults.outputSize(),
-                        defaults.outputFiles(),
-                        defaults.rotateEvery(),
-                        Optional.of(Path.of(System.getProperty("java.home")))),
-                clock);
     }
 
     @Bean
@@ -101,7 +88,6 @@ class InstanceConfiguration {
                 home.root(),
                 servicesDir.folder(),
                 aion.deviceName(),
-                Set.of(),
                 topology::microserviceUrl,
                 AddressVariables.of(aion, properties.kanbanAddr(), properties.kanbanUrl(), System.getenv()),
                 (service, number, all) -> {
@@ -161,16 +147,12 @@ class InstanceConfiguration {
             DesiredFile file,
             Leadership leadership,
             Clock clock) {
-        OwnRabbit own = NamedQueuesOwner.own(address);
         AtomicReference<Runnable> wake = new AtomicReference<>(() -> {});
         InstanceReconciler reconciler = new InstanceReconciler(
                 () -> file.known() ? Optional.of(file.current()) : Optional.empty(),
-                new TracedLaunches(
-                        launches,
-                        (service, number, variables) -> Bridges.of(own, service, number, variables.all()),
-                        namedQueues::notYetTraced),
+                new TracedLaunches(launches, NamedQueuesOwner.own(address), namedQueues::notYetTraced),
                 runtime,
-                RabbitQueues.open(
+                new RabbitQueues(
                         address,
                         clock,
                         notYetReadable(properties, topology),
@@ -214,7 +196,7 @@ class InstanceConfiguration {
             ServiceBrokerProperties properties, InstanceReconciler reconciler, TopologyOwner topology) {
         return new StuckQueuePoller(properties.kanbanUrl(), stuck -> {
             reconciler.stuck(stuck);
-            topology.stuck(stuck);
+            topology.spills().stuck(stuck);
         });
     }
 
@@ -236,7 +218,7 @@ class InstanceConfiguration {
                 instances::facts,
                 queue -> {
                     TopologyStatus status = topology.status();
-                    List<String> full = topology.spills().full().stream()
+                    List<String> full = topology.spills().report().full().stream()
                             .map(SpillReport.FullQueue::queue)
                             .toList();
                     return new RabbitFacts(

@@ -1,10 +1,13 @@
 package io.aion.broker.kubernetes;
 
+import io.aion.broker.ServiceBrokerProperties.Kubernetes;
+import io.aion.broker.instances.Doubling;
 import io.aion.broker.instances.InstanceId;
 import io.aion.broker.kubernetes.objects.Jobs;
 import io.aion.broker.kubernetes.objects.Observation;
 import io.aion.broker.kubernetes.objects.PendingRequest;
 import io.aion.broker.kubernetes.objects.PodLaunch;
+import io.aion.broker.kubernetes.objects.PodSettings;
 import io.aion.broker.kubernetes.objects.Rollback;
 import io.aion.broker.kubernetes.objects.Workloads;
 import io.aion.broker.leadership.ClockReading;
@@ -19,8 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -36,7 +39,8 @@ final class Requests implements AutoCloseable {
     private final Cluster cluster;
     private final SupportingObjects beside;
     private final NewJobs newJobs;
-    private final KubernetesSettings settings;
+    private final Kubernetes settings;
+    private final PodSettings pods;
     private final Map<InstanceId, PendingRequest> orders;
     private final Function<InstanceId, List<String>> secrets;
     private final Supplier<ClockReading> clock;
@@ -58,7 +62,8 @@ final class Requests implements AutoCloseable {
     Requests(
             Cluster cluster,
             SupportingObjects beside,
-            KubernetesSettings settings,
+            Kubernetes settings,
+            PodSettings pods,
             Map<InstanceId, PendingRequest> orders,
             Function<InstanceId, List<String>> secrets,
             Supplier<ClockReading> clock,
@@ -66,27 +71,27 @@ final class Requests implements AutoCloseable {
         this.cluster = cluster;
         this.beside = beside;
         this.settings = settings;
+        this.pods = pods;
         this.orders = orders;
         this.secrets = secrets;
         this.clock = clock;
         this.changed = changed;
-        this.newJobs = new NewJobs(cluster, settings.pods().namespace());
+        this.newJobs = new NewJobs(cluster, pods.namespace());
         workers = new ScheduledThreadPoolExecutor(
                 settings.workers(),
                 Thread.ofPlatform().daemon().name("kubernetes-", 1).factory());
         workers.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        // It rejects a request only when this process ends.
+        workers.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     }
 
     /** Asks for it now, or after the pause that so many failures make. */
     void ask(PendingRequest order, int failures) {
-        try {
-            workers.schedule(
-                    () -> carryOut(order, failures),
-                    failures == 0 ? 0 : settings.pause(failures).toMillis(),
-                    TimeUnit.MILLISECONDS);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("{} is not asked for: this process ends", order.id());
-        }
+        Doubling pauses = new Doubling(settings.firstPause(), settings.longestPause());
+        workers.schedule(
+                () -> carryOut(order, failures),
+                failures == 0 ? 0 : pauses.pause(failures).toMillis(),
+                TimeUnit.MILLISECONDS);
     }
 
     private void carryOut(PendingRequest order, int failures) {
@@ -162,7 +167,7 @@ final class Requests implements AutoCloseable {
     }
 
     private String deployment(PendingRequest order, PodLaunch launch) {
-        Deployment wanted = Workloads.deployment(launch, order.id(), settings.pods());
+        Deployment wanted = Workloads.deployment(launch, order.id(), pods);
         boolean ours = cluster.deployments().stream()
                 .anyMatch(there -> there.getMetadata()
                         .getName()
@@ -186,27 +191,23 @@ final class Requests implements AutoCloseable {
         if (!putting.compareAndSet(false, true)) {
             return;
         }
-        try {
-            workers.execute(() -> {
-                try {
-                    if (beside.due()) {
-                        beside.put();
-                    }
-                    cluster.deployments().stream().filter(Rollback::due).forEach(this::rollBack);
-                    told = "";
-                } catch (RuntimeException e) {
-                    String why = why(e);
-                    if (!why.equals(told)) {
-                        LOG.warn("Services or secrets of microservices: {}; tried again at each look", why);
-                    }
-                    told = why;
-                } finally {
-                    putting.set(false);
+        workers.execute(() -> {
+            try {
+                if (beside.due()) {
+                    beside.put();
                 }
-            });
-        } catch (RejectedExecutionException e) {
-            putting.set(false);
-        }
+                cluster.deployments().stream().filter(Rollback::due).forEach(this::rollBack);
+                told = "";
+            } catch (RuntimeException e) {
+                String why = why(e);
+                if (!why.equals(told)) {
+                    LOG.warn("Services or secrets of microservices: {}; tried again at each look", why);
+                }
+                told = why;
+            } finally {
+                putting.set(false);
+            }
+        });
     }
 
     private void rollBack(Deployment deployment) {
@@ -237,17 +238,13 @@ final class Requests implements AutoCloseable {
         if (ended.isEmpty()) {
             return;
         }
-        try {
-            workers.execute(() -> ended.forEach(job -> {
-                try {
-                    cluster.delete(job);
-                } catch (RuntimeException e) {
-                    LOG.warn("{} could not be taken away: {}", job.getMetadata().getName(), why(e));
-                }
-            }));
-        } catch (RejectedExecutionException e) {
-            LOG.debug("{} is not forgotten: this process ends", id);
-        }
+        workers.execute(() -> ended.forEach(job -> {
+            try {
+                cluster.delete(job);
+            } catch (RuntimeException e) {
+                LOG.warn("{} could not be taken away: {}", job.getMetadata().getName(), why(e));
+            }
+        }));
     }
 
     /** Takes all of ours away. */

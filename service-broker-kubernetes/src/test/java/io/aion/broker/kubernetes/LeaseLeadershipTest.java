@@ -3,7 +3,7 @@ package io.aion.broker.kubernetes;
 import static io.aion.testing.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.broker.leadership.LeaseSettings;
+import io.aion.broker.ServiceBrokerProperties.LeaderElection;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.IOException;
@@ -101,7 +101,7 @@ class LeaseLeadershipTest {
     }
 
     private LeaseLeadership broker(String name, FakeLeases.Way way, Duration duration) {
-        KubernetesAccess access = KubernetesAccess.of(
+        KubernetesAccess access = new KubernetesAccess(
                 new KubernetesClientBuilder()
                         .withConfig(new ConfigBuilder()
                                 .withAutoConfigure(false)
@@ -111,9 +111,10 @@ class LeaseLeadershipTest {
                         .build(),
                 "ns");
         open.push(access);
-        LeaseLeadership leadership = LeaseLeadership.of(
+        LeaseLeadership leadership = new LeaseLeadership(
                 access,
-                new LeaseSettings(
+                new LeaderElection(
+                        true,
                         "lease",
                         name,
                         duration,

@@ -5,7 +5,6 @@ import io.aion.broker.topology.HoldPlan;
 import io.aion.broker.topology.ObservedTopology;
 import io.aion.broker.topology.PlanDelays;
 import io.aion.broker.topology.SpillPlan;
-import io.aion.broker.topology.SpillRoom;
 import io.aion.broker.topology.Topology;
 import io.aion.broker.topology.TopologyAction.Plan;
 import io.aion.broker.topology.TopologyPlan;
@@ -15,13 +14,11 @@ import io.aion.services.ServicesFile;
 import io.aion.services.change.MovedEdges;
 import io.aion.time.SteadyClock;
 import io.aion.topology.Names.Instance;
-import io.aion.topology.StuckQueue;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
@@ -40,7 +37,7 @@ import tools.jackson.databind.JsonNode;
  * resync, since RabbitMQ does not tell what somebody else did to it. Nothing is remembered that a restart would miss but
  * how long queues have been there and empty, and that only begins anew.
  */
-public final class TopologyOwner implements TopologyView, AutoCloseable {
+public final class TopologyOwner implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(TopologyOwner.class);
     /** A plan that still finds work after this many rounds goes on at the next resync: nothing may spin. */
@@ -52,7 +49,6 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
     private final SteadyClock steady;
     private final LongSupplier leading;
     private final ManagementApi api;
-    private final VirtualHostSetup server;
     private final VirtualHost virtualHost;
     private final TopologyObserver observer;
     private final KanbanMover mover;
@@ -62,7 +58,6 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
     private final OwnerThread thread;
     private final TopologyState state;
     private final SourceHold hold;
-    private final CachingConnectionFactory pumping;
     private final SpillOwner spills;
     private volatile Optional<WaitingFile> waiting = Optional.empty();
     private volatile BooleanSupplier rulesFollow = () -> false;
@@ -78,28 +73,17 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
         this.settings = settings;
         this.state = new TopologyState(settings);
         this.steady = new SteadyClock(clock);
-        String place = parts.toString();
         this.api = new ManagementApi(settings.managementUrl(), settings.requestTimeout());
-        this.server = new VirtualHostSetup(api, parts);
         this.virtualHost = new VirtualHost(
-                server, new MicroserviceUser(api, parts, settings.passwordFile(), settings.amqpAddr()), place);
-        this.report = new TopologyReport(state, virtualHost, place, settings, clock);
+                api, parts, new MicroserviceUser(api, parts, settings.passwordFile(), settings.amqpAddr()));
+        this.report = new TopologyReport(state, virtualHost, parts.toString(), settings, clock);
         this.observer = new TopologyObserver(api, parts.virtualHost(), steady);
-        this.connections = connections(address, "topology", settings);
-        this.pumping = connections(address, "spills", settings);
+        this.connections = Connections.named(address.connections(), "topology", settings.requestTimeout());
         this.mover = new KanbanMover(connections, settings.requestTimeout(), settings.resync());
         this.executor = new TopologyExecutor(new RabbitTemplate(connections), api, mover, parts.virtualHost());
         this.hold = new SourceHold(executor, mover, steady, settings.newQueuePause(), this::mayAct);
-        KanbanMover pumps = new KanbanMover(pumping, settings.requestTimeout(), settings.resync());
-        this.spills = new SpillOwner(executor, mover, pumps, settings, steady, clock, this::mayAct);
+        this.spills = new SpillOwner(executor, mover, address, settings, steady, clock, this::mayAct);
         this.thread = new OwnerThread("topology", this::timedLook, this::pause);
-    }
-
-    private static CachingConnectionFactory connections(BrokerAddress address, String use, TopologySettings settings) {
-        CachingConnectionFactory factory = new CachingConnectionFactory(address.connections());
-        factory.setConnectionNameStrategy(_ -> "aion service-broker " + use);
-        factory.setConnectionTimeout((int) settings.requestTimeout().toMillis());
-        return factory;
     }
 
     /**
@@ -143,19 +127,9 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
         }
     }
 
-    /** These instances are stuck or report an outage, and no others. Returns at once. */
-    public void stuck(List<StuckQueue> queues) {
-        spills.stuck(queues);
-    }
-
-    /** Spills and full queues at the last look. */
-    public SpillReport spills() {
-        return spills.report();
-    }
-
-    @Override
-    public boolean hasSpilled(String queue) {
-        return spills.holdsKanban(queue);
+    /** What keeps kanban on disk for stalled receivers. */
+    public SpillOwner spills() {
+        return spills;
     }
 
     /** This service broker may have begun or ceased to act. Returns at once. */
@@ -181,7 +155,7 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
     /** Bytes free on RabbitMQ's disk; absent while it does not answer or can't tell. */
     public Optional<Long> diskFree() throws InterruptedException {
         try {
-            return server.diskFree();
+            return virtualHost.diskFree();
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -202,22 +176,25 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
         return state.isUndeclared(queue);
     }
 
-    @Override
+    /** Whether RabbitMQ answered at the last look; if not, the rest is what was seen before. */
     public boolean reachable() {
         return state.status().reachable();
     }
 
-    @Override
+    /** All of AION's queues as they were last seen; at most one resync (2 s) and RabbitMQ's own 5 s old. */
     public Collection<QueueState> queues() {
         return state.queues().values();
     }
 
-    @Override
+    /** One queue, if it exists. */
     public Optional<QueueState> queue(String name) {
         return Optional.ofNullable(state.queues().get(name));
     }
 
-    @Override
+    /**
+     * The address microservices use: the same virtual host, a user of their own that may publish and consume but not
+     * configure. Absent until that user has been made.
+     */
     public Optional<String> microserviceUrl() {
         return virtualHost.microserviceUrl();
     }
@@ -243,7 +220,7 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
                     .name("close-topology")
                     .start(() -> {
                         connections.destroy();
-                        pumping.destroy();
+                        spills.disconnect();
                     })
                     .join(DISCONNECT);
         } catch (InterruptedException e) {
@@ -284,7 +261,7 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
         }
         try {
             virtualHost.prepare();
-            JsonNode nodes = server.nodes();
+            JsonNode nodes = virtualHost.nodes();
             report.alarm(ServerAlarm.of(nodes));
             if (wanted != null) {
                 more = reconcile(wanted, nodes);
@@ -305,8 +282,7 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
         virtualHost.forget();
         observer.forget();
         hold.forget();
-        spills.stop();
-        pumping.resetConnection();
+        spills.standBy();
         connections.resetConnection();
         state.forget();
     }
@@ -343,15 +319,21 @@ public final class TopologyOwner implements TopologyView, AutoCloseable {
             }
             boolean releases = moveEdges(held, plan, wanted);
             if (state.fileOf(wanted).orElse(null) instanceof ServicesFile file) {
-                SpillRoom room =
-                        VirtualHostSetup.room(nodes, settings.home().root().toFile());
-                boolean blocked = !ServerAlarm.of(nodes).isEmpty();
-                releases |= spills.look(
-                        new SpillOwner.Look(spilled, file, observer.loads(), room, blocked),
-                        outcome.done() == 0 && !releases && !plan.changesRoutes());
+                SpillLook look = SpillLook.of(
+                        spilled,
+                        file,
+                        observer.loads(),
+                        nodes,
+                        settings.home().root().toFile());
+                releases |= spills.look(look, outcome.done() == 0 && !releases && !plan.changesRoutes());
             }
             // What was sent before its hint was bound is found by looking.
-            if (report.seen(plan.withPending(hold.pending()), outcome, observed, wanted, spills().spills())
+            if (report.seen(
+                            plan.withPending(hold.pending()),
+                            outcome,
+                            observed,
+                            wanted,
+                            spills.report().spills())
                     || outcome.done() > 0) {
                 changed.run();
             }
