@@ -1,11 +1,14 @@
 package io.aion.status.rules;
 
+import io.aion.catalog.Trait;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.spring.RevisionHistory;
 import io.aion.spring.SpillFile;
 import io.aion.status.rules.group.EmptyQueues;
+import io.aion.status.rules.group.RuleTrouble;
 import io.aion.status.rules.plan.Leftovers;
+import io.aion.status.rules.plan.RuleDefinition;
 import io.aion.topology.Names;
 import io.aion.topology.Names.Instance;
 import java.nio.file.Path;
@@ -14,7 +17,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -28,6 +33,9 @@ final class LeftoverWatch {
     /** At the start. A removed rule that begins later than the others may send late kanban. */
     private static final Duration CONNECT = Duration.ofSeconds(3);
 
+    /** An ordinary move takes a few seconds. */
+    private static final Duration MOVED_WITHIN = Duration.ofSeconds(30);
+
     private final Leftovers leftovers = new Leftovers();
     private final RevisionHistory history;
     private final Supplier<EmptyQueues> queues;
@@ -37,6 +45,9 @@ final class LeftoverWatch {
 
     /** For each detour that nobody has seen yet, the {@link System#nanoTime()} until which it may appear. */
     private final Map<String, Long> expected = new HashMap<>();
+
+    /** For each detour in which kanban wait, the {@link System#nanoTime()} since which they do. */
+    private final Map<String, Long> filledSince = new ConcurrentHashMap<>();
 
     private volatile Map<String, String> detours = Map.of();
     private volatile Map<String, String> spilled = Map.of();
@@ -93,6 +104,20 @@ final class LeftoverWatch {
         return all;
     }
 
+    /** The newest readings are last in a move, so an alarm is blind during a long one. For any thread. */
+    Optional<RuleTrouble> trouble(RuleDefinition rule) {
+        long now = System.nanoTime();
+        return detours.entrySet().stream()
+                .filter(detour -> rule.has(Trait.RAISES_ALARMS) && rule.isReachedFrom(detour.getValue()))
+                .map(Map.Entry::getKey)
+                .filter(queue -> now - filledSince.getOrDefault(queue, now) > MOVED_WITHIN.toNanos())
+                .findAny()
+                .map(queue -> RuleTrouble.of(
+                        rule.instance(),
+                        RuleTrouble.Cause.UPSTREAM,
+                        "its kanban wait in " + queue + " until AION has moved them; see: aionctl get services"));
+    }
+
     /** A spill feeds its queue only when that is nearly empty, so an empty queue does not show that all kanban have come. */
     void spills(List<SpillFile.Spill> open) {
         Map<String, String> queues = new HashMap<>();
@@ -137,7 +162,13 @@ final class LeftoverWatch {
             } else if (found != EmptyQueues.Probe.MISSING && found != EmptyQueues.Probe.UNKNOWN) {
                 expected.remove(queue);
             }
+            if (found == EmptyQueues.Probe.WAITING) {
+                filledSince.putIfAbsent(queue, System.nanoTime());
+            } else if (found != EmptyQueues.Probe.UNKNOWN) {
+                filledSince.remove(queue);
+            }
         }
         detours = leftovers.detours();
+        filledSince.keySet().retainAll(detours.keySet());
     }
 }

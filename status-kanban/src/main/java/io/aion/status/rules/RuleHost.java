@@ -168,7 +168,7 @@ public final class RuleHost implements AutoCloseable {
     public synchronized RuleTroubles troubles(List<StuckQueue> stuck) {
         List<RuleTrouble> own = Stream.concat(
                         groups.values().stream().flatMap(group -> group.troubles().stream()),
-                        rules.stream().flatMap(rule -> limits.trouble(rule).stream()))
+                        rules.stream().flatMap(rule -> limits.trouble(rule).or(() -> leftovers.trouble(rule)).stream()))
                 .toList();
         troubleSince.keySet().retainAll(own.stream().map(RuleTrouble::instance).toList());
         own.forEach(one -> troubleSince.putIfAbsent(one.instance(), System.nanoTime()));

@@ -129,6 +129,31 @@ class RuleChangeTest extends HostedRules {
     }
 
     @Test
+    @Tag("more")
+    void windowsAndAlarmsReportThatTheyWaitForAMove() throws Exception {
+        String rules = WARM + "  sum: {readyMade: {window: {every: 100ms, wait: 100ms, fields: {temp: [sum]}}}}\n";
+        try (Wires wires = new Wires("sum", "total", "warm", "hot");
+                Running host = new Running(wires, TestRedis.get())) {
+            String rows = wires.tap("total", "default.1");
+            put(wires, "total", 0, Map.of("temp", 1));
+            put(wires, "total", 120_000, Map.of("temp", 2));
+            put(wires, "sum", 120_001, Map.of("temp", 4));
+            put(wires, "warm", 0, Map.of("badge", "B", "temp", 12));
+
+            keepRevision(rules);
+            host.follow(rules.replace("sum: {", "total: {renamedFrom: sum, ")
+                    .replace("warm: {", "hot: {renamedFrom: warm, "));
+            host.awaitTrouble("total UPSTREAM", "hot UPSTREAM");
+            assertThat(host.host.troubles(List.of()).asStuck()).hasSize(2);
+
+            wires.delete(Names.beforeQueue("sum", 1));
+            wires.delete(Names.beforeQueue("warm", 1));
+            take(wires, rows, 1);
+            host.awaitTrouble();
+        }
+    }
+
+    @Test
     void aKanbanThatIsOvertakenDuringARenameIsNotLate() throws Exception {
         String rules = WARM + "  sum: {readyMade: {window: {every: 100ms, wait: 100ms, fields: {temp: [sum]}}}}\n";
         try (Wires wires = new Wires("sum", "total", "warm", "hot");

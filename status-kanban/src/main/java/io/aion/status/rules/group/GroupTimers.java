@@ -84,6 +84,9 @@ final class GroupTimers {
             } else {
                 notBefore = now + RETRY;
             }
+            // A compute's timers only forget.
+            boolean sends = !member.definition.has(Trait.HANDS_ON_EACH);
+            member.health.stands(sends && member.journal.nextTime() < until - HOLD_ALARM, now);
             // The rules after it must know of the windows that it has opened in this turn.
             member.owed.add(member.openWindows());
         }

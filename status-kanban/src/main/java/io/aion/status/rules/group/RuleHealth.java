@@ -22,6 +22,7 @@ final class RuleHealth {
     private long took;
     private long tookInTurn;
     private long restsUntil;
+    private long standsSince = Long.MAX_VALUE;
     private long slowInARow;
     private long refusedInARow;
     private boolean hasJudged;
@@ -62,6 +63,11 @@ final class RuleHealth {
         tookInTurn = 0;
     }
 
+    /** @param overdue whether an output was due over a minute ago, and still waits for older kanban */
+    synchronized void stands(boolean overdue, long now) {
+        standsSince = overdue ? Math.min(standsSince, now) : Long.MAX_VALUE;
+    }
+
     synchronized Optional<RuleTrouble> trouble(RuleInbox inbox, RuleOutbox outbox, long now) {
         if (!inbox.isReading()) {
             return trouble(RuleTrouble.Cause.NO_QUEUE, "it can't read its queue; if this lasts, check RabbitMQ");
@@ -85,6 +91,11 @@ final class RuleHealth {
                     RuleTrouble.Cause.SLOW,
                     "it takes " + Math.max(took, now - entered)
                             + " ms for one kanban; simplify its expressions and patterns");
+        }
+        if (now - standsSince > PATIENCE) {
+            return trouble(
+                    RuleTrouble.Cause.UPSTREAM,
+                    "its outputs are over a minute late, because older kanban still wait; see: aionctl get services");
         }
         return Optional.empty();
     }

@@ -1,6 +1,5 @@
 package io.aion.status.rules.group;
 
-import io.aion.status.rules.plan.Leftovers;
 import io.aion.status.rules.plan.RuleDefinition;
 import io.aion.topology.Names;
 import io.aion.topology.Names.Instance;
@@ -46,7 +45,7 @@ public final class Upstream {
                         .filter(one -> !group.contains(one))
                         .allMatch(one -> running.get(one) instanceof GroupMember member && member.keepsUp())
                 && detours.get().entrySet().stream()
-                        .filter(detour -> leadsTo(detour.getValue(), rule))
+                        .filter(detour -> rule.isReachedFrom(detour.getValue()))
                         .map(detour -> queues.probe(detour.getKey()))
                         .allMatch(found -> found == EmptyQueues.Probe.EMPTY || found == EmptyQueues.Probe.MISSING)
                 && rule.upstream().stream().allMatch(this::isEmpty);
@@ -54,7 +53,7 @@ public final class Upstream {
 
     /** Whether the service broker is moving kanban on a way to the rule. */
     boolean hasDetour(RuleDefinition rule) {
-        return detours.get().values().stream().anyMatch(service -> leadsTo(service, rule));
+        return detours.get().values().stream().anyMatch(rule::isReachedFrom);
     }
 
     /** As {@link EmptyQueues#hasJustReturned}. */
@@ -74,11 +73,5 @@ public final class Upstream {
         return rule.rulesBefore().stream()
                 .anyMatch(one -> running.get(one) instanceof GroupMember member
                         && member.owed.has(from, until, Uptime.millis()));
-    }
-
-    private static boolean leadsTo(String service, RuleDefinition rule) {
-        return service.equals(Leftovers.ANY)
-                || service.equals(rule.instance().service())
-                || rule.upstream().stream().anyMatch(one -> one.service().equals(service));
     }
 }

@@ -99,6 +99,13 @@ public record RuleDefinition(
         return Names.beforeQueue(instance.service(), instance.number());
     }
 
+    /** Whether kanban that wait for this microservice, or for {@link Leftovers#ANY}, may reach it. */
+    public boolean isReachedFrom(String service) {
+        return service.equals(Leftovers.ANY)
+                || service.equals(instance.service())
+                || upstream.stream().anyMatch(one -> one.service().equals(service));
+    }
+
     /** The rules that get an output with this key, possibly none. Empty if the output goes by RabbitMQ. */
     public Optional<List<Instance>> targetsInside(String key) {
         return Optional.ofNullable(inside.get(keys.contains(key) ? key : Kanban.DEFAULT_KEY));
