@@ -71,9 +71,9 @@ public final class SpillFile {
         }
     }
 
-    /** The file of this device. */
+    /** The file of this device. It lies in {@code config}, because the pod of status-kanban mounts that folder and not the whole home. */
     public SpillFile(AionHome home) {
-        file = new OwnFile(home.root().resolve("spills.json"));
+        file = new OwnFile(home.config().resolve("spills.json"));
     }
 
     /** Its content; {@link State#NONE} if it is missing or damaged. */
