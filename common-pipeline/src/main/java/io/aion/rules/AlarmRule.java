@@ -65,7 +65,7 @@ sealed class AlarmRule implements Rule permits LimitRule {
         Map<String, Object> group = series.group(input.metadata());
         String name = settings.mode() + series.name(group);
         return action == null
-                ? new AlarmStep(settings, state, name).read(input, group, now, null)
+                ? new AlarmReading(settings, state, name, input).byCondition(group, now)
                 : act(state, name, action, input, now);
     }
 

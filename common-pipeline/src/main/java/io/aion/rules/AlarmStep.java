@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step in the life of the alarm of one series: a reading, a deadline, or what a person does. The outputs are the same whether
+ * One step in the life of the alarm of one series: an {@link AlarmReading}, a deadline, or what a person does. The outputs are the same whether
  * the clock or a later kanban shows that a deadline has passed.
  */
 final class AlarmStep {
@@ -29,10 +29,11 @@ final class AlarmStep {
     private static final String UNSEEN = "unseen\n";
     private static final String SHELF = "shelf\n";
 
+    final AlarmEntry alarm;
+
     private final AlarmSettings settings;
     private final RuleState state;
     private final String name;
-    private final AlarmEntry alarm;
     private @Nullable AlarmEntry shelf;
 
     private final List<Output> outputs = new ArrayList<>(0);
@@ -51,36 +52,6 @@ final class AlarmStep {
     /** The name of the series to which an entry belongs. */
     static String seriesOf(String entry) {
         return entry.startsWith(UNSEEN) || entry.startsWith(SHELF) ? entry.substring(entry.indexOf('\n') + 1) : entry;
-    }
-
-    /** @param limit the row of the tag, for a kanban that {@link LimitRule} has made */
-    Step read(RuleInput input, Map<String, Object> group, long now, @Nullable Limit limit) {
-        long own = settings.series.ownTime(input, alarm.latest);
-        boolean overtaken = followClock(own, input);
-        if (overtaken && (alarm.phase != Phase.NORMAL || settings.isSilence())) {
-            // An old reading may begin an alarm, but must not end what a newer one has begun.
-            return step(state.due(name));
-        }
-        alarm.latestSender = own < alarm.latest ? alarm.latestSender : input.sender();
-        long time = Math.max(own, alarm.latest);
-        passDeadlines(time, input.time());
-        alarm.group = group;
-        alarm.latest = time;
-        alarm.expiry = settings.expiry.renewed(now);
-        try {
-            if (limit == null) {
-                judge(input, new Scope(own, input.sender(), settings.context.zone()), time);
-            } else if (input.metadata().get("value") instanceof Object value) {
-                judge(input, limit, value, time);
-            }
-        } catch (Refusal e) {
-            // Nobody knows now whether the trouble is over, so the wait before clearing begins anew.
-            if (alarm.clearing == null) {
-                throw e;
-            }
-            throw new Refusal(e.reason(), state.note(name, "clearing", null));
-        }
-        return state.withRoom(step(now + alarm.deadline - time));
     }
 
     Step wake(String entry) {
@@ -143,31 +114,8 @@ final class AlarmStep {
                 shelved));
     }
 
-    /** Returns whether the kanban has waited on its way while newer ones came by another. */
-    private boolean followClock(long own, RuleInput input) {
-        SourceClock clock = new SourceClock(state.value(name));
-        boolean ahead = clock.jumpedAhead(own, alarm.latest, input);
-        boolean wasSet =
-                alarm.latest != Long.MIN_VALUE && SourceClock.isUnset(alarm.latest) && !SourceClock.isUnset(own);
-        boolean behind = own + SourceClock.MAX_OVERTAKEN < alarm.latest;
-        boolean overtaken = behind && !clock.wasSetBack(own, alarm.latest, input);
-        boolean sameWay = !input.rerouted() && !alarm.isOtherWay(input.sender());
-        if (overtaken && sameWay && settings.context.arrival() == ArrivalOrder.BY_TIME) {
-            throw new Refusal(
-                    "it is late: its time is " + Times.text(own) + ", and the alarm has gone on to "
-                            + Times.text(alarm.latest),
-                    state.note(name, SourceClock.KEY, clock.value()));
-        }
-        if (ahead || wasSet || (behind && !overtaken)) {
-            alarm.jumpTo(own);
-        }
-        alarm.acted = Math.min(alarm.acted, input.arrived());
-        alarm.clock = clock.value();
-        return overtaken && !(sameWay && settings.context.arrival() == ArrivalOrder.JOINED);
-    }
-
     /** @param deviceTime counts for the shelf */
-    private void passDeadlines(long time, long deviceTime) {
+    void passDeadlines(long time, long deviceTime) {
         // Before the first kanban, the deadline is on the caller's clock.
         boolean reached = alarm.waits() && alarm.latest != Long.MIN_VALUE && time >= alarm.deadline;
         if (shelf != null && deviceTime >= shelf.deadline) {
@@ -182,65 +130,7 @@ final class AlarmStep {
         }
     }
 
-    private void judge(RuleInput input, Scope scope, long time) {
-        if (alarm.phase == Phase.RAISED) {
-            if (!settings.isOver(input.metadata(), scope)) {
-                alarm.clearing = null;
-                return;
-            }
-            if (alarm.clearing == null) {
-                alarm.clearingSince = time;
-                alarm.deadline = time + settings.clearAfter;
-            }
-            alarm.clearing = input.kanban();
-            if (time >= alarm.deadline) {
-                reachDeadline();
-            }
-            if (!settings.isSilence()) {
-                return;
-            }
-        }
-        if (!settings.holds(input.metadata(), scope)) {
-            alarm.phase = Phase.NORMAL;
-            return;
-        }
-        if (settings.isSilence() || alarm.phase == Phase.NORMAL) {
-            alarm.begin(time, settings.delay);
-        }
-        await(input, time);
-    }
-
-    /** A value that jumps from one limit beyond the other ends its alarm, and begins a new one. */
-    private void judge(RuleInput input, Limit limit, Object value, long time) {
-        String before = String.valueOf(alarm.kanban.metadata().get(AlarmEntry.SIDE));
-        if (alarm.phase == Phase.RAISED) {
-            if (limit.side(value, before).equals(before)) {
-                return;
-            }
-            alarm.clearing = input.kanban();
-            alarm.deadline = time;
-            reachDeadline();
-        }
-        String side = limit.side(value, Limit.OK);
-        if (side.equals(Limit.OK)) {
-            alarm.phase = Phase.NORMAL;
-            return;
-        }
-        if (alarm.phase == Phase.NORMAL || !side.equals(before)) {
-            alarm.begin(time, limit.delay());
-        }
-        await(input, time);
-    }
-
-    private void await(RuleInput input, long time) {
-        alarm.kanban = input.kanban();
-        alarm.sender = input.sender();
-        if (time >= alarm.deadline) {
-            reachDeadline();
-        }
-    }
-
-    private void reachDeadline() {
+    void reachDeadline() {
         if (alarm.phase == Phase.PENDING) {
             alarm.phase = Phase.RAISED;
             alarm.text = settings.hasLimits
@@ -346,7 +236,7 @@ final class AlarmStep {
         }
     }
 
-    private Step step(long due) {
+    Step step(long due) {
         if (settings.hasLimits && alarm.phase == Phase.NORMAL) {
             remove(name);
         } else {

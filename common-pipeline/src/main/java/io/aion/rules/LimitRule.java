@@ -2,6 +2,7 @@ package io.aion.rules;
 
 import io.aion.kanban.Kanban;
 import io.aion.rules.AlarmEntry.Phase;
+import io.aion.rules.AlarmReading.MachineTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,7 +14,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code alarm} with {@code limits}: each machine and tag has an alarm of its own. {@link AlarmStep} gets only the values that change
+ * {@code alarm} with {@code limits}: each machine and tag has an alarm of its own. {@link AlarmReading} gets only the values that change
  * something, each as a small kanban. So an ordinary value costs two look-ups, and a tag within its limits has no entry.
  */
 final class LimitRule extends AlarmRule {
@@ -21,10 +22,11 @@ final class LimitRule extends AlarmRule {
     /** Begins the name of an entry. The tag follows in the same line, where other alarms have their mode. */
     private static final String MODE = "limit ";
 
+    /** The same for the entry with the time of a machine's last reading. The sender follows. */
+    private static final String CLOCK = "clock ";
+
     private static final String TAG = "tag";
     private static final String VALUE = "value";
-    /** A raised alarm notes the time of its tag's latest value so often, in ms. An older reading then can't clear it. */
-    private static final long NOTE_TIME_EVERY = 10_000;
 
     private final Limits limits;
     /** For the kanban of a single machine, which has no name. Without a row for all machines, those go to {@code dead}. */
@@ -58,13 +60,13 @@ final class LimitRule extends AlarmRule {
     public Step start(RuleState state, long now) {
         Step dropped = drop(
                 state,
-                name -> !isOwn(name) || (limits.complete() && row(name) == null),
+                name -> !isOwn(name, CLOCK) && (!isOwn(name, MODE) || (limits.complete() && row(name) == null)),
                 now,
                 Map.of("reason", "removed"));
         Map<String, StateEntry> written = new HashMap<>();
         Set<String> removed = new HashSet<>(dropped.removed());
         state.entries().forEach((name, entry) -> {
-            if (AlarmEntry.is(entry.value(), Phase.PENDING) && isOwn(name) && row(name) instanceof Limit limit) {
+            if (AlarmEntry.is(entry.value(), Phase.PENDING) && isOwn(name, MODE) && row(name) instanceof Limit limit) {
                 AlarmEntry alarm = new AlarmEntry(entry.value());
                 Object value = alarm.kanban.metadata().get(VALUE);
                 long due = alarm.adjustWait(limit.delay(), 0, entry.due(), now);
@@ -88,8 +90,9 @@ final class LimitRule extends AlarmRule {
         if (OperatorAction.of(input, its).orElse(null) instanceof OperatorAction action) {
             return act(state, MODE + metadata.get(TAG) + ending, action, input, now);
         }
-        long time = series.ownTime(input, Long.MIN_VALUE);
-        Step all = new Step(new ArrayList<>(), new HashMap<>(), new HashSet<>());
+        String clock = CLOCK + input.sender().replace('\n', ' ') + ending;
+        MachineTime time = new AlarmReading(settings, state, clock, input).machineTime();
+        Step all = new Step(new ArrayList<>(), new HashMap<>(Map.of(clock, time.clock())), new HashSet<>());
         for (Limit limit : limits.of(name(machine))) {
             Object value = limit.valueIn(metadata);
             if (value == null && limit.delay() == 0) {
@@ -98,30 +101,17 @@ final class LimitRule extends AlarmRule {
             String name = MODE + limit.tag() + ending;
             Map<String, @Nullable Object> entry = state.value(name);
             String raised = AlarmEntry.is(entry, Phase.RAISED) ? AlarmEntry.side(entry) : Limit.OK;
-            if (changes(entry, limit, value, raised, time) && !mayBeWrongRow(entry, limit)) {
+            if (changes(entry, limit, value, raised, time.time()) && !mayBeWrongRow(entry, limit)) {
                 Kanban small = small(metadata, limit, value, raised, input.sender());
                 Map<String, Object> group = new LinkedHashMap<>(machine);
                 group.put(TAG, limit.tag());
-                Step step = read(new AlarmStep(settings, state, name), input.with(small), group, now, limit);
+                Step step = new AlarmReading(settings, state, name, input.with(small)).byLimit(limit, group, time, now);
                 all.outputs().addAll(step.outputs());
                 all.written().putAll(step.written());
                 all.removed().addAll(step.removed());
             }
         }
-        all.removed().removeAll(all.written().keySet());
         return state.withRoom(all);
-    }
-
-    /** A value that is late for one alarm must not keep the reading from the others. */
-    private static Step read(AlarmStep alarm, RuleInput small, Map<String, Object> group, long now, Limit limit) {
-        try {
-            return alarm.read(small, group, now, limit);
-        } catch (Refusal refusal) {
-            if (refusal.noted().written().isEmpty()) {
-                throw refusal;
-            }
-            return refusal.noted();
-        }
     }
 
     /** While the file has an error, the row that has raised this alarm may be the one that is left out. */
@@ -138,8 +128,7 @@ final class LimitRule extends AlarmRule {
     private static boolean changes(
             Map<String, @Nullable Object> entry, Limit limit, @Nullable Object value, String raised, long time) {
         if (!AlarmEntry.is(entry, Phase.PENDING)) {
-            boolean due = !raised.equals(Limit.OK) && time - NOTE_TIME_EVERY >= Metadata.whole(entry, "latest", time);
-            return value != null && (due || !limit.side(value, raised).equals(raised));
+            return value != null && !limit.side(value, raised).equals(raised);
         }
         return time >= Metadata.whole(entry, "deadline")
                 || (value != null
@@ -179,8 +168,8 @@ final class LimitRule extends AlarmRule {
         return Kanban.of(fields);
     }
 
-    private boolean isOwn(String name) {
-        return name.startsWith(MODE) && name.startsWith(series.prefix(), name.indexOf('\n') + 1);
+    private boolean isOwn(String name, String mode) {
+        return name.startsWith(mode) && name.startsWith(series.prefix(), name.indexOf('\n') + 1);
     }
 
     private @Nullable Limit row(String name) {

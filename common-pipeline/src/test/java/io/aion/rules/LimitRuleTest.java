@@ -54,7 +54,7 @@ class LimitRuleTest {
 
         bench.act(5_500, Kind.SEEN, Map.of("tag", "heat")).live(6_000, "{heat: 0.2}");
         assertThat(bench.takeKeys()).containsExactly("raised 3000", "cleared 6000");
-        assertThat(bench.state.entries()).isEmpty();
+        assertThat(bench.state.entries()).as("only the machine's clock").hasSize(1);
     }
 
     @Test
@@ -105,14 +105,36 @@ class LimitRuleTest {
     }
 
     @Test
-    void aLateReadingClearsNothingAndStillReachesTheOtherTags() {
-        RuleBench bench = bench(",heat,,80\n,bar,,9").live(0, "{heat: 90}").live(600_000, "{heat: 91}");
+    void aLateReadingIsGivenUpAndNeitherRaisesNorClearsAlsoAfterARestart() {
+        RuleBench bench = bench(",heat,,80\n,bar,,9").live(0, of("p", "heat: 90, bar: 1"));
+        bench.live(8_000, of("p", "heat: 91, bar: 1")).change(ALARM, HEADER + ",heat,,80\n,bar,,9");
         bench.take();
 
-        bench.old(300_000, "{heat: 20, bar: 10}");
+        assertThatThrownBy(() -> bench.old(4_000, of("p", "heat: 20, bar: 10"))).hasMessageStartingWith("it is late");
+        bench.old(4_000, of("q", "bar: 10"));
 
-        assertThat(bench.take("alarm.text")).containsExactly("bar is above 9");
+        assertThat(bench.take("alarm.text")).containsExactly("q, bar is above 9");
         assertThat(bench.raised()).hasSize(2);
+    }
+
+    @Test
+    void aSenderThatLagsHasItsOwnTagsButEndsNoNewerAlarm() {
+        RuleBench bench = bench(",heat,,80\n,mean,,9").live(60_000, "{heat: 90}");
+
+        bench.send(RuleBench.kanban("{mean: 10, heat: 20}"), "window", 10_000);
+        bench.send(RuleBench.kanban("{mean: 1}"), "window", 20_000);
+
+        assertThat(bench.takeKeys()).containsExactly("raised 60000", "raised 10000", "cleared 20000");
+    }
+
+    @Test
+    void allTagsFollowAClockThatIsSetBack() {
+        RuleBench bench = bench(",heat,,80\n,bar,,9").live(0, "{heat: 90, bar: 10}");
+        bench.take();
+
+        bench.clock(-3_600_000).live(1_000, "{heat: 20}").live(2_000, "{bar: 1}");
+
+        assertThat(bench.takeKeys()).containsExactly("cleared -3599000", "cleared -3598000");
     }
 
     @Test

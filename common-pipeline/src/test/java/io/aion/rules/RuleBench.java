@@ -21,7 +21,7 @@ final class RuleBench {
     private final List<Output> outputs = new ArrayList<>();
     private Rule rule;
     private long now;
-    private int writes;
+    private long writes;
     /** By how much the device's clock is wrong. */
     private long clockError;
 
@@ -134,8 +134,8 @@ final class RuleBench {
         return this;
     }
 
-    /** How many entries the steps have written. */
-    int writes() {
+    /** How many entries the steps have written, but for the clocks of machines. */
+    long writes() {
         return writes;
     }
 
@@ -168,7 +168,7 @@ final class RuleBench {
 
     private void apply(Step step) {
         state.apply(step);
-        writes += step.written().size();
+        writes += step.written().keySet().stream().filter(name -> !name.startsWith("clock ")).count();
         // A store gives an entry back as a kanban would hold it.
         step.written()
                 .forEach((name, entry) -> state.put(
