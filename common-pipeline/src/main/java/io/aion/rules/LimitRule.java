@@ -3,6 +3,7 @@ package io.aion.rules;
 import io.aion.kanban.Kanban;
 import io.aion.rules.AlarmEntry.Phase;
 import io.aion.rules.AlarmReading.MachineTime;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,6 +28,20 @@ final class LimitRule extends AlarmRule {
 
     private static final String TAG = "tag";
     private static final String VALUE = "value";
+
+    /** Of the tags that wait, are raised or are shelved. The rest of the state is for each machine's clock and {@link #LEFT_OUT}. */
+    static final int MAX_TAGS = RuleState.MAX_ENTRIES - 1_000;
+
+    /** Beyond that, a machine gets one alarm for all its further tags. To give up its readings would also lose what they clear. */
+    private static final Limit LEFT_OUT = Limit.of(
+            "(further tags)",
+            null,
+            BigDecimal.ZERO,
+            BigDecimal.ZERO,
+            0,
+            "high",
+            "Further tags are beyond their limits, but one rule holds only " + MAX_TAGS
+                    + " alarms; divide its file among several rules");
 
     private final Limits limits;
     /** For the kanban of a single machine, which has no name. Without a row for all machines, those go to {@code dead}. */
@@ -86,32 +101,10 @@ final class LimitRule extends AlarmRule {
         Map<String, @Nullable Object> metadata = input.metadata();
         Series its = Metadata.has(metadata, series.by()) ? series : unnamed;
         Map<String, Object> machine = its.group(metadata);
-        String ending = "\n" + series.name(machine);
         if (OperatorAction.of(input, its).orElse(null) instanceof OperatorAction action) {
-            return act(state, MODE + metadata.get(TAG) + ending, action, input, now);
+            return act(state, MODE + metadata.get(TAG) + "\n" + series.name(machine), action, input, now);
         }
-        String clock = CLOCK + input.sender().replace('\n', ' ') + ending;
-        MachineTime time = new AlarmReading(settings, state, clock, input).machineTime();
-        Step all = new Step(new ArrayList<>(), new HashMap<>(Map.of(clock, time.clock())), new HashSet<>());
-        for (Limit limit : limits.of(name(machine))) {
-            Object value = limit.valueIn(metadata);
-            if (value == null && limit.delay() == 0) {
-                continue;
-            }
-            String name = MODE + limit.tag() + ending;
-            Map<String, @Nullable Object> entry = state.value(name);
-            String raised = AlarmEntry.is(entry, Phase.RAISED) ? AlarmEntry.side(entry) : Limit.OK;
-            if (changes(entry, limit, value, raised, time.time()) && !mayBeWrongRow(entry, limit)) {
-                Kanban small = small(metadata, limit, value, raised, input.sender());
-                Map<String, Object> group = new LinkedHashMap<>(machine);
-                group.put(TAG, limit.tag());
-                Step step = new AlarmReading(settings, state, name, input.with(small)).byLimit(limit, group, time, now);
-                all.outputs().addAll(step.outputs());
-                all.written().putAll(step.written());
-                all.removed().addAll(step.removed());
-            }
-        }
-        return state.withRoom(all);
+        return new Reading(state, input, machine, now).step();
     }
 
     /** While the file has an error, the row that has raised this alarm may be the one that is left out. */
@@ -173,10 +166,71 @@ final class LimitRule extends AlarmRule {
     }
 
     private @Nullable Limit row(String name) {
-        return limits.of(name(group(name)), name.substring(MODE.length(), name.indexOf('\n')));
+        String tag = name.substring(MODE.length(), name.indexOf('\n'));
+        return tag.equals(LEFT_OUT.tag()) ? LEFT_OUT : limits.of(name(group(name)), tag);
     }
 
     private String name(Map<String, Object> machine) {
         return Metadata.text(Objects.requireNonNullElse(machine.get(series.by()), ""));
+    }
+
+    /** What one reading of a machine changes. */
+    private final class Reading {
+
+        private final RuleState state;
+        private final RuleInput input;
+        private final Map<String, Object> machine;
+        private final long now;
+        private final String ending;
+        private final MachineTime time;
+        private final Step all = new Step(new ArrayList<>(), new HashMap<>(), new HashSet<>());
+        private int room;
+        private long leftOut;
+
+        Reading(RuleState state, RuleInput input, Map<String, Object> machine, long now) {
+            this.state = state;
+            this.input = input;
+            this.machine = machine;
+            this.now = now;
+            ending = "\n" + series.name(machine);
+            room = MAX_TAGS - state.lastingEntries();
+            String clock = CLOCK + input.sender().replace('\n', ' ') + ending;
+            time = new AlarmReading(settings, state, clock, input).machineTime();
+            all.written().put(clock, time.clock());
+        }
+
+        Step step() {
+            for (Limit limit : limits.of(name(machine))) {
+                Object value = limit.valueIn(input.metadata());
+                if (value != null || limit.delay() > 0) {
+                    judge(limit, value);
+                }
+            }
+            // Only a full reading that finds room shows that no tag is left out any more.
+            if (leftOut > 0 || (room > 0 && !PartialReadings.isUnchanged(input.metadata(), LEFT_OUT.tag()))) {
+                judge(LEFT_OUT, leftOut);
+            }
+            return state.withRoom(all);
+        }
+
+        private void judge(Limit limit, @Nullable Object value) {
+            String name = MODE + limit.tag() + ending;
+            Map<String, @Nullable Object> entry = state.value(name);
+            String raised = AlarmEntry.is(entry, Phase.RAISED) ? AlarmEntry.side(entry) : Limit.OK;
+            if (!changes(entry, limit, value, raised, time.time()) || mayBeWrongRow(entry, limit)) {
+                return;
+            }
+            if (entry.isEmpty() && !limit.equals(LEFT_OUT) && room-- <= 0) {
+                leftOut++;
+                return;
+            }
+            Kanban small = small(input.metadata(), limit, value, raised, input.sender());
+            Map<String, Object> group = new LinkedHashMap<>(machine);
+            group.put(TAG, limit.tag());
+            Step step = new AlarmReading(settings, state, name, input.with(small)).byLimit(limit, group, time, now);
+            all.outputs().addAll(step.outputs());
+            all.written().putAll(step.written());
+            all.removed().addAll(step.removed());
+        }
     }
 }

@@ -95,6 +95,11 @@ public final class RuleState {
         return Collections.unmodifiableMap(entries);
     }
 
+    /** How many entries can't go to make room. */
+    int lastingEntries() {
+        return entries.size() - evictable.size();
+    }
+
     /** Whether it is far enough from its limit to keep what it could also send. */
     boolean hasSpareRoom() {
         return size < MAX_SIZE / 8;
@@ -143,7 +148,7 @@ public final class RuleState {
         if (count > Math.max(MAX_ENTRIES, entries.size())) {
             throw new Refusal("the rule follows " + MAX_ENTRIES + " values of 'by' already, which is its limit;"
                     + " choose a field with fewer values, or give a compute or an alarm 'forgetAfter'."
-                    + " With 'limits', each tag beyond its limits counts: divide the file among several alarms");
+                    + " With 'limits', divide the file among several alarms");
         }
         if (total > MAX_SIZE) {
             throw new Refusal("the rule would have to remember more than " + (MAX_SIZE >> 20)

@@ -9,6 +9,8 @@ import io.aion.testing.Seeds;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class LimitRuleTest {
@@ -135,6 +137,35 @@ class LimitRuleTest {
         bench.clock(-3_600_000).live(1_000, "{heat: 20}").live(2_000, "{bar: 1}");
 
         assertThat(bench.takeKeys()).containsExactly("cleared -3599000", "cleared -3598000");
+    }
+
+    @Test
+    void beyondItsRoomEachMachineGetsOneAlarmAndTagsStillClear() {
+        RuleBench bench = bench(tags(",t%d,,1", "\n"));
+        String high = tags("t%d: 2", ", ");
+        for (int machine = 0; machine < 500; machine++) {
+            bench.live(0, of("p" + machine, high));
+        }
+        int further = 500 - LimitRule.MAX_TAGS / 100;
+        assertThat(bench.take("tag"))
+                .hasSize(LimitRule.MAX_TAGS + further)
+                .filteredOn("(further tags)"::equals)
+                .hasSize(further);
+
+        for (int machine = 0; machine < 10; machine++) {
+            bench.live(1_000, of("p" + machine, tags("t%d: 0", ", ")));
+        }
+        assertThat(bench.takeKeys()).hasSize(1_000).containsOnly("cleared 1000");
+
+        bench.change(ALARM, HEADER + tags(",t%d,,1", "\n"));
+        bench.live(2_000, "{machine: {name: p499, partial: true}, t0: 2}");
+        assertThat(bench.takeKeys()).containsExactly("raised 2000");
+        bench.live(3_000, of("p499", high));
+        assertThat(bench.takeKeys()).hasSize(100).containsOnlyOnce("cleared 3000");
+    }
+
+    private static String tags(String form, String between) {
+        return IntStream.range(0, 100).mapToObj(form::formatted).collect(Collectors.joining(between));
     }
 
     @Test
