@@ -3,12 +3,7 @@ package io.aion.lists;
 import io.aion.rules.Limit;
 import io.aion.rules.Limits;
 import io.aion.services.Microservice;
-import java.io.IOException;
-import java.io.InputStream;
 import java.math.BigDecimal;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -29,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class LimitsFile extends ListFile {
 
     /** Room for 100,000 rows with a text each. */
-    private static final int MAX_BYTES = 8 << 20;
+    static final int MAX_BYTES = 8 << 20;
 
     private static final int MAX_TEXT = 500;
     private static final Map<String, String> HEADERS = Map.of(
@@ -62,7 +57,7 @@ public final class LimitsFile extends ListFile {
 
     private int rowErrors;
 
-    private LimitsFile(String name) {
+    LimitsFile(String name) {
         super(name);
     }
 
@@ -72,17 +67,6 @@ public final class LimitsFile extends ListFile {
                 .filter(_ -> service.isRule())
                 .map(chosen -> chosen.settings().get("limits"))
                 .map(Object::toString);
-    }
-
-    /** Reads one. A file that is missing has an error and no limits. */
-    public static LimitsFile read(Path folder, String name) {
-        try (InputStream in = Files.newInputStream(folder.resolve(name))) {
-            return of(name, in.readNBytes(MAX_BYTES + 1));
-        } catch (IOException | InvalidPathException e) {
-            LimitsFile file = new LimitsFile(name);
-            file.error(1, "it can't be read in " + folder + " (put it there, and let AION read it)");
-            return file;
-        }
     }
 
     /** The file with this content. */

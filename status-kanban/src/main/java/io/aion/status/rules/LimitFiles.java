@@ -1,6 +1,7 @@
 package io.aion.status.rules;
 
 import io.aion.lists.LimitsFile;
+import io.aion.lists.LimitsReader;
 import io.aion.rules.Limits;
 import io.aion.services.Microservice;
 import io.aion.status.rules.group.RuleTrouble;
@@ -72,7 +73,7 @@ final class LimitFiles {
 
     private Followed read(String name, Limits before) {
         String stamp = stamp(name);
-        LimitsFile file = LimitsFile.read(folder, name);
+        LimitsFile file = LimitsReader.read(folder, name);
         if (file.errors().isEmpty()) {
             LOG.info("{} is in effect", name);
             return new Followed(stamp, file.limits(), "");

@@ -4,6 +4,7 @@ import io.aion.catalog.Trait;
 import io.aion.ctl.ExitCode;
 import io.aion.ctl.Failure;
 import io.aion.lists.LimitsFile;
+import io.aion.lists.LimitsReader;
 import io.aion.routes.Destination;
 import io.aion.routes.InstanceRoutes;
 import io.aion.routes.InstanceRoutes.Edge;
@@ -63,7 +64,7 @@ public final class Wiring {
     /** The same with the files of {@code limits} in this folder. {@link #rule} reads them, and throws {@link Failure} for a wrong one. */
     public Wiring withLimits(Supplier<Path> folder) {
         return new Wiring(file, workers, name -> {
-            LimitsFile read = LimitsFile.read(folder.get(), name);
+            LimitsFile read = LimitsReader.read(folder.get(), name);
             if (!read.errors().isEmpty()) {
                 throw new Failure(ExitCode.WRONG_FILE, read.errors().getFirst());
             }
