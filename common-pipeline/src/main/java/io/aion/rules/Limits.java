@@ -1,8 +1,8 @@
 package io.aion.rules;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Collection;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,11 +25,10 @@ public record Limits(Map<String, Map<String, Limit>> byMachine, boolean complete
         return rows(machine).getOrDefault(tag, rows("").get(tag));
     }
 
-    List<Limit> of(String machine) {
+    Collection<Limit> of(String machine) {
         Map<String, Limit> own = rows(machine);
-        List<Limit> all = new ArrayList<>(own.values());
-        rows("").values().stream().filter(row -> !own.containsKey(row.tag())).forEach(all::add);
-        return all;
+        Stream<Limit> shared = rows("").values().stream().filter(row -> !own.containsKey(row.tag()));
+        return own.isEmpty() ? rows("").values() : Stream.concat(own.values().stream(), shared).toList();
     }
 
     private Map<String, Limit> rows(String machine) {

@@ -172,9 +172,10 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
 
     /** All its outputs are in the outbox. */
     void turnEnded(long now) {
-        owed.update(openWindows(), now);
+        Set<Long> open = openWindows();
+        owed.update(open, now);
         health.turnEnded();
-        if (busySince != Long.MAX_VALUE || !openWindows().isEmpty()) {
+        if (busySince != Long.MAX_VALUE || !open.isEmpty()) {
             lastBusy = now;
         }
         busySince = Long.MAX_VALUE;
