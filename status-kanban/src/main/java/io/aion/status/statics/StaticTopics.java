@@ -6,8 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,8 +24,6 @@ public final class StaticTopics implements AutoCloseable {
     private final StaticStore store;
     private final int maxSubscribers;
     private final Duration recheck;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
     private final Map<String, Topic> topics = new HashMap<>();
     private final Thread watcher;
     private int subscribers;
@@ -53,23 +50,18 @@ public final class StaticTopics implements AutoCloseable {
      *
      * @param after begin after this entry; {@link StaticStore#BEGINNING} for every kept one
      */
-    public Subscription subscribe(String topic, String after) {
-        lock.lock();
-        try {
-            if (closed) {
-                throw new StaticsUnavailable("status-kanban is stopping; try again");
-            }
-            if (subscribers >= maxSubscribers) {
-                throw new StaticsFull("there are " + subscribers + " subscriptions to static kanban, as many as"
-                        + " aion.status-kanban.static-kanban.max-subscribers allows; end one");
-            }
-            subscribers++;
-            topics.computeIfAbsent(topic, name -> new Topic()).subscribers++;
-            changed.signalAll();
-            return new Subscription(topic, after);
-        } finally {
-            lock.unlock();
+    public synchronized Subscription subscribe(String topic, String after) {
+        if (closed) {
+            throw new StaticsUnavailable("status-kanban is stopping; try again");
         }
+        if (subscribers >= maxSubscribers) {
+            throw new StaticsFull("there are " + subscribers + " subscriptions to static kanban, as many as"
+                    + " aion.status-kanban.static-kanban.max-subscribers allows; end one");
+        }
+        subscribers++;
+        topics.computeIfAbsent(topic, name -> new Topic()).subscribers++;
+        notifyAll();
+        return new Subscription(topic, after);
     }
 
     /** This process has added to a topic: its subscriptions need not wait for Redis to say so. */
@@ -79,12 +71,9 @@ public final class StaticTopics implements AutoCloseable {
 
     @Override
     public void close() {
-        lock.lock();
-        try {
+        synchronized (this) {
             closed = true;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
+            notifyAll();
         }
         watcher.interrupt();
     }
@@ -108,7 +97,7 @@ public final class StaticTopics implements AutoCloseable {
                 } catch (StaticsUnavailable e) {
                     LOG.debug("{}", e.getMessage());
                     last.clear();
-                    pause();
+                    Thread.sleep(recheck);
                     wake(watched);
                 }
             }
@@ -118,43 +107,21 @@ public final class StaticTopics implements AutoCloseable {
     }
 
     /** The topics someone listens to; waits for the first; none when this is closed. */
-    private Set<String> awaitTopics() throws InterruptedException {
-        lock.lock();
-        try {
-            while (topics.isEmpty() && !closed) {
-                changed.await();
-            }
-            return closed ? Set.of() : Set.copyOf(topics.keySet());
-        } finally {
-            lock.unlock();
+    private synchronized Set<String> awaitTopics() throws InterruptedException {
+        while (topics.isEmpty() && !closed) {
+            wait();
         }
+        return closed ? Set.of() : Set.copyOf(topics.keySet());
     }
 
-    private void wake(Set<String> news) {
-        lock.lock();
-        try {
-            for (String name : news) {
-                Topic topic = topics.get(name);
-                if (topic != null) {
-                    topic.version++;
-                }
+    private synchronized void wake(Set<String> news) {
+        for (String name : news) {
+            Topic topic = topics.get(name);
+            if (topic != null) {
+                topic.version++;
             }
-            changed.signalAll();
-        } finally {
-            lock.unlock();
         }
-    }
-
-    private void pause() throws InterruptedException {
-        lock.lock();
-        try {
-            long nanos = recheck.toNanos();
-            while (nanos > 0 && !closed) {
-                nanos = changed.awaitNanos(nanos);
-            }
-        } finally {
-            lock.unlock();
-        }
+        notifyAll();
     }
 
     private static final class Topic {
@@ -197,18 +164,14 @@ public final class StaticTopics implements AutoCloseable {
 
         /** Whether the service is stopping: nothing more will come. */
         public boolean over() {
-            lock.lock();
-            try {
+            synchronized (StaticTopics.this) {
                 return closed || ended;
-            } finally {
-                lock.unlock();
             }
         }
 
         @Override
         public void close() {
-            lock.lock();
-            try {
+            synchronized (StaticTopics.this) {
                 Topic listened = topics.get(topic);
                 if (ended || listened == null) {
                     return;
@@ -218,9 +181,7 @@ public final class StaticTopics implements AutoCloseable {
                 if (--listened.subscribers == 0) {
                     topics.remove(topic);
                 }
-                changed.signalAll();
-            } finally {
-                lock.unlock();
+                StaticTopics.this.notifyAll();
             }
         }
 
@@ -238,31 +199,26 @@ public final class StaticTopics implements AutoCloseable {
         }
 
         private long version() {
-            lock.lock();
-            try {
+            synchronized (StaticTopics.this) {
                 Topic listened = topics.get(topic);
                 return listened == null ? -1 : listened.version;
-            } finally {
-                lock.unlock();
             }
         }
 
         private boolean awaitNews(long seen, long deadline) throws InterruptedException {
-            lock.lock();
-            try {
+            synchronized (StaticTopics.this) {
                 while (!closed && !ended) {
                     Topic listened = topics.get(topic);
                     if (listened == null || listened.version != seen) {
                         return listened != null;
                     }
                     long left = deadline - System.nanoTime();
-                    if (left <= 0 || changed.awaitNanos(left) <= 0) {
+                    if (left <= 0) {
                         return false;
                     }
+                    TimeUnit.NANOSECONDS.timedWait(StaticTopics.this, left);
                 }
                 return false;
-            } finally {
-                lock.unlock();
             }
         }
     }
