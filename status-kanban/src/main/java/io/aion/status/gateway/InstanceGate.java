@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,10 +42,11 @@ final class InstanceGate {
     private final GatewaySettings settings;
     private final KanbanOutcomes fates;
 
-    private final ReentrantLock lock = new ReentrantLock();
     private final Ledger<HandedItem> ledger;
     private final Map<Long, ReceiveStream> streams = new LinkedHashMap<>();
-    private final OwnSender sender;
+    /** Opened when it first sends: many only receive. */
+    private @Nullable KanbanSender sender;
+
     private volatile boolean fed;
     private final Rounding rounding;
     private volatile long used = System.nanoTime();
@@ -55,7 +55,6 @@ final class InstanceGate {
         this.instance = instance;
         rounding = new Rounding(instance);
         this.links = links;
-        sender = new OwnSender(links);
         this.settings = settings;
         this.fates = fates;
         ledger = new Ledger<>(instance.service(), instance.number(), settings.rules());
@@ -70,24 +69,18 @@ final class InstanceGate {
         ReceiveStream stream = new ReceiveStream(id, observer);
         observer.setOnReadyThreshold(1);
         observer.setOnReadyHandler(() -> ready(stream));
-        lock.lock();
-        try {
+        synchronized (this) {
             ledger.connected();
             streams.put(id, stream);
             if (start) {
                 start(stream);
             }
-        } finally {
-            lock.unlock();
         }
         KanbanReader reader = links.reader(instance, device, delivery -> offer(stream, delivery));
         boolean late;
-        lock.lock();
-        try {
+        synchronized (this) {
             stream.readBy(reader);
             late = stream.ended();
-        } finally {
-            lock.unlock();
         }
         if (late) {
             ReceiveStream.giveBack(reader);
@@ -102,8 +95,7 @@ final class InstanceGate {
      */
     void end(ReceiveStream stream, @Nullable Status status) {
         KanbanReader reader;
-        lock.lock();
-        try {
+        synchronized (this) {
             if (streams.remove(stream.id()) == null) {
                 return;
             }
@@ -119,8 +111,6 @@ final class InstanceGate {
                     "{} no longer receives; {} kanban go back to its queue",
                     Names.instance(instance.service(), instance.number()),
                     back.size());
-        } finally {
-            lock.unlock();
         }
         touch();
         ReceiveStream.giveBack(reader);
@@ -149,12 +139,11 @@ final class InstanceGate {
      */
     CompletableFuture<Void> send(Target target, Sent sent, String content, long deadline) throws InterruptedException {
         PendingOutput<HandedItem> output;
-        KanbanSender open = sender.open();
-        lock.lock();
-        try {
+        KanbanSender open;
+        synchronized (this) {
+            open = sender == null ? links.sender() : sender;
+            sender = open;
             output = ledger.output(content, () -> KanbanId.first(links.clock()), now());
-        } finally {
-            lock.unlock();
         }
         CompletableFuture<Void> confirm;
         try {
@@ -195,7 +184,14 @@ final class InstanceGate {
 
     void close() {
         endAll(Status.UNAVAILABLE.withDescription("status-kanban is stopping; connect again"));
-        sender.close();
+        KanbanSender open;
+        synchronized (this) {
+            open = sender;
+            sender = null;
+        }
+        if (open != null) {
+            open.close();
+        }
     }
 
     private void start(ReceiveStream stream) {
@@ -231,15 +227,12 @@ final class InstanceGate {
 
     private void answered(PendingOutput<HandedItem> output, boolean confirmed, boolean unseen) {
         List<Handed<HandedItem>> answered = List.of();
-        lock.lock();
-        try {
+        synchronized (this) {
             if (confirmed) {
                 answered = ledger.confirmed(output, now());
             } else {
                 ledger.unconfirmed(output);
             }
-        } finally {
-            lock.unlock();
         }
         fates.handled(instance, answered, unseen);
         if (confirmed) {
@@ -250,11 +243,8 @@ final class InstanceGate {
     /** With the lock held; what counts as handled without an answer by that is settled after it. */
     private void silently(Consumer<List<Handed<HandedItem>>> work) {
         List<Handed<HandedItem>> handled = new ArrayList<>();
-        lock.lock();
-        try {
+        synchronized (this) {
             work.accept(handled);
-        } finally {
-            lock.unlock();
         }
         fates.handled(instance, handled, true);
     }
@@ -290,13 +280,8 @@ final class InstanceGate {
         stream.write(next.message());
     }
 
-    private List<ReceiveStream> streams() {
-        lock.lock();
-        try {
-            return List.copyOf(streams.values());
-        } finally {
-            lock.unlock();
-        }
+    private synchronized List<ReceiveStream> streams() {
+        return List.copyOf(streams.values());
     }
 
     private long now() {
