@@ -42,7 +42,9 @@ final class InstanceGate {
     private final GatewaySettings settings;
     private final KanbanOutcomes fates;
 
-    private final Ledger<HandedItem> ledger;
+    /** The kanban for a microservice that starts is made here, and has no delivery. */
+    private final Ledger<Optional<Delivery>> ledger;
+
     private final Map<Long, ReceiveStream> streams = new LinkedHashMap<>();
     /** Opened when it first sends: many only receive. */
     private @Nullable KanbanSender sender;
@@ -99,7 +101,7 @@ final class InstanceGate {
             if (streams.remove(stream.id()) == null) {
                 return;
             }
-            List<Handed<HandedItem>> back;
+            List<Handed<Optional<Delivery>>> back;
             if (status == null) {
                 back = ledger.wentAway(stream.id());
                 fates.blame(instance, back);
@@ -138,7 +140,7 @@ final class InstanceGate {
      * @return as {@link GatewayConnections#send}
      */
     CompletableFuture<Void> send(Target target, Sent sent, String content, long deadline) throws InterruptedException {
-        PendingOutput<HandedItem> output;
+        PendingOutput<Optional<Delivery>> output;
         KanbanSender open;
         synchronized (this) {
             open = sender == null ? links.sender() : sender;
@@ -198,7 +200,7 @@ final class InstanceGate {
         Kanban kanban = StartKanban.of(instance, settings.data(), links.clock().instant());
         Trail trail = Trail.first(KanbanId.first(links.clock()), instance.service(), instance.number(), 0);
         StatusKanban message = KanbanCodec.toProto(kanban);
-        ledger.started(stream.id(), new HandedItem.Started(), message.getSerializedSize(), trail, now());
+        ledger.started(stream.id(), Optional.empty(), message.getSerializedSize(), trail, now());
         stream.write(message);
     }
 
@@ -225,8 +227,8 @@ final class InstanceGate {
         });
     }
 
-    private void answered(PendingOutput<HandedItem> output, boolean confirmed, boolean unseen) {
-        List<Handed<HandedItem>> answered = List.of();
+    private void answered(PendingOutput<Optional<Delivery>> output, boolean confirmed, boolean unseen) {
+        List<Handed<Optional<Delivery>>> answered = List.of();
         synchronized (this) {
             if (confirmed) {
                 answered = ledger.confirmed(output, now());
@@ -241,8 +243,8 @@ final class InstanceGate {
     }
 
     /** With the lock held; what counts as handled without an answer by that is settled after it. */
-    private void silently(Consumer<List<Handed<HandedItem>>> work) {
-        List<Handed<HandedItem>> handled = new ArrayList<>();
+    private void silently(Consumer<List<Handed<Optional<Delivery>>>> work) {
+        List<Handed<Optional<Delivery>>> handled = new ArrayList<>();
         synchronized (this) {
             work.accept(handled);
         }
@@ -256,7 +258,7 @@ final class InstanceGate {
     }
 
     /** Writes what waits, as far as transport and window allow. With the lock held. */
-    private void pump(ReceiveStream stream, List<Handed<HandedItem>> handled) {
+    private void pump(ReceiveStream stream, List<Handed<Optional<Delivery>>> handled) {
         while (!stream.ended() && !stream.waiting().isEmpty() && stream.taken()) {
             ledger.taken(stream.id());
             Next next = stream.waiting().element();
@@ -264,7 +266,7 @@ final class InstanceGate {
                 stream.waiting().remove();
                 hand(stream, next);
             } else {
-                List<Handed<HandedItem>> room = ledger.makeRoom(stream.id(), next.bytes(), now());
+                List<Handed<Optional<Delivery>>> room = ledger.makeRoom(stream.id(), next.bytes(), now());
                 if (room.isEmpty()) {
                     return;
                 }
@@ -276,7 +278,7 @@ final class InstanceGate {
     private void hand(ReceiveStream stream, Next next) {
         Delivery delivery = next.delivery();
         ledger.handed(
-                stream.id(), new HandedItem.Queued(delivery), next.bytes(), delivery.trail(), next.suspect(), now());
+                stream.id(), Optional.of(delivery), next.bytes(), delivery.trail(), next.suspect(), now());
         stream.write(next.message());
     }
 

@@ -8,7 +8,6 @@ import io.aion.status.gateway.ReceiveStream.Next;
 import io.aion.status.window.Handed;
 import io.aion.topology.Names.Instance;
 import java.lang.ref.WeakReference;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -57,11 +56,11 @@ final class KanbanOutcomes {
      *
      * @param silently without an answer: the log has nothing of them
      */
-    void handled(Instance instance, List<Handed<HandedItem>> handled, boolean silently) {
-        for (Handed<HandedItem> one : handled) {
-            if (one.item() instanceof HandedItem.Queued queued) {
-                strikes.handled(instance, queued.delivery());
-                queued.delivery().handled();
+    void handled(Instance instance, List<Handed<Optional<Delivery>>> handled, boolean silently) {
+        for (Handed<Optional<Delivery>> one : handled) {
+            if (one.item().orElse(null) instanceof Delivery delivery) {
+                strikes.handled(instance, delivery);
+                delivery.handled();
                 if (silently) {
                     listener.silently(instance, one.trail().id(), one.trail().flow(), moments.date(one.written()));
                 }
@@ -73,13 +72,7 @@ final class KanbanOutcomes {
      * Its client went away over one of these. Maybe over one of which the transport has not said yet that it took it: a
      * client can read a kanban and die of it before that is heard.
      */
-    void blame(Instance instance, List<Handed<HandedItem>> back) {
-        List<Delivery> had = new ArrayList<>();
-        for (Handed<HandedItem> one : back) {
-            if (one.item() instanceof HandedItem.Queued queued) {
-                had.add(queued.delivery());
-            }
-        }
-        strikes.wentAway(instance, had);
+    void blame(Instance instance, List<Handed<Optional<Delivery>>> back) {
+        strikes.wentAway(instance, back.stream().flatMap(one -> one.item().stream()).toList());
     }
 }
