@@ -58,11 +58,11 @@ final class KanbanOutcomes {
      */
     void handled(Instance instance, List<Handed<Optional<Delivery>>> handled, boolean silently) {
         for (Handed<Optional<Delivery>> one : handled) {
-            if (one.item().orElse(null) instanceof Delivery delivery) {
+            if (one.item.orElse(null) instanceof Delivery delivery) {
                 strikes.handled(instance, delivery);
                 delivery.handled();
                 if (silently) {
-                    listener.silently(instance, one.trail().id(), one.trail().flow(), moments.date(one.written()));
+                    listener.silently(instance, one.trail.id(), one.trail.flow(), moments.date(one.written));
                 }
             }
         }
@@ -73,6 +73,6 @@ final class KanbanOutcomes {
      * client can read a kanban and die of it before that is heard.
      */
     void blame(Instance instance, List<Handed<Optional<Delivery>>> back) {
-        strikes.wentAway(instance, back.stream().flatMap(one -> one.item().stream()).toList());
+        strikes.wentAway(instance, back.stream().flatMap(one -> one.item.stream()).toList());
     }
 }

@@ -52,11 +52,11 @@ final class CrashWindow {
     boolean allows(List<? extends Handed<?>> open, long stream, boolean suspect, long now) {
         int beside = 0;
         for (Handed<?> handed : open) {
-            if (handed.stream() == stream && !handed.own()) {
-                if (now - handed.written() >= patience) {
+            if (handed.stream == stream && !handed.own) {
+                if (now - handed.written >= patience) {
                     unproven = false;
                 }
-                if (unproven || suspect != handed.suspect()) {
+                if (unproven || suspect != handed.suspect) {
                     return false;
                 }
                 beside++;

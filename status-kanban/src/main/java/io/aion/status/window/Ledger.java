@@ -4,11 +4,10 @@ import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +25,7 @@ public final class Ledger<T> {
     private final int number;
     private final Rules rules;
     private final List<Handed<T>> open = new ArrayList<>();
-    private final Map<String, PendingOutput<T>> unanswered = new LinkedHashMap<>();
+    private final SequencedMap<String, PendingOutput<T>> unanswered = new LinkedHashMap<>();
     private final CrashWindow caution;
 
     /** Whether it was seen to leave kanban unanswered while more were waiting. */
@@ -55,9 +54,9 @@ public final class Ledger<T> {
         int count = 0;
         long held = bytes;
         for (Handed<T> handed : open) {
-            if (handed.stream() == stream) {
+            if (handed.stream == stream) {
                 count++;
-                held += handed.bytes();
+                held += handed.bytes;
             }
         }
         return count == 0 || (count < rules.size() && held <= rules.bytes());
@@ -89,8 +88,8 @@ public final class Ledger<T> {
     /** The transport has taken all that was written to this stream. */
     public void taken(long stream) {
         for (Handed<T> handed : open) {
-            if (handed.stream() == stream) {
-                handed.take();
+            if (handed.stream == stream) {
+                handed.taken = true;
             }
         }
     }
@@ -101,7 +100,7 @@ public final class Ledger<T> {
      */
     public List<Handed<T>> makeRoom(long stream, int bytes, long now) {
         Optional<Handed<T>> oldest = oldest(stream);
-        if (hasRoom(stream, bytes) || oldest.isEmpty() || !oldest.get().taken()) {
+        if (hasRoom(stream, bytes) || oldest.isEmpty() || !oldest.get().taken) {
             return List.of();
         }
         if (!skips && now - Math.max(lastWritten(stream), lastAnswer) < micros(rules.patience())) {
@@ -115,7 +114,7 @@ public final class Ledger<T> {
     public List<Handed<T>> expire(long now) {
         List<Handed<T>> expired = new ArrayList<>();
         for (Handed<T> handed : open) {
-            if (handed.taken() && !handed.answering() && now - handed.written() >= micros(limit(handed))) {
+            if (handed.taken && !handed.answering() && now - handed.written >= micros(limit(handed))) {
                 expired.add(handed);
             }
         }
@@ -123,7 +122,7 @@ public final class Ledger<T> {
             skips = true;
             handled(handed);
         }
-        if (expired.stream().anyMatch(Handed::suspect)) {
+        if (expired.stream().anyMatch(one -> one.suspect)) {
             caution.outlived();
         }
         return expired;
@@ -133,7 +132,7 @@ public final class Ledger<T> {
      * All others wait for the suspects: the whole time, if this microservice were not known to leave kanban unanswered.
      */
     private Duration limit(Handed<T> handed) {
-        return skips && handed.suspect() ? rules.patience() : rules.handledAfter();
+        return skips && handed.suspect ? rules.patience() : rules.handledAfter();
     }
 
     /**
@@ -147,7 +146,7 @@ public final class Ledger<T> {
     public PendingOutput<T> output(String content, Supplier<String> firstId, long now) {
         PendingOutput<T> output = known(content, now).orElseGet(() -> fresh(content, firstId, now));
         if (output.parent() != null) {
-            output.parent().sending(1);
+            output.parent().sending++;
         }
         return output;
     }
@@ -162,7 +161,7 @@ public final class Ledger<T> {
         if (parent == null) {
             return List.of();
         }
-        parent.sending(-1);
+        parent.sending--;
         if (!open.contains(parent)) {
             return List.of();
         }
@@ -176,13 +175,11 @@ public final class Ledger<T> {
     /** No confirm in time: the microservice is told so and may send the same again, which then keeps its identity. */
     public void unconfirmed(PendingOutput<T> output) {
         if (output.parent() != null) {
-            output.parent().sending(-1);
+            output.parent().sending--;
         }
         unanswered.put(output.content(), output);
         if (unanswered.size() > rules.size()) {
-            Iterator<String> eldest = unanswered.keySet().iterator();
-            eldest.next();
-            eldest.remove();
+            unanswered.pollFirstEntry();
         }
     }
 
@@ -191,7 +188,7 @@ public final class Ledger<T> {
      * started for (a last step has no output); of one that answers, what is open goes back.
      */
     public List<Handed<T>> terminated() {
-        if (answered || open.isEmpty() || !open.getFirst().taken()) {
+        if (answered || open.isEmpty() || !open.getFirst().taken) {
             return List.of();
         }
         return handled(open.getFirst());
@@ -200,7 +197,7 @@ public final class Ledger<T> {
     /** The client of this stream is gone, without a word: what it was handed goes back, oldest first. */
     public List<Handed<T>> wentAway(long stream) {
         List<Handed<T>> back = ended(stream);
-        if (back.stream().anyMatch(handed -> !handed.own())) {
+        if (back.stream().anyMatch(handed -> !handed.own)) {
             caution.wentAway(lastHandled != null);
         }
         return back;
@@ -209,7 +206,7 @@ public final class Ledger<T> {
     /** The stream has ended: what it was handed goes back, oldest first. */
     public List<Handed<T>> ended(long stream) {
         List<Handed<T>> back =
-                open.stream().filter(handed -> handed.stream() == stream).toList();
+                open.stream().filter(handed -> handed.stream == stream).toList();
         open.removeAll(back);
         unanswered.values().removeIf(output -> output.parent() != null && back.contains(output.parent()));
         return back;
@@ -221,8 +218,8 @@ public final class Ledger<T> {
     }
 
     private Handed<T> add(Handed<T> handed) {
-        if (!hasRoom(handed.stream(), handed.bytes())) {
-            throw new IllegalStateException("the window of stream " + handed.stream() + " is full");
+        if (!hasRoom(handed.stream, handed.bytes)) {
+            throw new IllegalStateException("the window of stream " + handed.stream + " is full");
         }
         open.add(handed);
         return handed;
@@ -230,7 +227,7 @@ public final class Ledger<T> {
 
     private List<Handed<T>> handled(Handed<T> handed) {
         open.remove(handed);
-        lastHandled = handed.own() ? null : handed;
+        lastHandled = handed.own ? null : handed;
         return List.of(handed);
     }
 
@@ -244,21 +241,21 @@ public final class Ledger<T> {
     private PendingOutput<T> fresh(String content, Supplier<String> firstId, long now) {
         Handed<T> parent = parent();
         Handed<T> origin = parent == null ? lastHandled : parent;
-        if (origin == null || origin.outputs() >= rules.outputs()) {
+        if (origin == null || origin.outputs >= rules.outputs()) {
             return new PendingOutput<>(Trail.first(firstId.get(), service, number, 0), parent, content, now);
         }
-        String id = KanbanId.derived(origin.trail().id(), service, number, origin.nextOutput());
-        long entered = Math.min(now, Math.max(origin.written(), lastAnswer));
+        String id = KanbanId.derived(origin.trail.id(), service, number, origin.outputs++);
+        long entered = Math.min(now, Math.max(origin.written, lastAnswer));
         Trail trail = new Trail(
                 id,
-                origin.trail().flow(),
-                List.of(origin.trail().id()),
+                origin.trail.flow(),
+                List.of(origin.trail.id()),
                 service,
                 number,
                 0,
                 entered,
                 now,
-                origin.trail().traceparent());
+                origin.trail.traceparent());
         return new PendingOutput<>(trail, parent, content, now);
     }
 
@@ -272,14 +269,14 @@ public final class Ledger<T> {
     }
 
     private Optional<Handed<T>> oldest(long stream) {
-        return open.stream().filter(handed -> handed.stream() == stream).findFirst();
+        return open.stream().filter(handed -> handed.stream == stream).findFirst();
     }
 
     private long lastWritten(long stream) {
         long last = 0;
         for (Handed<T> handed : open) {
-            if (handed.stream() == stream) {
-                last = handed.written();
+            if (handed.stream == stream) {
+                last = handed.written;
             }
         }
         return last;

@@ -74,7 +74,7 @@ class LedgerPropertyTest {
                 }
             }
             assertThat(done.size() + ledger.size()).isEqualTo(next);
-            open.removeIf(handed -> done.contains(handed.item()));
+            open.removeIf(handed -> done.contains(handed.item));
             assertWithinWindow(open);
         }
     }
@@ -83,21 +83,21 @@ class LedgerPropertyTest {
         for (long stream = 0; stream < 2; stream++) {
             long of = stream;
             List<Handed<Integer>> window =
-                    open.stream().filter(handed -> handed.stream() == of).toList();
+                    open.stream().filter(handed -> handed.stream == of).toList();
             assertThat(window).hasSizeLessThanOrEqualTo(RULES.size());
             assertThat(window.size() < 2
-                            || window.stream().mapToLong(Handed::bytes).sum() <= RULES.bytes())
+                            || window.stream().mapToLong(one -> one.bytes).sum() <= RULES.bytes())
                     .as(
                             "bytes handed out: %s",
-                            window.stream().map(Handed::bytes).toList())
+                            window.stream().map(one -> one.bytes).toList())
                     .isTrue();
         }
     }
 
     private static void settle(List<Handed<Integer>> handed, Set<Integer> done) {
         for (Handed<Integer> one : handed) {
-            assertThat(done.add(one.item()))
-                    .as("kanban %s settled once", one.item())
+            assertThat(done.add(one.item))
+                    .as("kanban %s settled once", one.item)
                     .isTrue();
         }
     }

@@ -275,6 +275,6 @@ class LedgerTest {
     }
 
     private static List<String> items(List<Handed<String>> handed) {
-        return handed.stream().map(Handed::item).toList();
+        return handed.stream().map(one -> one.item).toList();
     }
 }
