@@ -4,12 +4,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** A map that forgets its oldest entry when it is full. */
-final class Recent<K, V> extends LinkedHashMap<K, V> {
+public final class Recent<K, V> extends LinkedHashMap<K, V> {
 
     private static final long serialVersionUID = 1;
     private final int limit;
 
-    Recent(int limit) {
+    /** One for so many entries. */
+    public Recent(int limit) {
         this.limit = limit;
     }
 

@@ -1,11 +1,9 @@
 package io.aion.status.gateway;
 
 import io.aion.messaging.receiving.Delivery;
+import io.aion.programs.ContentHash;
+import io.aion.status.board.Recent;
 import io.aion.topology.Names.Instance;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -23,14 +21,7 @@ final class CrashCounts {
     private static final int ALONE = 2;
 
     private final int attempts;
-    private final Map<Suspect, Integer> strikes = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Suspect, Integer> eldest) {
-            return size() > REMEMBERED;
-        }
-    };
+    private final Map<Suspect, Integer> strikes = new Recent<>(REMEMBERED);
 
     /** @param attempts how often it may go away over the same kanban, at least {@link #FEWEST} */
     CrashCounts(int attempts) {
@@ -44,16 +35,7 @@ final class CrashCounts {
     private record Suspect(Instance instance, String mark) {
 
         static Suspect of(Instance instance, Delivery delivery) {
-            return new Suspect(instance, delivery.named() ? delivery.trail().id() : digest(delivery.body()));
-        }
-
-        private static String digest(byte[] body) {
-            try {
-                return HexFormat.of()
-                        .formatHex(MessageDigest.getInstance("SHA-256").digest(body));
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("every Java runtime has SHA-256", e);
-            }
+            return new Suspect(instance, delivery.named() ? delivery.trail().id() : ContentHash.of(delivery.body()));
         }
     }
 

@@ -5,15 +5,13 @@ import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.KanbanLimits;
 import io.aion.kanbanpb.StatusKanban;
 import io.aion.messaging.message.Target;
+import io.aion.programs.ContentHash;
 import io.aion.routes.InstanceRoutes;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.spring.ServicesView;
 import io.aion.topology.Names.Instance;
 import java.net.InetAddress;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -55,7 +53,7 @@ public final class GatewaySending {
         Target target = target(sender, kanban);
         Sent sent = new Sent(kanban, UnknownFields.of(message));
         if (isKnown(sender)) {
-            return instances.gate(instances.sender(sender, client)).send(target, sent, digest(message), deadline);
+            return instances.gate(instances.sender(sender, client)).send(target, sent, ContentHash.of(message.toByteArray()), deadline);
         }
         strangers.send(sender, target, sent, deadline);
         return DONE;
@@ -110,13 +108,5 @@ public final class GatewaySending {
     private ServicesFile lookAgain() {
         file.look();
         return file.current();
-    }
-
-    private static String digest(StatusKanban message) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(message.toByteArray()));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime has SHA-256", e);
-        }
     }
 }

@@ -5,9 +5,9 @@ import io.aion.kanban.Trail;
 import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.message.Target;
 import io.aion.messaging.sending.KanbanSender;
+import io.aion.status.board.Recent;
 import io.aion.topology.Names;
 import io.aion.topology.Names.Instance;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -29,14 +29,7 @@ public final class UnlistedSenders implements AutoCloseable {
     private final GatewayConnections links;
     private final KanbanSender sceptic;
     private final KanbanSender parking;
-    private final Map<String, Long> missing = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
-            return size() > REMEMBERED;
-        }
-    };
+    private final Map<String, Long> missing = new Recent<>(REMEMBERED);
 
     public UnlistedSenders(GatewayConnections links) {
         this.links = links;
