@@ -57,7 +57,7 @@ class KanbanGatewayConfiguration {
 
     @Bean(destroyMethod = "")
     GatewayConnections gatewayLinks(BrokerAddress address, GatewaySettings settings, Clock clock) {
-        return GatewayConnections.open(address, settings, clock);
+        return new GatewayConnections(address, settings, clock);
     }
 
     @Bean(destroyMethod = "")

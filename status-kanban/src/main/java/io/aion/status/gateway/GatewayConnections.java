@@ -45,7 +45,8 @@ public final class GatewayConnections implements AutoCloseable {
     private final ScheduledThreadPoolExecutor ticks = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("gateway-tick").factory());
 
-    private GatewayConnections(BrokerAddress address, GatewaySettings settings, Clock clock) {
+    /** Begins to connect. */
+    public GatewayConnections(BrokerAddress address, GatewaySettings settings, Clock clock) {
         int window = settings.rules().size();
         data = settings.data();
         this.clock = clock;
@@ -62,11 +63,6 @@ public final class GatewayConnections implements AutoCloseable {
                 .withMaxPrefetch(window + 1)
                 .withFirstPrefetch(window + 1);
         parker = KanbanSender.open(sending, senderSettings.withWaitForExchange(true), clock);
-    }
-
-    /** Begins to connect. */
-    public static GatewayConnections open(BrokerAddress address, GatewaySettings settings, Clock clock) {
-        return new GatewayConnections(address, settings, clock);
     }
 
     Clock clock() {

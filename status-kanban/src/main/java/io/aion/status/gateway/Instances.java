@@ -13,8 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +33,6 @@ public final class Instances implements AutoCloseable {
     private final Map<Instance, InstanceGate> gates = new ConcurrentHashMap<>();
     private final Receivers open = new Receivers();
     private final AtomicLong nextStream = new AtomicLong();
-    private final AtomicInteger receivers = new AtomicInteger();
     private volatile @Nullable Future<?> ticks;
 
     /** @param deviceName this device's own name, as kanban are addressed to it */
@@ -59,30 +56,31 @@ public final class Instances implements AutoCloseable {
 
     /** How many receive streams are open. */
     public int receivers() {
-        return receivers.get();
+        return open.size();
     }
 
     /** An instance receives, until its client goes or it says that it ends. */
     void receive(
             Instance instance, InetAddress client, boolean start, ServerCallStreamObserver<StatusKanban> observer) {
-        if (receivers.incrementAndGet() > settings.maxReceivers()) {
-            receivers.decrementAndGet();
-            throw GrpcStatuses.exhausted("there are " + settings.maxReceivers()
-                    + " receivers, as many as aion.status-kanban.grpc.max-receivers allows");
-        }
         Receiver receiver = new Receiver(instance, client, new CompletableFuture<>());
-        Seat seat = new Seat(receiver);
+        synchronized (open) {
+            if (open.size() >= settings.maxReceivers()) {
+                throw GrpcStatuses.exhausted("there are " + settings.maxReceivers()
+                        + " receivers, as many as aion.status-kanban.grpc.max-receivers allows");
+            }
+            open.add(receiver);
+        }
         try {
             InstanceGate gate = gate(instance);
-            observer.setOnCloseHandler(seat::leave);
+            observer.setOnCloseHandler(() -> open.remove(receiver));
             observer.setOnCancelHandler(() -> {
-                seat.leave();
+                open.remove(receiver);
                 receiver.whenOpen(stream -> gate.end(stream, null));
             });
             LOG.info("{} receives", Names.instance(instance.service(), instance.number()));
             receiver.stream().complete(gate.open(nextStream.incrementAndGet(), observer, deviceName.get(), start));
         } catch (RuntimeException e) {
-            seat.leave();
+            open.remove(receiver);
             throw e;
         }
     }
@@ -157,24 +155,5 @@ public final class Instances implements AutoCloseable {
             Thread.ofVirtual().name("retire").start(gate::close);
             return null;
         });
-    }
-
-    /** One receiver's place, left once. */
-    private final class Seat {
-
-        private final Receiver receiver;
-        private final AtomicBoolean left = new AtomicBoolean();
-
-        Seat(Receiver receiver) {
-            this.receiver = receiver;
-            open.add(receiver);
-        }
-
-        void leave() {
-            if (left.compareAndSet(false, true)) {
-                receivers.decrementAndGet();
-                open.remove(receiver);
-            }
-        }
     }
 }

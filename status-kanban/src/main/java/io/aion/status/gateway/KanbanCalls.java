@@ -130,16 +130,14 @@ public final class KanbanCalls extends KanbanGrpc.KanbanImplBase implements Auto
     }
 
     private void answer(StreamObserver<Response> observer, Runnable work) {
-        threads.execute(() -> answerNow(observer, work));
-    }
-
-    private static void answerNow(StreamObserver<Response> observer, Runnable work) {
-        try {
-            work.run();
-            end(observer, null);
-        } catch (RuntimeException e) {
-            end(observer, e);
-        }
+        threads.execute(() -> {
+            try {
+                work.run();
+                end(observer, null);
+            } catch (RuntimeException e) {
+                end(observer, e);
+            }
+        });
     }
 
     private static void end(StreamObserver<Response> observer, @Nullable Throwable failure) {

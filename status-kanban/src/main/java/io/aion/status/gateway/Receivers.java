@@ -35,6 +35,11 @@ final class Receivers {
                 (all, one) -> Stream.concat(all.stream(), one.stream()).toList());
     }
 
+    int size() {
+        return services.values().stream().mapToInt(List::size).sum();
+    }
+
+    /** Does nothing the second time. */
     void remove(Receiver receiver) {
         services.computeIfPresent(receiver.instance().service(), (_, all) -> {
             List<Receiver> rest = new ArrayList<>(all);

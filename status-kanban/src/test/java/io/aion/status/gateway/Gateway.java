@@ -100,7 +100,7 @@ final class Gateway implements AutoCloseable {
                 Duration.ofMinutes(1),
                 4 * 1024 * 1024,
                 Path.of("/aion/Data"));
-        links = GatewayConnections.open(new BrokerAddress(wires.host().amqp()), settings, clock);
+        links = new GatewayConnections(new BrokerAddress(wires.host().amqp()), settings, clock);
         instances = new Instances(links, settings, () -> "here", (instance, id, flow, entered) -> silently.add(id));
         strangers = new UnlistedSenders(links);
         store = new StaticStore(TestTemplates.of(redis), UUID.randomUUID().toString(), limits);
