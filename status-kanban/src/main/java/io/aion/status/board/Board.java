@@ -191,12 +191,16 @@ public final class Board {
         unlogged.logged(service, id);
     }
 
-    /** Its hop begins anew: the time for which it was parked is no hop. */
-    public void sentAgain(SentAgain kanban) {
-        if (sent.find(kanban.id()) != null) {
-            sent.add(kanban.id(), kanban.at(), kanban.flow());
+    /**
+     * A person has sent a parked kanban again. Its hop begins anew: the time for which it was parked is no hop.
+     *
+     * @param instance who had given it up, and gets it now; without a name for an unrouted kanban
+     */
+    public void sentAgain(Instance instance, String id, String flow, long at) {
+        if (sent.find(id) != null) {
+            sent.add(id, at, flow);
         }
-        sentByHand(kanban.instance(), kanban.id(), kanban.flow());
+        sentByHand(instance, id, flow);
     }
 
     /** An instance has told how far it is, or that it waits for its counterpart. */

@@ -25,17 +25,13 @@ final class Hops {
             added = 0;
         }
         if (onlyStarts == start) {
-            keep(hop);
+            micros[(int) (added++ % micros.length)] = hop;
         }
     }
 
     /** Whether its percentiles are those of the wait for programs to start. */
     boolean areStarts() {
         return onlyStarts && added > 0;
-    }
-
-    private void keep(long hop) {
-        micros[(int) (added++ % micros.length)] = hop;
     }
 
     /** Milliseconds within which these parts of the last hops were done; {@code null} where there was none. */

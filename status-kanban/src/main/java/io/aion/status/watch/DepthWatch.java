@@ -2,6 +2,7 @@ package io.aion.status.watch;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
+import io.aion.log.LogReader;
 import io.aion.messaging.BrokerAddress;
 import io.aion.messaging.connection.QueueDepths;
 import io.aion.spring.ManagementQueues;
@@ -36,7 +37,7 @@ public final class DepthWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DepthWatch.class);
     private static final Set<String> PARKED = Set.of(Names.DEAD, Names.UNROUTED);
 
-    private final LogWatch log;
+    private final LogReader log;
     private final LiveBoard board;
     private final ManagementQueues management;
     private final SpillFile spillFile;
@@ -68,7 +69,7 @@ public final class DepthWatch implements AutoCloseable {
             Duration every,
             Duration countsEvery,
             int maxQueues) {
-        this.log = log;
+        this.log = log.reader;
         this.board = board;
         this.management = new ManagementQueues(management, address);
         this.spillFile = spillFile;

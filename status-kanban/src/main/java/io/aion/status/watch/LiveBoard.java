@@ -1,5 +1,6 @@
 package io.aion.status.watch;
 
+import io.aion.kanban.Trail;
 import io.aion.log.DirectCopy;
 import io.aion.log.EmptiedNotice;
 import io.aion.log.LogEntry;
@@ -10,7 +11,6 @@ import io.aion.status.board.Board;
 import io.aion.status.board.BoardState;
 import io.aion.status.board.Depths;
 import io.aion.status.board.Finished;
-import io.aion.status.board.SentAgain;
 import io.aion.status.cycle.CycleState;
 import io.aion.status.cycle.ProcessWaits;
 import io.aion.topology.Names;
@@ -94,12 +94,12 @@ public final class LiveBoard {
                 LogRecord.progress(entry, clock).ifPresent(board::underway);
                 EmptiedNotice.read(entry).ifPresent(board::emptied);
             }
-            if (entry.named() && LogRecord.sentAgain(entry).orElse(null) instanceof SentAgain again) {
-                board.sentAgain(again);
-            }
+            Trail trail = entry.trail();
+            LogRecord.byHand(entry, ByHand.SENT_AGAIN)
+                    .filter(_ -> entry.named())
+                    .ifPresent(to -> board.sentAgain(to, trail.parents().getFirst(), trail.flow(), trail.sent()));
             LogRecord.byHand(entry, ByHand.DROPPED)
-                    .ifPresent(instance ->
-                            board.dropped(instance, entry.trail().parents().getFirst()));
+                    .ifPresent(instance -> board.dropped(instance, trail.parents().getFirst()));
             String receiver = DirectCopy.receiver(entry);
             if (!receiver.isEmpty()) {
                 board.sentDirectly(receiver, entry.id());

@@ -9,7 +9,6 @@ import io.aion.messaging.Progress;
 import io.aion.messaging.message.ByHand;
 import io.aion.messaging.message.Micros;
 import io.aion.status.board.Finished;
-import io.aion.status.board.SentAgain;
 import io.aion.status.board.Underway;
 import io.aion.topology.FinishedKey;
 import io.aion.topology.Names;
@@ -32,9 +31,9 @@ final class LogRecord {
     static List<Finished> read(LogEntry entry) {
         String exchange = entry.exchange();
         String routingKey = entry.routingKey();
-        Optional<Traced> traced = Traced.read(exchange, routingKey);
-        if (traced.isPresent()) {
-            return List.of(traced(traced.get(), entry));
+        if (Traced.read(exchange, routingKey).orElse(null) instanceof Traced traced) {
+            // Its way was the queue that its microservice named: nobody of AION's is waited for at its end.
+            return kanban(entry, traced.service(), traced.number(), traced.target(), "", true);
         }
         Optional<FinishedKey> finished = FinishedKey.read(routingKey);
         if (!exchange.startsWith(Names.AFTER_PREFIX) || finished.isEmpty() || Names.isProgress(routingKey)) {
@@ -45,39 +44,26 @@ final class LogRecord {
         if (Names.isReceipt(routingKey)) {
             return receipt(entry, service, number);
         }
+        String key = finished.get().connectionKey();
+        return kanban(entry, service, number, key.isEmpty() ? Kanban.DEFAULT_KEY : key, finished.get().device(), false);
+    }
+
+    private static List<Finished> kanban(
+            LogEntry entry, String service, int number, String key, String device, boolean traced) {
         Trail trail = entry.trail();
         boolean named = entry.named();
-        String key = finished.get().connectionKey();
         return List.of(new Finished(
                 named ? trail.id() : "",
                 named ? trail.flow() : "",
                 trail.parents(),
                 service,
                 number,
-                key.isEmpty() ? Kanban.DEFAULT_KEY : key,
-                finished.get().device(),
-                false,
+                key,
+                device,
+                traced,
                 trail.sent(),
                 trail.entered(),
                 trail.left()));
-    }
-
-    /** Its way was the queue that its microservice named: nobody of AION's is waited for at its end. */
-    private static Finished traced(Traced traced, LogEntry entry) {
-        Trail trail = entry.trail();
-        boolean named = entry.named();
-        return new Finished(
-                named ? trail.id() : "",
-                named ? trail.flow() : "",
-                trail.parents(),
-                traced.service(),
-                traced.number(),
-                traced.target(),
-                "",
-                true,
-                trail.sent(),
-                trail.entered(),
-                trail.left());
     }
 
     /** Tells the board how far an instance is, where that is what the message says; else nothing. */
@@ -97,16 +83,6 @@ final class LogRecord {
         } catch (BadKanban e) {
             return Optional.empty();
         }
-    }
-
-    /** The kanban that a person has sent again, if that is what the message says. */
-    static Optional<SentAgain> sentAgain(LogEntry entry) {
-        return byHand(entry, ByHand.SENT_AGAIN)
-                .map(instance -> new SentAgain(
-                        instance,
-                        entry.trail().parents().getFirst(),
-                        entry.trail().flow(),
-                        entry.trail().sent()));
     }
 
     /** The instance that gave up the message's parent, if the message says that a person has done this to it. */

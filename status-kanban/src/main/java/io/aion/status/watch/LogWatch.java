@@ -1,6 +1,5 @@
 package io.aion.status.watch;
 
-import com.rabbitmq.client.Connection;
 import io.aion.log.LogEntry;
 import io.aion.log.LogFollower;
 import io.aion.log.LogHandler;
@@ -14,7 +13,6 @@ import io.aion.topology.Names;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Feeds the board from the log stream, and goes on where it was when RabbitMQ comes back. */
@@ -28,10 +26,12 @@ public final class LogWatch implements AutoCloseable {
     /** One that is there answers within milliseconds. */
     private static final Duration FIRST_ANSWER = Duration.ofSeconds(20);
 
+    /** Others who only look may use its connection. */
+    final LogReader reader;
+
     private final LiveBoard board;
     private final Duration lookBack;
     private final Clock clock;
-    private final LogReader reader;
     private final LogFollower follower;
 
     /**
@@ -51,20 +51,6 @@ public final class LogWatch implements AutoCloseable {
     /** Begins to connect and to read. */
     public void start() {
         follower.start();
-    }
-
-    /** The connection, for others who only look. */
-    Optional<Connection> connection() {
-        return reader.connection();
-    }
-
-    /** Answers on the connection are wanted at once, until {@link #relax}. */
-    void hurry() {
-        reader.hurry();
-    }
-
-    void relax() {
-        reader.relax();
     }
 
     /** Whether it reads the log now. */

@@ -40,7 +40,7 @@ class BoardTest extends BoardFixture {
     @Test
     void theTimeForWhichAKanbanWasParkedIsNoHop() {
         String k = send("a", START);
-        board.sentAgain(new SentAgain(B, k, k, START + 360 * SECOND));
+        board.sentAgain(B, k, k, START + 360 * SECOND);
         handle("b", k, START + 360 * SECOND + 2_000, START + 361 * SECOND);
 
         assertThat(board.state(START + 361 * SECOND).totals().hopP99Ms()).isEqualTo(2.0);
