@@ -4,8 +4,8 @@ import io.aion.spring.RulesRevision;
 import io.aion.spring.erase.Erased;
 import io.aion.spring.erase.Wanted;
 import io.aion.status.rules.RuleHost;
-import io.aion.status.rules.RuleStateCopies;
 import io.aion.status.rules.group.RuleTrouble;
+import io.aion.status.snapshots.SnapshotKeeper;
 import io.aion.status.watch.LiveBoard;
 import java.util.List;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -19,12 +19,12 @@ public final class RuleController {
 
     private final RuleHost rules;
     private final LiveBoard board;
-    private final List<RuleStateCopies> copies;
+    private final SnapshotKeeper snapshots;
 
-    public RuleController(RuleHost rules, LiveBoard board, List<RuleStateCopies> copies) {
+    public RuleController(RuleHost rules, LiveBoard board, SnapshotKeeper snapshots) {
         this.rules = rules;
         this.board = board;
-        this.copies = copies;
+        this.snapshots = snapshots;
     }
 
     /** The rules that can't judge now, each with its cause. Their alarms may be missing. */
@@ -42,6 +42,10 @@ public final class RuleController {
     /** Erases what rules remember of a person, or of a microservice in a span of time. */
     @PostMapping(Wanted.RULES)
     public Erased erase(@RequestBody Wanted wanted) {
-        return rules.erase(wanted, copies);
+        Erased erased = rules.erase(wanted);
+        if (!wanted.dryRun()) {
+            snapshots.erase(wanted);
+        }
+        return erased;
     }
 }

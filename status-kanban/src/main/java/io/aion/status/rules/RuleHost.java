@@ -175,8 +175,8 @@ public final class RuleHost implements AutoCloseable {
         return new RuleTroubles(rules, own, Map.copyOf(troubleSince), stuck);
     }
 
-    /** Erases from the states of all rules, and from their copies. Counts the entries that it changes. */
-    public Erased erase(Wanted wanted, List<RuleStateCopies> copies) {
+    /** Erases from the states of all rules. Counts the entries that it changes. */
+    public Erased erase(Wanted wanted) {
         StateErasure erasure = new StateErasure(wanted, file.current());
         // On this thread, no group is being replaced.
         List<Optional<Integer>> counts = CompletableFuture.supplyAsync(
@@ -187,9 +187,6 @@ public final class RuleHost implements AutoCloseable {
                                 .toList(),
                         changes)
                 .join();
-        if (!wanted.dryRun()) {
-            copies.forEach(copy -> copy.erase(erasure));
-        }
         boolean whole = followed && counts.stream().allMatch(Optional::isPresent);
         return new Erased(
                 counts.stream().mapToLong(count -> count.orElse(0)).sum(),

@@ -18,7 +18,8 @@ public final class StateErasure {
     private final Wanted wanted;
     private final ServicesFile file;
 
-    StateErasure(Wanted wanted, ServicesFile file) {
+    /** The file says whose kanban reach which rule. */
+    public StateErasure(Wanted wanted, ServicesFile file) {
         this.wanted = wanted;
         this.file = file;
     }

@@ -4,8 +4,8 @@ import io.aion.rules.RuleState;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import io.aion.spring.ServicesView;
+import io.aion.spring.erase.Wanted;
 import io.aion.status.rules.RuleHost;
-import io.aion.status.rules.RuleStateCopies;
 import io.aion.status.rules.StateErasure;
 import io.aion.status.rules.group.RuleSnapshot;
 import java.time.Clock;
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 
 /** Stores the state of all rules each hour, and soon after each start and each change of the file. */
-public final class SnapshotKeeper implements RuleStateCopies, AutoCloseable {
+public final class SnapshotKeeper implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotKeeper.class);
 
@@ -76,9 +76,10 @@ public final class SnapshotKeeper implements RuleStateCopies, AutoCloseable {
         }
     }
 
-    @Override
-    public synchronized void erase(StateErasure which) {
+    /** Removes the entries that the erasure covers. */
+    public synchronized void erase(Wanted wanted) {
         ServicesFile current = file.current();
+        StateErasure which = new StateErasure(wanted, current);
         for (SnapshotSummary snapshot : store.list()) {
             List<RuleSnapshot> before = store.read(snapshot).orElse(List.of());
             List<RuleSnapshot> after = before.stream()

@@ -72,7 +72,7 @@ class RuleChangeTest extends HostedRules {
 
             Wanted person =
                     new Wanted(Person.of("key", "B-erased", List.of("badge")), null, Instant.now(), List.of(), false);
-            assertThat(host.host.erase(person, List.of())).isEqualTo(new Erased(1, ""));
+            assertThat(host.host.erase(person)).isEqualTo(new Erased(1, ""));
             RuleStore store = new RuleStore(host.redis, host.address.virtualHost());
             store.ageOthers(List.of(), 7 * 24);
             assertThat(host.redis.opsForHash().entries(host.key("warm")).toString())

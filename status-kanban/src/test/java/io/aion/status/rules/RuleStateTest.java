@@ -47,12 +47,12 @@ class RuleStateTest extends HostedRules {
 
             Wanted person =
                     new Wanted(Person.of("key", "B-erased", List.of("badge")), null, Instant.now(), List.of(), false);
-            assertThat(host.host.erase(person.counted(), List.of())).isEqualTo(new Erased(1, ""));
-            assertThat(host.host.erase(person, List.of())).isEqualTo(new Erased(1, ""));
+            assertThat(host.host.erase(person.counted())).isEqualTo(new Erased(1, ""));
+            assertThat(host.host.erase(person)).isEqualTo(new Erased(1, ""));
             assertThat(stored(host, "lone")).contains("B-old").doesNotContain("B-erased");
 
             Span old = new Span("door", Instant.EPOCH, at(1_000).instant());
-            host.host.erase(new Wanted(null, old, old.to(), List.of(), false), List.of());
+            host.host.erase(new Wanted(null, old, old.to(), List.of(), false));
             assertThat(stored(host, "lone")).contains("B-stays").doesNotContain("B-old");
             assertThat(stored(host, "recipes")).contains("oats");
         }
