@@ -77,11 +77,6 @@ public final class RuleRun {
         return state.windowEnds();
     }
 
-    /** The alarms that are raised, oldest first. */
-    public List<ListedAlarm> raised() {
-        return rule.alarms(state);
-    }
-
     private List<Output> apply(Step step) {
         state.apply(step);
         return step.outputs();

@@ -10,9 +10,4 @@ import java.time.ZoneId;
  * @param zone the file's {@code timeZone}, or UTC
  * @param budget counts the steps of all expressions for the kanban
  */
-record Scope(long time, String sender, ZoneId zone, Budget budget) {
-
-    Scope(long time, String sender, ZoneId zone) {
-        this(time, sender, zone, new Budget());
-    }
-}
+record Scope(long time, String sender, ZoneId zone, Budget budget) {}

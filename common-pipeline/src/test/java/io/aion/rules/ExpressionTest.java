@@ -147,7 +147,7 @@ class ExpressionTest {
         Expression times =
                 new Expression("x", "[$now('[H]'), $toMillis('2026-03-02T17:00:00'), $toMillis('17:00', '[H]:[m]')]");
 
-        assertThat(times.value(Map.of(), new Scope(RuleBench.ZERO, "", ZoneId.of("Asia/Tokyo"))))
+        assertThat(times.value(Map.of(), new Scope(RuleBench.ZERO, "", ZoneId.of("Asia/Tokyo"), new Budget())))
                 .isEqualTo(List.of("17", RuleBench.ZERO, RuleBench.ZERO));
     }
 
@@ -192,11 +192,11 @@ class ExpressionTest {
     }
 
     private static @Nullable Object value(String text) {
-        return new Expression("x", text).value(KANBAN.metadata(), new Scope(RuleBench.ZERO, "m1", ZoneOffset.UTC));
+        return new Expression("x", text).value(KANBAN.metadata(), new Scope(RuleBench.ZERO, "m1", ZoneOffset.UTC, new Budget()));
     }
 
     private static boolean holds(String text) {
-        return new Expression("x", text).holds(KANBAN.metadata(), new Scope(RuleBench.ZERO, "m1", ZoneOffset.UTC));
+        return new Expression("x", text).holds(KANBAN.metadata(), new Scope(RuleBench.ZERO, "m1", ZoneOffset.UTC, new Budget()));
     }
 
     private static void refuses(String text, String reason) {

@@ -54,10 +54,6 @@ public final class GrpcServer implements AutoCloseable {
     private final List<ServerInterceptor> watchers;
     private @Nullable Server server;
 
-    public GrpcServer(Settings settings, KanbanCalls service) {
-        this(settings, service, List.of());
-    }
-
     /** @param watchers see each call, such as one that counts them */
     public GrpcServer(Settings settings, KanbanCalls service, List<ServerInterceptor> watchers) {
         this.settings = settings;

@@ -15,15 +15,4 @@ import java.time.Duration;
  * @param resendWithin how long an unanswered output is known again by its content when it is sent once more
  */
 public record Rules(
-        int size, long bytes, Duration patience, Duration handledAfter, int outputs, Duration resendWithin) {
-
-    /** The binding ones, with a patience that no reader of a silent microservice notices twice. */
-    public static final Rules DEFAULT =
-            new Rules(64, 16_000_000, Duration.ofSeconds(2), Duration.ofSeconds(30), 64, Duration.ofSeconds(10));
-
-    public Rules {
-        if (size < 1 || bytes < 1 || outputs < 1) {
-            throw new IllegalArgumentException("a window has room for at least one kanban, one byte and one output");
-        }
-    }
-}
+        int size, long bytes, Duration patience, Duration handledAfter, int outputs, Duration resendWithin) {}

@@ -113,7 +113,8 @@ final class Gateway implements AutoCloseable {
                         pings.permitEvery(),
                         pings.after(),
                         pings.timeout()),
-                new KanbanCalls(instances, new GatewaySending(instances, strangers, view, settings), store, topics));
+                new KanbanCalls(instances, new GatewaySending(instances, strangers, view, settings), store, topics),
+                List.of());
         topics.start();
         instances.start();
         server.start();

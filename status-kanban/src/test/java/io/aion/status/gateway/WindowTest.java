@@ -69,7 +69,7 @@ class WindowTest {
 
     @Test
     void aSilentMicroserviceThatComesBackGetsWhatIsNewAtOnce() throws Exception {
-        restart(Rules.DEFAULT);
+        restart(new Rules(64, 16_000_000, Duration.ofSeconds(2), Duration.ofSeconds(30), 64, Duration.ofSeconds(10)));
         int sent = 0;
         for (int run = 0; run < 4; run++) {
             wires.put("b", sent, sent + 60);

@@ -1,6 +1,5 @@
 package io.aion.status.rules.plan;
 
-import io.aion.catalog.ReadyMadeCatalog;
 import io.aion.catalog.Trait;
 import io.aion.kanban.Kanban;
 import io.aion.routes.Destination;
@@ -57,13 +56,9 @@ public final class RuleGroups {
     /**
      * The groups. In each, a rule stands before those to which it hands on.
      *
+     * @param leaving instances that the file no longer has, each by the last file that had it
      * @param ownName counts if the file names no device
      */
-    public static Set<List<RuleDefinition>> of(ServicesFile file, String ownName) {
-        return of(file, Map.of(), _ -> Limits.NONE, ownName);
-    }
-
-    /** The same with instances that the file no longer has, each by the last file that had it, and with the limits of each rule. */
     public static Set<List<RuleDefinition>> of(
             ServicesFile file,
             Map<Instance, ServicesFile> leaving,
@@ -108,7 +103,7 @@ public final class RuleGroups {
         // Of a user's program, the board may learn seconds late that it has finished. An alarm can't wait for that.
         Set<Instance> awaited = upstream.stream()
                 .filter(one ->
-                        !isRule(one) && (service(one).readyMade().isPresent() || !has(rule, Trait.RAISES_ALARMS)))
+                        !isRule(one) && (service(one).readyMade().isPresent() || !service(rule).has(Trait.RAISES_ALARMS)))
                 .collect(Collectors.toSet());
         Microservice service = service(rule);
         Set<Instance> rulesBefore = upstream.stream()
@@ -156,7 +151,7 @@ public final class RuleGroups {
 
     /** Not a source: writes that wait for a machine that is away must not hide its silence. */
     private boolean passesOn(Instance instance) {
-        return service(instance).hasQueue() && !has(instance, Trait.SOURCE);
+        return service(instance).hasQueue() && !service(instance).has(Trait.SOURCE);
     }
 
     private InstanceRoutes routes(Instance instance) {
@@ -178,7 +173,7 @@ public final class RuleGroups {
                 List<Destination> entry = routes.entry(service, key, rule.number());
                 List<Instance> targets = local(entry);
                 boolean stays = entry.isEmpty()
-                        ? has(rule, Trait.HANDS_ON_EACH) && routes.ends(rule.service(), key)
+                        ? service(rule).has(Trait.HANDS_ON_EACH) && routes.ends(rule.service(), key)
                         : targets.size() == entry.size()
                                 && targets.stream().allMatch(one -> isRule(one) && !queued.contains(one));
                 if (stays) {
@@ -188,7 +183,7 @@ public final class RuleGroups {
                 }
             }
         } while (queued.size() > known);
-        if (service.nextService().isEmpty() && has(rule, Trait.HANDS_ON_EACH)) {
+        if (service.nextService().isEmpty() && service(rule).has(Trait.HANDS_ON_EACH)) {
             inside.put(Kanban.DEFAULT_KEY, List.of());
         }
         return inside;
@@ -213,13 +208,6 @@ public final class RuleGroups {
                 .filter(Destination::local)
                 .map(target -> new Instance(target.service(), target.number()))
                 .toList();
-    }
-
-    private boolean has(Instance instance, Trait trait) {
-        return service(instance)
-                .readyMade()
-                .filter(one -> ReadyMadeCatalog.has(one.name(), trait))
-                .isPresent();
     }
 
     private boolean isRule(Instance instance) {

@@ -8,6 +8,7 @@ import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
 import io.aion.messaging.message.LogBatch;
+import io.aion.rules.Limits;
 import io.aion.rules.Output;
 import io.aion.rules.RuleRun;
 import io.aion.services.ServicesFile;
@@ -50,7 +51,7 @@ class KillPropertyTest {
               sink: {}
             """.getBytes(UTF_8), "services.yml").file().orElseThrow();
     private static final List<RuleDefinition> GROUP =
-            RuleGroups.of(FILE, "").iterator().next();
+            RuleGroups.of(FILE, Map.of(), _ -> Limits.NONE, "").iterator().next();
 
     private int kills;
 

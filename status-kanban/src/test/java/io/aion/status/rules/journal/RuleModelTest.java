@@ -2,6 +2,7 @@ package io.aion.status.rules.journal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.aion.rules.Limits;
 import io.aion.services.parser.ServicesParser;
 import io.aion.status.rules.plan.RuleDefinition;
 import io.aion.status.rules.plan.RuleGroups;
@@ -145,6 +146,8 @@ class RuleModelTest {
                                     ServicesParser.parse(text.getBytes(UTF_8), "services.yml")
                                             .file()
                                             .orElseThrow(),
+                                    Map.of(),
+                                    _ -> Limits.NONE,
                                     ""),
                             Comparator.comparingInt(List::size)));
         }

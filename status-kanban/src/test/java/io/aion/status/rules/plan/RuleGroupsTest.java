@@ -3,9 +3,11 @@ package io.aion.status.rules.plan;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aion.rules.Limits;
 import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +43,7 @@ class RuleGroupsTest {
         ServicesFile file = ServicesParser.parse(text.getBytes(UTF_8), "services.yml")
                 .file()
                 .orElseThrow();
-        return RuleGroups.of(file, "").stream()
+        return RuleGroups.of(file, Map.of(), _ -> Limits.NONE, "").stream()
                 .map(group ->
                         group.stream().map(rule -> rule.instance().service()).collect(Collectors.joining()))
                 .sorted()
