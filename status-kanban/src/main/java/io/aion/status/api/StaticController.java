@@ -8,12 +8,12 @@ import io.aion.status.statics.StaticEntry;
 import io.aion.status.statics.StaticStore;
 import io.aion.status.statics.StaticTopics;
 import jakarta.servlet.http.HttpServletResponse;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
@@ -54,16 +54,10 @@ public final class StaticController {
             @PathVariable String topic,
             @RequestParam(defaultValue = StaticStore.BEGINNING) String after,
             @RequestParam(defaultValue = "100") int limit) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        String separator = "[";
-        List<StaticEntry> entries = store.read(checkTopic(topic), checkId(after), Math.clamp(limit, 1, MAX_PAGE));
-        for (StaticEntry entry : entries) {
-            out.writeBytes(separator.getBytes(StandardCharsets.UTF_8));
-            out.writeBytes(json(entry));
-            separator = ",";
-        }
-        out.writeBytes((entries.isEmpty() ? "[]" : "]").getBytes(StandardCharsets.UTF_8));
-        return out.toByteArray();
+        return store.read(checkTopic(topic), checkId(after), Math.clamp(limit, 1, MAX_PAGE)).stream()
+                .map(StaticController::json)
+                .collect(Collectors.joining(",", "[", "]"))
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     /** Keeps a value; its body is a kanban. */
@@ -95,7 +89,7 @@ public final class StaticController {
             EventStream events = new EventStream(response);
             while (!subscription.over()) {
                 for (StaticEntry entry : entries) {
-                    events.send(entry.id(), json(entry));
+                    events.send(entry.id(), json(entry).getBytes(StandardCharsets.UTF_8));
                 }
                 entries = subscription.next(HEARTBEAT);
                 if (entries.isEmpty()) {
@@ -107,12 +101,8 @@ public final class StaticController {
         }
     }
 
-    private static byte[] json(StaticEntry entry) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        out.writeBytes(("{\"id\":\"" + entry.id() + "\",\"kanban\":").getBytes(StandardCharsets.UTF_8));
-        out.writeBytes(StaticStore.json(entry.kanban()));
-        out.write('}');
-        return out.toByteArray();
+    private static String json(StaticEntry entry) {
+        return "{\"id\":\"" + entry.id() + "\",\"kanban\":" + StaticStore.json(entry.kanban()) + "}";
     }
 
     private static String checkTopic(String topic) {

@@ -96,7 +96,7 @@ public final class StaticStore {
     /** Keeps a value. Throws {@link StaticsFull}, {@link StaticsUnavailable}, and {@link BadKanban} for what is none. */
     public String add(String topic, Kanban kanban) {
         KanbanCodec.checkForGrpc(kanban);
-        String body = new String(json(kanban), StandardCharsets.UTF_8);
+        String body = json(kanban);
         String answer = ask(() -> redis.execute(
                 ADD,
                 keys(topic),
@@ -169,8 +169,8 @@ public final class StaticStore {
     }
 
     /** The JSON form of a kept value, however large it may be. Throws {@link BadKanban}. */
-    public static byte[] json(Kanban kanban) {
-        return KanbanCodec.toJson(kanban, READ);
+    public static String json(Kanban kanban) {
+        return new String(KanbanCodec.toJson(kanban, READ), StandardCharsets.UTF_8);
     }
 
     /** Whether this can be the id of an entry. */

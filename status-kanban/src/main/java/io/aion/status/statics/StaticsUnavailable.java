@@ -1,5 +1,7 @@
 package io.aion.status.statics;
 
+import org.springframework.core.NestedExceptionUtils;
+
 /** Redis does not answer now, or this service stops; the same call may go through later. */
 public final class StaticsUnavailable extends RuntimeException {
 
@@ -14,10 +16,7 @@ public final class StaticsUnavailable extends RuntimeException {
     }
 
     private static String reason(Throwable cause) {
-        Throwable root = cause;
-        while (root.getCause() != null && root.getCause() != root) {
-            root = root.getCause();
-        }
+        Throwable root = NestedExceptionUtils.getMostSpecificCause(cause);
         return root.getMessage() == null ? root.getClass().getSimpleName() : root.getMessage();
     }
 }
