@@ -5,18 +5,7 @@ import io.aion.spring.CommonConfiguration;
 import io.aion.spring.ServicesView;
 import io.aion.spring.audit.AuditConfiguration;
 import io.aion.status.api.ApiFaults;
-import io.aion.status.api.BoardFeed;
 import io.aion.status.api.LiveVideoController;
-import io.aion.status.gateway.DirectSend;
-import io.aion.status.gateway.GatewayConnections;
-import io.aion.status.gateway.GrpcServer;
-import io.aion.status.gateway.Instances;
-import io.aion.status.gateway.UnlistedSenders;
-import io.aion.status.history.BoardHistory;
-import io.aion.status.rules.RuleHost;
-import io.aion.status.statics.StaticTopics;
-import io.aion.status.watch.DepthWatch;
-import io.aion.status.watch.LogWatch;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -32,6 +21,7 @@ import org.springframework.context.annotation.Import;
     RedisConfiguration.class,
     KanbanGatewayConfiguration.class,
     RuleConfiguration.class,
+    StatusKanbanLifecycle.class,
     LiveVideoController.class,
     ApiFaults.class
 })
@@ -40,29 +30,5 @@ public class StatusKanbanConfiguration {
     @Bean
     ServicesView statusFileView(AionHome home) {
         return new ServicesView(home.servicesFile());
-    }
-
-    @Bean
-    StatusKanbanLifecycle statusKanbanLifecycle(
-            StatusKanbanProperties properties,
-            ServicesView file,
-            LogWatch log,
-            DepthWatch depths,
-            BoardFeed feed,
-            BoardHistory history,
-            StaticTopics topics,
-            GatewayConnections links,
-            Instances instances,
-            UnlistedSenders strangers,
-            DirectSend direct,
-            GrpcServer server,
-            RuleHost rules) {
-        return new StatusKanbanLifecycle(
-                properties.fileEvery(),
-                file,
-                new StatusKanbanLifecycle.Watching(log, depths, feed, history),
-                topics,
-                new StatusKanbanLifecycle.Gateway(links, instances, strangers, direct, server),
-                rules);
     }
 }

@@ -25,51 +25,61 @@ import org.springframework.context.SmartLifecycle;
  */
 final class StatusKanbanLifecycle implements SmartLifecycle {
 
-    /** What feeds and shows the board. */
-    record Watching(LogWatch log, DepthWatch depths, BoardFeed feed, BoardHistory history) {}
-
-    /** What microservices talk to, outermost last. */
-    record Gateway(
-            GatewayConnections links,
-            Instances instances,
-            UnlistedSenders strangers,
-            DirectSend direct,
-            GrpcServer server) {}
-
     private final Duration fileEvery;
     private final ServicesView file;
-    private final Watching watching;
+    private final LogWatch log;
+    private final DepthWatch depths;
+    private final BoardFeed feed;
+    private final BoardHistory history;
     private final StaticTopics topics;
-    private final Gateway gateway;
+    private final GatewayConnections links;
+    private final Instances instances;
+    private final UnlistedSenders strangers;
+    private final DirectSend direct;
+    private final GrpcServer server;
     private final RuleHost rules;
     private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("services-file").factory());
     private volatile boolean running;
 
     StatusKanbanLifecycle(
-            Duration fileEvery,
+            StatusKanbanProperties properties,
             ServicesView file,
-            Watching watching,
+            LogWatch log,
+            DepthWatch depths,
+            BoardFeed feed,
+            BoardHistory history,
             StaticTopics topics,
-            Gateway gateway,
+            GatewayConnections links,
+            Instances instances,
+            UnlistedSenders strangers,
+            DirectSend direct,
+            GrpcServer server,
             RuleHost rules) {
-        this.rules = rules;
-        this.fileEvery = fileEvery;
+        fileEvery = properties.fileEvery();
         this.file = file;
-        this.watching = watching;
+        this.log = log;
+        this.depths = depths;
+        this.feed = feed;
+        this.history = history;
         this.topics = topics;
-        this.gateway = gateway;
+        this.links = links;
+        this.instances = instances;
+        this.strangers = strangers;
+        this.direct = direct;
+        this.server = server;
+        this.rules = rules;
     }
 
     @Override
     public void start() {
         file.look();
         looks.scheduleWithFixedDelay(file::look, fileEvery.toMillis(), fileEvery.toMillis(), TimeUnit.MILLISECONDS);
-        watching.log().start();
-        watching.depths().start();
+        log.start();
+        depths.start();
         topics.start();
-        gateway.instances().start();
-        gateway.server().start();
+        instances.start();
+        server.start();
         rules.start();
         running = true;
     }
@@ -77,19 +87,19 @@ final class StatusKanbanLifecycle implements SmartLifecycle {
     @Override
     public void stop() {
         running = false;
-        gateway.server().stopAccepting();
+        server.stopAccepting();
         rules.close();
-        watching.feed().close();
-        watching.history().close();
+        feed.close();
+        history.close();
         topics.close();
-        gateway.instances().close();
-        gateway.server().close();
-        gateway.strangers().close();
-        gateway.direct().close();
-        gateway.links().close();
+        instances.close();
+        server.close();
+        strangers.close();
+        direct.close();
+        links.close();
 
-        watching.depths().close();
-        watching.log().close();
+        depths.close();
+        log.close();
         looks.shutdownNow();
     }
 
