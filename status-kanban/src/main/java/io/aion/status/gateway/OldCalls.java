@@ -6,7 +6,6 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
-import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -14,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 final class OldCalls extends HandlerRegistry {
 
     private static final String OLD = "kanbanpb.Kanban/MicroserviceConn";
-    private static final MethodDescriptor<byte[], byte[]> METHOD = MethodDescriptor.<byte[], byte[]>newBuilder()
+    private static final MethodDescriptor<InputStream, InputStream> METHOD = MethodDescriptor.<InputStream, InputStream>newBuilder()
             .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
             .setFullMethodName(OLD)
-            .setRequestMarshaller(new Unread())
-            .setResponseMarshaller(new Unread())
+            .setRequestMarshaller(Unreadable.BYTES)
+            .setResponseMarshaller(Unreadable.BYTES)
             .build();
 
     @Override
@@ -26,24 +25,12 @@ final class OldCalls extends HandlerRegistry {
         return methodName.equals(OLD) ? ServerMethodDefinition.create(METHOD, OldCalls::refuse) : null;
     }
 
-    private static ServerCall.Listener<byte[]> refuse(ServerCall<byte[], byte[]> call, Metadata headers) {
+    private static ServerCall.Listener<InputStream> refuse(ServerCall<InputStream, InputStream> call, Metadata headers) {
         call.close(
                 Status.UNIMPLEMENTED.withDescription("MicroserviceConn is of clients before 2021 and not served; use a"
                         + " client library that calls ReceiveKanban and SendKanban, or a RabbitMQ client with"
                         + " AION_AMQP_URL"),
                 new Metadata());
         return new ServerCall.Listener<>() {};
-    }
-
-    private static final class Unread implements MethodDescriptor.Marshaller<byte[]> {
-        @Override
-        public InputStream stream(byte[] value) {
-            return new ByteArrayInputStream(value);
-        }
-
-        @Override
-        public byte[] parse(InputStream stream) {
-            return new byte[0];
-        }
     }
 }

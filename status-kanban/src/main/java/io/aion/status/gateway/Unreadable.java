@@ -18,7 +18,7 @@ import java.io.InputStream;
 final class Unreadable implements ServerInterceptor {
 
     /** As they come, where gRPC's own way copies each message into a buffer of 8 KiB first. */
-    private static final Marshaller<InputStream> BYTES = new Marshaller<>() {
+    static final Marshaller<InputStream> BYTES = new Marshaller<>() {
         @Override
         public InputStream stream(InputStream value) {
             return value;

@@ -218,9 +218,6 @@ public final class Ledger<T> {
     }
 
     private Handed<T> add(Handed<T> handed) {
-        if (!hasRoom(handed.stream, handed.bytes)) {
-            throw new IllegalStateException("the window of stream " + handed.stream + " is full");
-        }
         open.add(handed);
         return handed;
     }
