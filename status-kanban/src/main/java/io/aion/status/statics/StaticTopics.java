@@ -59,9 +59,10 @@ public final class StaticTopics implements AutoCloseable {
                     + " aion.status-kanban.static-kanban.max-subscribers allows; end one");
         }
         subscribers++;
-        topics.computeIfAbsent(topic, name -> new Topic()).subscribers++;
+        Topic listened = topics.computeIfAbsent(topic, name -> new Topic());
+        listened.subscribers++;
         notifyAll();
-        return new Subscription(topic, after);
+        return new Subscription(topic, listened, after);
     }
 
     /** This process has added to a topic: its subscriptions need not wait for Redis to say so. */
@@ -126,19 +127,21 @@ public final class StaticTopics implements AutoCloseable {
 
     private static final class Topic {
         int subscribers;
-        long version;
+        volatile long version;
     }
 
     /** One listener's place in a topic. For one thread. */
     public final class Subscription implements AutoCloseable {
 
         private final String topic;
+        private final Topic listened;
         private String after;
         private boolean established;
         private boolean ended;
 
-        private Subscription(String topic, String after) {
+        private Subscription(String topic, Topic listened, String after) {
             this.topic = topic;
+            this.listened = listened;
             this.after = after;
         }
 
@@ -150,7 +153,7 @@ public final class StaticTopics implements AutoCloseable {
         public List<StaticEntry> next(Duration wait) throws InterruptedException {
             long deadline = System.nanoTime() + wait.toNanos();
             while (true) {
-                long seen = version();
+                long seen = listened.version;
                 List<StaticEntry> entries = read();
                 if (!entries.isEmpty()) {
                     after = entries.getLast().id();
@@ -172,8 +175,7 @@ public final class StaticTopics implements AutoCloseable {
         @Override
         public void close() {
             synchronized (StaticTopics.this) {
-                Topic listened = topics.get(topic);
-                if (ended || listened == null) {
+                if (ended) {
                     return;
                 }
                 ended = true;
@@ -198,27 +200,16 @@ public final class StaticTopics implements AutoCloseable {
             }
         }
 
-        private long version() {
-            synchronized (StaticTopics.this) {
-                Topic listened = topics.get(topic);
-                return listened == null ? -1 : listened.version;
-            }
-        }
-
         private boolean awaitNews(long seen, long deadline) throws InterruptedException {
             synchronized (StaticTopics.this) {
-                while (!closed && !ended) {
-                    Topic listened = topics.get(topic);
-                    if (listened == null || listened.version != seen) {
-                        return listened != null;
-                    }
+                while (!over() && listened.version == seen) {
                     long left = deadline - System.nanoTime();
                     if (left <= 0) {
                         return false;
                     }
                     TimeUnit.NANOSECONDS.timedWait(StaticTopics.this, left);
                 }
-                return false;
+                return !over();
             }
         }
     }
