@@ -125,11 +125,9 @@ final class AlarmSettings {
         int order = new BigDecimal(clears.group(3)).compareTo(new BigDecimal(raises.group(3)));
         if (raises.group(2).equals(clears.group(2)) || (upper ? order > 0 : order < 0)) {
             settings.warning(
-                    new BadText(
-                            0,
-                            "holds for values that raise the alarm, and those do not clear it",
+                    "holds for values that raise the alarm, and those do not clear it",
                             "write " + raises.group(1) + (upper ? " < a limit below " : " > a limit above ")
-                                    + raises.group(3)),
+                                    + raises.group(3),
                     "until");
         }
     }

@@ -48,10 +48,8 @@ final class Expression {
     }
 
     /** What is valid, but can't be meant. These are no errors, because a file that has them may be in effect. */
-    List<BadText> warnings() {
-        return Mistakes.in(text, CONDITIONS.contains(setting)).stream()
-                .map(one -> new BadText(one.offset(), one.message(), one.hint()))
-                .toList();
+    List<Mistakes.Mistake> warnings() {
+        return Mistakes.in(text, CONDITIONS.contains(setting));
     }
 
     /** Whether it is true of a kanban, by JSONata's {@code $boolean}. No match counts as false. */

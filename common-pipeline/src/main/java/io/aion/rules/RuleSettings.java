@@ -57,14 +57,14 @@ final class RuleSettings {
         try {
             return Optional.ofNullable(value).map(Object::toString).map(parser);
         } catch (BadText e) {
-            faults.add(setting(e, path));
+            faults.add(setting(e.offset, e.getMessage(), e.hint, path));
             return Optional.empty();
         }
     }
 
     Optional<Expression> expression(String... path) {
         Optional<Expression> read = parsed(text -> new Expression(String.join(".", path), text), path);
-        read.ifPresent(expression -> expression.warnings().forEach(doubt -> warning(doubt, path)));
+        read.ifPresent(expression -> expression.warnings().forEach(one -> warnings.add(setting(one.offset(), one.message(), one.hint(), path))));
         return read;
     }
 
@@ -73,17 +73,16 @@ final class RuleSettings {
     }
 
     /** Notes what the writer may not have meant. The rule runs all the same. */
-    void warning(BadText doubt, String... path) {
-        warnings.add(setting(doubt, path));
+    void warning(String message, String hint, String... path) {
+        warnings.add(setting(0, message, hint, path));
     }
 
     List<BadSettings.Setting> warnings() {
         return List.copyOf(warnings);
     }
 
-    private static BadSettings.Setting setting(BadText bad, String... path) {
-        return new BadSettings.Setting(
-                List.of(path), bad.offset, "'" + path[path.length - 1] + "' " + bad.getMessage(), bad.hint);
+    private static BadSettings.Setting setting(int offset, @Nullable String message, String hint, String... path) {
+        return new BadSettings.Setting(List.of(path), offset, "'" + path[path.length - 1] + "' " + message, hint);
     }
 
     void requireNoFaults() {

@@ -117,12 +117,7 @@ public final class RuleState {
         return entry == null ? StateEntry.NEVER : entry.due();
     }
 
-    /** The step that writes an entry, and evicts others if it needs room. Refuses the kanban if there is no room. */
-    Step write(String name, StateEntry entry, List<Output> outputs) {
-        return withRoom(new Step(outputs, Map.of(name, entry), Set.of()));
-    }
-
-    /** The same for a step that changes several entries. */
+    /** The step, which also evicts other entries if it needs room. Refuses the kanban if there is no room. */
     Step withRoom(Step step) {
         int count = entries.size();
         long total = size;

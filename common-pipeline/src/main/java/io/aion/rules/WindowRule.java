@@ -118,7 +118,7 @@ final class WindowRule implements Rule {
         // The kanban may have opened a window that is already over.
         step.advance(windows.latest);
         step.stayDue();
-        return state.write(name, step.entry(windows.latest, now), step.outputs);
+        return state.withRoom(new Step(step.outputs, Map.of(name, step.entry(windows.latest, now)), Set.of()));
     }
 
     /**

@@ -84,10 +84,8 @@ final class WindowSettings {
         }
         if (settings.has("every") && every > 60 * MINUTE && !zone.normalized().equals(ZoneOffset.UTC)) {
             settings.warning(
-                    new BadText(
-                            0,
-                            "counts from midnight in UTC, not in " + zone,
-                            "for local days or shifts, write cron: \"0 0 * * *\" or the like"),
+                    "counts from midnight in UTC, not in " + zone,
+                            "for local days or shifts, write cron: \"0 0 * * *\" or the like",
                     "every");
         }
     }

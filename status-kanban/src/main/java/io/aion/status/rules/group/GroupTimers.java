@@ -103,7 +103,7 @@ final class GroupTimers {
         }
         return hasSettled(rule.instance(), upstream.isClear(rule, members.keySet(), due))
                 && upstream.isEmpty(rule.instance())
-                && !upstream.sendersMayHold();
+                && !context.connections().queues.hasJustReturned();
     }
 
     private boolean hasSettled(Instance rule, boolean clear) {

@@ -1,7 +1,7 @@
 package io.aion.status.rules.group;
 
+import io.aion.status.board.Recent;
 import io.aion.topology.Names.Instance;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -12,13 +12,10 @@ public final class RepeatedOutputs {
     /** A receiver remembers no more ids either. */
     private static final int REMEMBERED = 2_000;
 
-    private final SequencedMap<String, Instance> senders = new LinkedHashMap<>();
+    private final SequencedMap<String, Instance> senders = new Recent<>(REMEMBERED);
 
     synchronized void add(Instance sender, List<String> ids) {
         ids.forEach(id -> senders.putLast(id, sender));
-        while (senders.size() > REMEMBERED) {
-            senders.pollFirstEntry();
-        }
     }
 
     /** Empty for a kanban that is not repeated. */

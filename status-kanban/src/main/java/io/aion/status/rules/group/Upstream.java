@@ -56,11 +56,6 @@ public final class Upstream {
         return detours.get().values().stream().anyMatch(rule::isReachedFrom);
     }
 
-    /** As {@link EmptyQueues#hasJustReturned}. */
-    boolean sendersMayHold() {
-        return queues.hasJustReturned();
-    }
-
     /** Whether an instance has taken all from its queue. */
     boolean isEmpty(Instance instance) {
         GroupMember member = running.get(instance);
