@@ -1,6 +1,5 @@
 package io.aion.rules;
 
-import io.aion.kanban.Kanban;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,9 +11,9 @@ import java.util.OptionalLong;
  * and now must not go back. Not thread-safe.
  *
  * {@snippet :
- * RuleRun run = new RuleRun(file.rule(microservice), now);
- * send(run.advance(now));                  // before each kanban, and when nextTime() has come
- * send(run.receive(kanban, time, now));    // throws Refusal
+ * RuleRun run = new RuleRun(file.rule(microservice), Map.of(), now);
+ * send(run.advance(now));           // before each kanban, and when nextTime() has come
+ * send(run.receive(input, now));    // throws Refusal
  * }
  */
 public final class RuleRun {
@@ -22,12 +21,10 @@ public final class RuleRun {
     private final Rule rule;
     private final RuleState state = new RuleState();
 
-    /** Starts without a state. A {@code schedule} and a {@code silence} count from now. */
-    public RuleRun(Rule rule, long now) {
-        this(rule, Map.of(), now);
-    }
-
-    /** Goes on from the entries that a rule of the same kind had then. What other settings would send at their start is left out. */
+    /**
+     * Goes on from the entries that a rule of the same kind had then. What other settings would send at their start is left out.
+     * Without entries, a {@code schedule} and a {@code silence} count from now.
+     */
     public RuleRun(Rule rule, Map<String, StateEntry> entries, long now) {
         this.rule = rule;
         entries.forEach(state::put);
@@ -37,15 +34,9 @@ public final class RuleRun {
     /**
      * Handles a kanban.
      *
-     * @param time its own time: when its flow began, or {@link Output#time()}
      * @param now when it arrives. That is later than its own time if it comes from a window
      * @throws Refusal if it belongs in {@code dead}
      */
-    public List<Output> receive(Kanban kanban, long time, long now) {
-        return receive(new RuleInput(kanban, "", time, now), now);
-    }
-
-    /** The same for a kanban with a sender. */
     public List<Output> receive(RuleInput input, long now) {
         try {
             return apply(rule.receive(state, input, now));

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The alarm gets each kanban from {@code limit}. There, one of the second 20 has overtaken one of the second 0. */
@@ -41,7 +42,7 @@ class ArrivalOrderTest {
 
     /** The keys of what the overtaken kanban gives. The newer one has said the opposite. */
     private static List<String> overtaken(Rule alarm, boolean high) {
-        RuleRun run = new RuleRun(alarm, ZERO);
+        RuleRun run = new RuleRun(alarm, Map.of(), ZERO);
         run.receive(input(!high, 20_000), ZERO + 20_000);
         return run.receive(input(high, 0), ZERO + 60_000).stream()
                 .map(Output::key)

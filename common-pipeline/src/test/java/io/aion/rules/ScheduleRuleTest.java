@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,7 @@ class ScheduleRuleTest {
 
     @Test
     void itSendsOnceForTheTimesThatTheDeviceSleptThrough() {
-        RuleRun run = new RuleRun(RuleBench.rule("schedule: {cron: 0 6 * * *, timeZone: Asia/Tokyo}"), RuleBench.ZERO);
+        RuleRun run = new RuleRun(RuleBench.rule("schedule: {cron: 0 6 * * *, timeZone: Asia/Tokyo}"), Map.of(), RuleBench.ZERO);
 
         assertThat(run.advance(run.nextTime().orElseThrow() - 1)).isEmpty();
         assertThat(run.advance(run.nextTime().orElseThrow()))
@@ -56,7 +57,7 @@ class ScheduleRuleTest {
 
     private static List<String> times(String cron, String from) {
         Rule rule = RuleBench.rule("schedule: {cron: '" + cron + "', timeZone: Europe/Berlin}");
-        RuleRun run = new RuleRun(rule, Instant.parse(from).toEpochMilli());
+        RuleRun run = new RuleRun(rule, Map.of(), Instant.parse(from).toEpochMilli());
         return Stream.generate(() -> run.advance(run.nextTime().orElseThrow()).getFirst())
                 .limit(3)
                 .map(output -> Instant.ofEpochMilli(output.time()).toString())

@@ -13,6 +13,7 @@ import io.aion.messaging.SenderSettings;
 import io.aion.messaging.message.Target;
 import io.aion.messaging.sending.KanbanSender;
 import io.aion.rules.Output;
+import io.aion.rules.RuleInput;
 import io.aion.rules.RuleRun;
 import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
@@ -112,9 +113,10 @@ class RuleKillTest {
             Kanban reading = Kanban.of(Map.of("raw", random.nextInt(4_000)));
             String id = KanbanId.first(Clock.fixed(Instant.ofEpochMilli(time), ZoneOffset.UTC));
             var unused = press.send(Target.after("press", "default", 1), reading, Trail.first(id, "press", 1, 0));
-            Kanban bar = toBar.receive(reading, time, time).getFirst().kanban();
-            window.receive(bar, time, time).stream().map(Output::metadata).forEach(expectedRows::add);
-            alarm.receive(bar, time, time).stream().map(Output::metadata).forEach(expectedAlarms::add);
+            Kanban computed = toBar.receive(new RuleInput(reading, "", time, time), time).getFirst().kanban();
+            RuleInput bar = new RuleInput(computed, "", time, time);
+            window.receive(bar, time).stream().map(Output::metadata).forEach(expectedRows::add);
+            alarm.receive(bar, time).stream().map(Output::metadata).forEach(expectedAlarms::add);
         }
     }
 
@@ -122,6 +124,6 @@ class RuleKillTest {
         ServicesFile file = ServicesParser.parse(SERVICES.getBytes(UTF_8), "services.yml")
                 .file()
                 .orElseThrow();
-        return new RuleRun(file.rule(file.microservice(name).orElseThrow()), time);
+        return new RuleRun(file.rule(file.microservice(name).orElseThrow()), Map.of(), time);
     }
 }

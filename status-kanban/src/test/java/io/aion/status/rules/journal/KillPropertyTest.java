@@ -10,6 +10,7 @@ import io.aion.kanban.Trail;
 import io.aion.messaging.message.LogBatch;
 import io.aion.rules.Limits;
 import io.aion.rules.Output;
+import io.aion.rules.RuleInput;
 import io.aion.rules.RuleRun;
 import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
@@ -80,9 +81,9 @@ class KillPropertyTest {
     }
 
     private static List<Output> inMemory(String rule, List<Output> inputs) {
-        RuleRun run = new RuleRun(FILE.rule(FILE.microservice(rule).orElseThrow()), END);
+        RuleRun run = new RuleRun(FILE.rule(FILE.microservice(rule).orElseThrow()), Map.of(), END);
         List<Output> outputs = new ArrayList<>();
-        inputs.forEach(one -> outputs.addAll(run.receive(one.kanban(), one.time(), END)));
+        inputs.forEach(one -> outputs.addAll(run.receive(new RuleInput(one.kanban(), "", one.time(), END), END)));
         outputs.addAll(run.advance(2 * END));
         return outputs;
     }
