@@ -2,7 +2,6 @@ package io.aion.status.api;
 
 import io.aion.spring.Answers;
 import io.aion.spring.EventStream;
-import io.aion.spring.Problem;
 import io.aion.status.board.BoardState;
 import io.aion.status.cycle.CycleState;
 import io.aion.status.rules.RuleHost;
@@ -64,10 +63,7 @@ public final class BoardController {
     @GetMapping("/events")
     @Answers(value = BoardState.class, as = "text/event-stream")
     public void events(HttpServletResponse response) throws InterruptedException {
-        if (!feed.take()) {
-            throw Problem.unavailable("the board has " + feed.maxSubscribers()
-                    + " subscribers, as many as aion.status-kanban.board.max-subscribers allows; close one");
-        }
+        feed.take();
         try {
             EventStream events = new EventStream(response);
             do {

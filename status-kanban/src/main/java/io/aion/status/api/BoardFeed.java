@@ -1,5 +1,6 @@
 package io.aion.status.api;
 
+import io.aion.spring.Problem;
 import io.aion.status.watch.LiveBoard;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -40,16 +41,15 @@ public final class BoardFeed implements AutoCloseable {
         return latest;
     }
 
-    boolean take() {
-        return seats.tryAcquire();
+    void take() {
+        if (!seats.tryAcquire()) {
+            throw Problem.unavailable("the board has " + maxSubscribers
+                    + " subscribers, as many as aion.status-kanban.board.max-subscribers allows; close one");
+        }
     }
 
     void leave() {
         seats.release();
-    }
-
-    int maxSubscribers() {
-        return maxSubscribers;
     }
 
     /** Waits for the next time to tell; false when the service stops. */

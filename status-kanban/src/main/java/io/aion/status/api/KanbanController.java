@@ -12,7 +12,6 @@ import io.aion.status.watch.LiveBoard;
 import io.aion.topology.Names.Instance;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
-import java.util.Optional;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -71,14 +70,14 @@ public final class KanbanController {
 
     private void check(String name, int number) {
         file.look();
-        Optional<Microservice> service = file.current().microservice(name).filter(Microservice::hasQueue);
-        if (service.isEmpty()) {
-            throw Problem.notFound("services.yml has no service '" + name + "' that takes kanban"
-                    + file.current().meant(name));
-        }
-        if (number < 1 || number > service.get().scale()) {
-            throw Problem.notFound("service '" + name + "' has the numbers 1 to "
-                    + service.get().scale() + ", not " + number);
+        int scale = file.current()
+                .microservice(name)
+                .filter(Microservice::hasQueue)
+                .orElseThrow(() -> Problem.notFound("services.yml has no service '" + name + "' that takes kanban"
+                        + file.current().meant(name)))
+                .scale();
+        if (number < 1 || number > scale) {
+            throw Problem.notFound("service '" + name + "' has the numbers 1 to " + scale + ", not " + number);
         }
     }
 }

@@ -155,7 +155,7 @@ public final class Board {
             line.out(record, !record.key().isEmpty() || !handingOn.contains(record.service()));
         }
         if (record.entered() > 0 && queues.get(record.instance()) instanceof QueueHealth queue) {
-            queue.activity().worked(record.left() - record.entered());
+            queue.activity.worked(record.left() - record.entered());
         }
         boolean first = false;
         for (String parent : record.parents()) {
@@ -213,7 +213,7 @@ public final class Board {
         if (line != null) {
             line.underway(told);
         }
-        queue(told.instance()).ifPresent(queue -> queue.activity().active());
+        queue(told.instance()).ifPresent(queue -> queue.activity.active());
     }
 
     /** An operator has dropped or set aside what waited for a microservice: those kanban are not lost. */

@@ -14,7 +14,7 @@ final class QueueHealth {
     /** A shorter outage, such as a connection that was cut, needs nobody's attention. */
     private static final long OUTAGE_LIMIT_MS = 10_000;
 
-    private final HandlerActivity activity = new HandlerActivity();
+    final HandlerActivity activity = new HandlerActivity();
     private final UnfinishedKanban unfinished = new UnfinishedKanban();
     private QueueGrowth growth = new QueueGrowth();
     private Depths.Count count = new Depths.Count(0, 0, 0);
@@ -46,10 +46,6 @@ final class QueueHealth {
 
     Optional<String> firstFlow() {
         return unfinished.oldest(0).map(UnfinishedKanban.Sent::flow);
-    }
-
-    HandlerActivity activity() {
-        return activity;
     }
 
     void counted(Depths.Count newest, long now) {

@@ -98,15 +98,15 @@ final class InstanceGate {
     void end(ReceiveStream stream, @Nullable Status status) {
         KanbanReader reader;
         synchronized (this) {
-            if (streams.remove(stream.id()) == null) {
+            if (streams.remove(stream.id) == null) {
                 return;
             }
             List<Handed<Optional<Delivery>>> back;
             if (status == null) {
-                back = ledger.wentAway(stream.id());
+                back = ledger.wentAway(stream.id);
                 fates.blame(instance, back);
             } else {
-                back = ledger.ended(stream.id());
+                back = ledger.ended(stream.id);
             }
             reader = stream.end(status);
             LOG.info(
@@ -200,7 +200,7 @@ final class InstanceGate {
         Kanban kanban = StartKanban.of(instance, settings.data(), links.clock().instant());
         Trail trail = Trail.first(KanbanId.first(links.clock()), instance.service(), instance.number(), 0);
         StatusKanban message = KanbanCodec.toProto(kanban);
-        ledger.started(stream.id(), Optional.empty(), message.getSerializedSize(), trail, now());
+        ledger.started(stream.id, Optional.empty(), message.getSerializedSize(), trail, now());
         stream.write(message);
     }
 
@@ -214,7 +214,7 @@ final class InstanceGate {
         rounding.tell(delivery);
         silently(handled -> {
             if (!stream.ended()) {
-                stream.waiting().add(next.get());
+                stream.waiting.add(next.get());
                 pump(stream, handled);
             }
         });
@@ -253,20 +253,20 @@ final class InstanceGate {
 
     private void noteTaken(ReceiveStream stream) {
         if (!stream.ended() && stream.taken()) {
-            ledger.taken(stream.id());
+            ledger.taken(stream.id);
         }
     }
 
     /** Writes what waits, as far as transport and window allow. With the lock held. */
     private void pump(ReceiveStream stream, List<Handed<Optional<Delivery>>> handled) {
-        while (!stream.ended() && !stream.waiting().isEmpty() && stream.taken()) {
-            ledger.taken(stream.id());
-            Next next = stream.waiting().element();
-            if (ledger.mayHand(stream.id(), next.bytes(), next.suspect(), now())) {
-                stream.waiting().remove();
+        while (!stream.ended() && !stream.waiting.isEmpty() && stream.taken()) {
+            ledger.taken(stream.id);
+            Next next = stream.waiting.element();
+            if (ledger.mayHand(stream.id, next.bytes(), next.suspect(), now())) {
+                stream.waiting.remove();
                 hand(stream, next);
             } else {
-                List<Handed<Optional<Delivery>>> room = ledger.makeRoom(stream.id(), next.bytes(), now());
+                List<Handed<Optional<Delivery>>> room = ledger.makeRoom(stream.id, next.bytes(), now());
                 if (room.isEmpty()) {
                     return;
                 }
@@ -278,7 +278,7 @@ final class InstanceGate {
     private void hand(ReceiveStream stream, Next next) {
         Delivery delivery = next.delivery();
         ledger.handed(
-                stream.id(), Optional.of(delivery), next.bytes(), delivery.trail(), next.suspect(), now());
+                stream.id, Optional.of(delivery), next.bytes(), delivery.trail(), next.suspect(), now());
         stream.write(next.message());
     }
 

@@ -30,9 +30,9 @@ final class ReceiveStream {
         }
     }
 
-    private final long id;
+    final long id;
+    final Deque<Next> waiting = new ArrayDeque<>();
     private final ServerCallStreamObserver<StatusKanban> observer;
-    private final Deque<Next> waiting = new ArrayDeque<>();
     private @Nullable KanbanReader reader;
     private boolean ended;
     private volatile boolean awaitsEnd;
@@ -40,14 +40,6 @@ final class ReceiveStream {
     ReceiveStream(long id, ServerCallStreamObserver<StatusKanban> observer) {
         this.id = id;
         this.observer = observer;
-    }
-
-    long id() {
-        return id;
-    }
-
-    Deque<Next> waiting() {
-        return waiting;
     }
 
     boolean ended() {
