@@ -98,12 +98,7 @@ public interface Rule {
         return List.of();
     }
 
-    /** The alarms of this state that are raised, shelved, or have cleared unseen; oldest first. */
-    default List<ListedAlarm> alarms(RuleState state) {
-        return alarmsOf(state, _ -> true);
-    }
-
-    /** Those of them whose {@link ListedAlarm#by} passes the test. */
+    /** The alarms of this state that are raised, shelved, or have cleared unseen, and whose {@link ListedAlarm#by} passes the test; oldest first. */
     default List<ListedAlarm> alarmsOf(RuleState state, Predicate<Map<String, @Nullable Object>> by) {
         return List.of();
     }

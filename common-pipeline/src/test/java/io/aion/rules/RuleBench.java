@@ -89,7 +89,7 @@ final class RuleBench {
     }
 
     List<ListedAlarm> listed() {
-        return rule.alarms(state);
+        return rule.alarmsOf(state, _ -> true);
     }
 
     List<KeptFields> kept() {
@@ -140,7 +140,7 @@ final class RuleBench {
     }
 
     List<ListedAlarm> raised() {
-        return rule.alarms(state).stream()
+        return listed().stream()
                 .filter(alarm -> alarm.state().equals("raised"))
                 .toList();
     }

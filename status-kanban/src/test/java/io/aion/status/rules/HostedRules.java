@@ -8,7 +8,9 @@ import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
 import io.aion.messaging.BrokerAddress;
+import io.aion.rules.ListedAlarm;
 import io.aion.rules.Rule;
+import io.aion.rules.RuleState;
 import io.aion.spring.AionHome;
 import io.aion.spring.ServicesView;
 import io.aion.status.board.Board;
@@ -51,6 +53,10 @@ abstract class HostedRules {
         Trail trail = Trail.first(KanbanId.first(at(millis)), "test", 1, 1);
         wires.put(service, Kanban.of(metadata), trail);
         return trail;
+    }
+
+    static List<ListedAlarm> alarms(Rule rule, RuleState state) {
+        return rule.alarmsOf(state, _ -> true);
     }
 
     static long ownTime(Taken taken) {
@@ -120,7 +126,7 @@ abstract class HostedRules {
         void awaitAlarms(String service, String... alarms) {
             await().atMost(SOON)
                     .until(
-                            () -> host.read(new Instance(service, 1), Rule::alarms)
+                            () -> host.read(new Instance(service, 1), HostedRules::alarms)
                                     .map(all -> all.stream()
                                             .filter(one -> one.state().equals("raised"))
                                             .map(one -> one.text() + " " + one.since())

@@ -2,7 +2,6 @@ package io.aion.status.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aion.rules.Rule;
 import io.aion.status.gateway.Wires;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestRedis;
@@ -43,7 +42,7 @@ class LimitFilesTest extends HostedRules {
                 host.awaitAlarms("beyond", BAR);
                 host.awaitTrouble();
                 assertThat(host.host
-                                .read(new Instance("beyond", 1), Rule::alarms)
+                                .read(new Instance("beyond", 1), HostedRules::alarms)
                                 .toString())
                         .contains("{machine.name=p, tag=bar}");
             }

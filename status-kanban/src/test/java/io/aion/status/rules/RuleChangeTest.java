@@ -9,7 +9,6 @@ import com.rabbitmq.client.Connection;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
-import io.aion.rules.Rule;
 import io.aion.spring.erase.Erased;
 import io.aion.spring.erase.Person;
 import io.aion.spring.erase.Wanted;
@@ -280,6 +279,6 @@ class RuleChangeTest extends HostedRules {
     private static void awaitGone(Running host, String service) {
         await().atMost(SOON)
                 .until(() ->
-                        host.host.read(new Instance(service, 1), Rule::alarms).isEmpty());
+                        host.host.read(new Instance(service, 1), HostedRules::alarms).isEmpty());
     }
 }

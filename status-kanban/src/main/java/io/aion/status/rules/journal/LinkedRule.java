@@ -43,14 +43,10 @@ public final class LinkedRule {
         boolean takesDirectly();
 
         /** Whether a flow of this time was under way while AION moved kanban between queues. New ones can overtake the last moved ones. */
-        default boolean wasRerouted(long time) {
-            return false;
-        }
+        boolean wasRerouted(long time);
 
         /** Whether it has had this kanban under another id: its sender repeats it after a rule was put between them, or taken out. */
-        default boolean cameByFormerRoute(Trail trail) {
-            return false;
-        }
+        boolean cameByFormerRoute(Trail trail);
 
         /** The rule begins to work on a kanban. */
         void entered(Trail trail);

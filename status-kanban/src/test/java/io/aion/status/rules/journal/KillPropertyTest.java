@@ -216,6 +216,16 @@ class KillPropertyTest {
         }
 
         @Override
+        public boolean wasRerouted(long time) {
+            return false;
+        }
+
+        @Override
+        public boolean cameByFormerRoute(Trail trail) {
+            return false;
+        }
+
+        @Override
         public boolean takesDirectly() {
             return true;
         }

@@ -128,6 +128,16 @@ final class SimulatedGroup implements LinkedRule.Host {
     }
 
     @Override
+    public boolean wasRerouted(long time) {
+        return false;
+    }
+
+    @Override
+    public boolean cameByFormerRoute(Trail trail) {
+        return false;
+    }
+
+    @Override
     public boolean takesDirectly() {
         return true;
     }
