@@ -64,7 +64,8 @@ final class AlarmReading {
 
     /** By the row of a tag, for a kanban that {@link LimitRule} has made. The caller makes room for the step. */
     Step byLimit(Limit limit, Map<String, Object> group, MachineTime machine, long now) {
-        // Each sender has a clock of its own. If the tag is ahead of that, it has another sender or the clock was set back.
+        // Each sender has a clock of its own. If the tag is ahead of that, it has another sender or the clock was set
+        // back.
         boolean behind = machine.time() + SourceClock.MAX_OVERTAKEN < alarm.latest;
         boolean otherWay = alarm.isOtherWay(input.sender()) && alarm.latest <= input.arrived();
         if (alarm.phase != Phase.NORMAL && (machine.overtaken() || (behind && otherWay))) {

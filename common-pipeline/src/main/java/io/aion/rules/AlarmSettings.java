@@ -126,8 +126,7 @@ final class AlarmSettings {
         if (raises.group(2).equals(clears.group(2)) || (upper ? order > 0 : order < 0)) {
             settings.warning(
                     "holds for values that raise the alarm, and those do not clear it",
-                            "write " + raises.group(1) + (upper ? " < a limit below " : " > a limit above ")
-                                    + raises.group(3),
+                    "write " + raises.group(1) + (upper ? " < a limit below " : " > a limit above ") + raises.group(3),
                     "until");
         }
     }

@@ -28,7 +28,9 @@ public record Limits(Map<String, Map<String, Limit>> byMachine, boolean complete
     Collection<Limit> of(String machine) {
         Map<String, Limit> own = rows(machine);
         Stream<Limit> shared = rows("").values().stream().filter(row -> !own.containsKey(row.tag()));
-        return own.isEmpty() ? rows("").values() : Stream.concat(own.values().stream(), shared).toList();
+        return own.isEmpty()
+                ? rows("").values()
+                : Stream.concat(own.values().stream(), shared).toList();
     }
 
     private Map<String, Limit> rows(String machine) {

@@ -64,7 +64,9 @@ final class RuleSettings {
 
     Optional<Expression> expression(String... path) {
         Optional<Expression> read = parsed(text -> new Expression(String.join(".", path), text), path);
-        read.ifPresent(expression -> expression.warnings().forEach(one -> warnings.add(setting(one.offset(), one.message(), one.hint(), path))));
+        read.ifPresent(expression -> expression
+                .warnings()
+                .forEach(one -> warnings.add(setting(one.offset(), one.message(), one.hint(), path))));
         return read;
     }
 

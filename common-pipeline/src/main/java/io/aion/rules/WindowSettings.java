@@ -85,7 +85,7 @@ final class WindowSettings {
         if (settings.has("every") && every > 60 * MINUTE && !zone.normalized().equals(ZoneOffset.UTC)) {
             settings.warning(
                     "counts from midnight in UTC, not in " + zone,
-                            "for local days or shifts, write cron: \"0 0 * * *\" or the like",
+                    "for local days or shifts, write cron: \"0 0 * * *\" or the like",
                     "every");
         }
     }

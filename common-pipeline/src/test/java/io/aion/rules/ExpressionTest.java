@@ -184,7 +184,7 @@ class ExpressionTest {
         assertThat(new Expression("when", text).warnings())
                 .as(text)
                 .singleElement()
-                .satisfies(warning -> assertThat(warning).hasMessageContaining(message));
+                .satisfies(warning -> assertThat(warning.message()).contains(message));
     }
 
     private static void gives(String text, String json) {
@@ -192,11 +192,13 @@ class ExpressionTest {
     }
 
     private static @Nullable Object value(String text) {
-        return new Expression("x", text).value(KANBAN.metadata(), new Scope(RuleBench.ZERO, "m1", ZoneOffset.UTC, new Budget()));
+        return new Expression("x", text)
+                .value(KANBAN.metadata(), new Scope(RuleBench.ZERO, "m1", ZoneOffset.UTC, new Budget()));
     }
 
     private static boolean holds(String text) {
-        return new Expression("x", text).holds(KANBAN.metadata(), new Scope(RuleBench.ZERO, "m1", ZoneOffset.UTC, new Budget()));
+        return new Expression("x", text)
+                .holds(KANBAN.metadata(), new Scope(RuleBench.ZERO, "m1", ZoneOffset.UTC, new Budget()));
     }
 
     private static void refuses(String text, String reason) {

@@ -140,9 +140,7 @@ final class RuleBench {
     }
 
     List<ListedAlarm> raised() {
-        return listed().stream()
-                .filter(alarm -> alarm.state().equals("raised"))
-                .toList();
+        return listed().stream().filter(alarm -> alarm.state().equals("raised")).toList();
     }
 
     /** The outputs since the last call. */
@@ -168,7 +166,9 @@ final class RuleBench {
 
     private void apply(Step step) {
         state.apply(step);
-        writes += step.written().keySet().stream().filter(name -> !name.startsWith("clock ")).count();
+        writes += step.written().keySet().stream()
+                .filter(name -> !name.startsWith("clock "))
+                .count();
         // A store gives an entry back as a kanban would hold it.
         step.written()
                 .forEach((name, entry) -> state.put(

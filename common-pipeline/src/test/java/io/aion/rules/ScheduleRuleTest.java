@@ -14,7 +14,8 @@ class ScheduleRuleTest {
 
     @Test
     void itSendsOnceForTheTimesThatTheDeviceSleptThrough() {
-        RuleRun run = new RuleRun(RuleBench.rule("schedule: {cron: 0 6 * * *, timeZone: Asia/Tokyo}"), Map.of(), RuleBench.ZERO);
+        RuleRun run = new RuleRun(
+                RuleBench.rule("schedule: {cron: 0 6 * * *, timeZone: Asia/Tokyo}"), Map.of(), RuleBench.ZERO);
 
         assertThat(run.advance(run.nextTime().orElseThrow() - 1)).isEmpty();
         assertThat(run.advance(run.nextTime().orElseThrow()))

@@ -53,7 +53,9 @@ public final class GatewaySending {
         Target target = target(sender, kanban);
         Sent sent = new Sent(kanban, UnknownFields.of(message));
         if (isKnown(sender)) {
-            return instances.gate(instances.sender(sender, client)).send(target, sent, ContentHash.of(message.toByteArray()), deadline);
+            return instances
+                    .gate(instances.sender(sender, client))
+                    .send(target, sent, ContentHash.of(message.toByteArray()), deadline);
         }
         strangers.send(sender, target, sent, deadline);
         return DONE;

@@ -277,8 +277,7 @@ final class InstanceGate {
 
     private void hand(ReceiveStream stream, Next next) {
         Delivery delivery = next.delivery();
-        ledger.handed(
-                stream.id, Optional.of(delivery), next.bytes(), delivery.trail(), next.suspect(), now());
+        ledger.handed(stream.id, Optional.of(delivery), next.bytes(), delivery.trail(), next.suspect(), now());
         stream.write(next.message());
     }
 

@@ -73,6 +73,7 @@ final class KanbanOutcomes {
      * client can read a kanban and die of it before that is heard.
      */
     void blame(Instance instance, List<Handed<Optional<Delivery>>> back) {
-        strikes.wentAway(instance, back.stream().flatMap(one -> one.item.stream()).toList());
+        strikes.wentAway(
+                instance, back.stream().flatMap(one -> one.item.stream()).toList());
     }
 }

@@ -13,19 +13,21 @@ import org.jspecify.annotations.Nullable;
 final class OldCalls extends HandlerRegistry {
 
     private static final String OLD = "kanbanpb.Kanban/MicroserviceConn";
-    private static final MethodDescriptor<InputStream, InputStream> METHOD = MethodDescriptor.<InputStream, InputStream>newBuilder()
-            .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
-            .setFullMethodName(OLD)
-            .setRequestMarshaller(Unreadable.BYTES)
-            .setResponseMarshaller(Unreadable.BYTES)
-            .build();
+    private static final MethodDescriptor<InputStream, InputStream> METHOD =
+            MethodDescriptor.<InputStream, InputStream>newBuilder()
+                    .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
+                    .setFullMethodName(OLD)
+                    .setRequestMarshaller(Unreadable.BYTES)
+                    .setResponseMarshaller(Unreadable.BYTES)
+                    .build();
 
     @Override
     public @Nullable ServerMethodDefinition<?, ?> lookupMethod(String methodName, @Nullable String authority) {
         return methodName.equals(OLD) ? ServerMethodDefinition.create(METHOD, OldCalls::refuse) : null;
     }
 
-    private static ServerCall.Listener<InputStream> refuse(ServerCall<InputStream, InputStream> call, Metadata headers) {
+    private static ServerCall.Listener<InputStream> refuse(
+            ServerCall<InputStream, InputStream> call, Metadata headers) {
         call.close(
                 Status.UNIMPLEMENTED.withDescription("MicroserviceConn is of clients before 2021 and not served; use a"
                         + " client library that calls ReceiveKanban and SendKanban, or a RabbitMQ client with"

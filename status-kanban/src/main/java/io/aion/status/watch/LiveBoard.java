@@ -99,7 +99,8 @@ public final class LiveBoard {
                     .filter(_ -> entry.named())
                     .ifPresent(to -> board.sentAgain(to, trail.parents().getFirst(), trail.flow(), trail.sent()));
             LogRecord.byHand(entry, ByHand.DROPPED)
-                    .ifPresent(instance -> board.dropped(instance, trail.parents().getFirst()));
+                    .ifPresent(
+                            instance -> board.dropped(instance, trail.parents().getFirst()));
             String receiver = DirectCopy.receiver(entry);
             if (!receiver.isEmpty()) {
                 board.sentDirectly(receiver, entry.id());

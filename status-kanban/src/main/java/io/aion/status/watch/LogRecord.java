@@ -45,7 +45,13 @@ final class LogRecord {
             return receipt(entry, service, number);
         }
         String key = finished.get().connectionKey();
-        return kanban(entry, service, number, key.isEmpty() ? Kanban.DEFAULT_KEY : key, finished.get().device(), false);
+        return kanban(
+                entry,
+                service,
+                number,
+                key.isEmpty() ? Kanban.DEFAULT_KEY : key,
+                finished.get().device(),
+                false);
     }
 
     private static List<Finished> kanban(

@@ -278,7 +278,8 @@ class RuleChangeTest extends HostedRules {
 
     private static void awaitGone(Running host, String service) {
         await().atMost(SOON)
-                .until(() ->
-                        host.host.read(new Instance(service, 1), HostedRules::alarms).isEmpty());
+                .until(() -> host.host
+                        .read(new Instance(service, 1), HostedRules::alarms)
+                        .isEmpty());
     }
 }

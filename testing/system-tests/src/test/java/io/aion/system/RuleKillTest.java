@@ -113,7 +113,9 @@ class RuleKillTest {
             Kanban reading = Kanban.of(Map.of("raw", random.nextInt(4_000)));
             String id = KanbanId.first(Clock.fixed(Instant.ofEpochMilli(time), ZoneOffset.UTC));
             var unused = press.send(Target.after("press", "default", 1), reading, Trail.first(id, "press", 1, 0));
-            Kanban computed = toBar.receive(new RuleInput(reading, "", time, time), time).getFirst().kanban();
+            Kanban computed = toBar.receive(new RuleInput(reading, "", time, time), time)
+                    .getFirst()
+                    .kanban();
             RuleInput bar = new RuleInput(computed, "", time, time);
             window.receive(bar, time).stream().map(Output::metadata).forEach(expectedRows::add);
             alarm.receive(bar, time).stream().map(Output::metadata).forEach(expectedAlarms::add);

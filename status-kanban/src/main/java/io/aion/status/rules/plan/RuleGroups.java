@@ -102,8 +102,9 @@ public final class RuleGroups {
         upstream.remove(rule);
         // Of a user's program, the board may learn seconds late that it has finished. An alarm can't wait for that.
         Set<Instance> awaited = upstream.stream()
-                .filter(one ->
-                        !isRule(one) && (service(one).readyMade().isPresent() || !service(rule).has(Trait.RAISES_ALARMS)))
+                .filter(one -> !isRule(one)
+                        && (service(one).readyMade().isPresent()
+                                || !service(rule).has(Trait.RAISES_ALARMS)))
                 .collect(Collectors.toSet());
         Microservice service = service(rule);
         Set<Instance> rulesBefore = upstream.stream()
