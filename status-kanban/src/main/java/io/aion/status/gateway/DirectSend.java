@@ -79,7 +79,7 @@ public final class DirectSend implements AutoCloseable {
         long began = System.nanoTime();
         while (!taken(
                 Target.before(service, number),
-                Sent.of(kanban),
+                new Sent(kanban, UnknownFields.NONE),
                 new Trail(id, flow, List.of(), "", 0, sent, 0, 0, ""),
                 began)) {
             Thread.sleep(PAUSE);

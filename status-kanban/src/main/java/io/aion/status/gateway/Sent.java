@@ -7,10 +7,4 @@ import io.aion.kanban.Kanban;
  *
  * @param unknown its {@link UnknownFields}
  */
-record Sent(Kanban kanban, byte[] unknown) {
-
-    /** One that did not come through gRPC. */
-    static Sent of(Kanban kanban) {
-        return new Sent(kanban, UnknownFields.NONE);
-    }
-}
+record Sent(Kanban kanban, byte[] unknown) {}

@@ -111,7 +111,7 @@ public final class RuleHost implements AutoCloseable {
         limits = new LimitFiles(settings.servicesDir());
         cache = Cache.at(settings.cache());
         leftovers = new LeftoverWatch(
-                file.revisions(), () -> context().connections().queues());
+                file.revisions(), () -> context().connections().queues);
     }
 
     /** Begins to follow the file, which has been looked at. Returns at once. */
@@ -260,7 +260,7 @@ public final class RuleHost implements AutoCloseable {
                     store,
                     settings.home(),
                     folder -> new Payloads(folder, settings.home().root(), cache, settings.cache(), clock),
-                    new Upstream(connections.queues(), oldestUnfinished, leftovers::detours),
+                    new Upstream(connections.queues, oldestUnfinished, leftovers::detours),
                     new RepeatedOutputs(),
                     () -> file.current(MAX_FILE_AGE) == grouped,
                     clock);

@@ -8,9 +8,11 @@ import org.jspecify.annotations.Nullable;
 /** The connections to RabbitMQ that all rules share. Each rule has its own channels, so a full queue stops only its senders. */
 public final class RuleConnections implements AutoCloseable {
 
+    /** Says what queues hold. */
+    public final EmptyQueues queues;
+
     final BrokerConnection sending;
     final BrokerConnection receiving;
-    final EmptyQueues queues;
     final AtomicLong unconfirmedBytes = new AtomicLong();
     private @Nullable BrokerConnection logging;
 
@@ -20,11 +22,6 @@ public final class RuleConnections implements AutoCloseable {
         receiving = BrokerConnection.open(address, "rules receive");
         // RabbitMQ stops reading a connection that publishes when it is full.
         queues = new EmptyQueues(receiving);
-    }
-
-    /** Says what queues hold. */
-    public EmptyQueues queues() {
-        return queues;
     }
 
     /** For the log's copies of kanban that go in memory. */
