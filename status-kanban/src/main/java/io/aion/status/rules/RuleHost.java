@@ -110,8 +110,7 @@ public final class RuleHost implements AutoCloseable {
         store = new RuleStore(redis, settings.broker().virtualHost());
         limits = new LimitFiles(settings.servicesDir());
         cache = Cache.at(settings.cache());
-        leftovers = new LeftoverWatch(
-                file.revisions(), () -> context().connections().queues);
+        leftovers = new LeftoverWatch(file.revisions(), () -> context().connections().queues);
     }
 
     /** Begins to follow the file, which has been looked at. Returns at once. */

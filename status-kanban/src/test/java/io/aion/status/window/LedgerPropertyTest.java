@@ -68,7 +68,7 @@ class LedgerPropertyTest {
                 default -> {
                     if (random.nextInt(5) == 0) {
                         List<Handed<Integer>> back = ledger.ended(stream);
-                        assertThat(back).isSortedAccordingTo((a, b) -> a.item() - b.item());
+                        assertThat(back).isSortedAccordingTo((a, b) -> a.item - b.item);
                         settle(back, done);
                     }
                 }
