@@ -95,6 +95,11 @@ public final class RuleState {
         return Collections.unmodifiableMap(entries);
     }
 
+    /** How many entries can't go to make room. */
+    int lastingEntries() {
+        return entries.size() - evictable.size();
+    }
+
     /** Whether it is far enough from its limit to keep what it could also send. */
     boolean hasSpareRoom() {
         return size < MAX_SIZE / 8;
@@ -112,12 +117,7 @@ public final class RuleState {
         return entry == null ? StateEntry.NEVER : entry.due();
     }
 
-    /** The step that writes an entry, and evicts others if it needs room. Refuses the kanban if there is no room. */
-    Step write(String name, StateEntry entry, List<Output> outputs) {
-        return withRoom(new Step(outputs, Map.of(name, entry), Set.of()));
-    }
-
-    /** The same for a step that changes several entries. */
+    /** The step, which also evicts other entries if it needs room. Refuses the kanban if there is no room. */
     Step withRoom(Step step) {
         int count = entries.size();
         long total = size;
@@ -143,7 +143,7 @@ public final class RuleState {
         if (count > Math.max(MAX_ENTRIES, entries.size())) {
             throw new Refusal("the rule follows " + MAX_ENTRIES + " values of 'by' already, which is its limit;"
                     + " choose a field with fewer values, or give a compute or an alarm 'forgetAfter'."
-                    + " With 'limits', each tag beyond its limits counts: divide the file among several alarms");
+                    + " With 'limits', divide the file among several alarms");
         }
         if (total > MAX_SIZE) {
             throw new Refusal("the rule would have to remember more than " + (MAX_SIZE >> 20)

@@ -9,6 +9,8 @@ import io.aion.testing.Seeds;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class LimitRuleTest {
@@ -54,7 +56,7 @@ class LimitRuleTest {
 
         bench.act(5_500, Kind.SEEN, Map.of("tag", "heat")).live(6_000, "{heat: 0.2}");
         assertThat(bench.takeKeys()).containsExactly("raised 3000", "cleared 6000");
-        assertThat(bench.state.entries()).isEmpty();
+        assertThat(bench.state.entries()).as("only the machine's clock").hasSize(1);
     }
 
     @Test
@@ -105,14 +107,65 @@ class LimitRuleTest {
     }
 
     @Test
-    void aLateReadingClearsNothingAndStillReachesTheOtherTags() {
-        RuleBench bench = bench(",heat,,80\n,bar,,9").live(0, "{heat: 90}").live(600_000, "{heat: 91}");
+    void aLateReadingIsGivenUpAndNeitherRaisesNorClearsAlsoAfterARestart() {
+        RuleBench bench = bench(",heat,,80\n,bar,,9").live(0, of("p", "heat: 90, bar: 1"));
+        bench.live(8_000, of("p", "heat: 91, bar: 1")).change(ALARM, HEADER + ",heat,,80\n,bar,,9");
         bench.take();
 
-        bench.old(300_000, "{heat: 20, bar: 10}");
+        assertThatThrownBy(() -> bench.old(4_000, of("p", "heat: 20, bar: 10"))).hasMessageStartingWith("it is late");
+        bench.old(4_000, of("q", "bar: 10"));
 
-        assertThat(bench.take("alarm.text")).containsExactly("bar is above 9");
+        assertThat(bench.take("alarm.text")).containsExactly("q, bar is above 9");
         assertThat(bench.raised()).hasSize(2);
+    }
+
+    @Test
+    void aSenderThatLagsHasItsOwnTagsButEndsNoNewerAlarm() {
+        RuleBench bench = bench(",heat,,80\n,mean,,9").live(60_000, "{heat: 90}");
+
+        bench.send(RuleBench.kanban("{mean: 10, heat: 20}"), "window", 10_000);
+        bench.send(RuleBench.kanban("{mean: 1}"), "window", 20_000);
+
+        assertThat(bench.takeKeys()).containsExactly("raised 60000", "raised 10000", "cleared 20000");
+    }
+
+    @Test
+    void allTagsFollowAClockThatIsSetBack() {
+        RuleBench bench = bench(",heat,,80\n,bar,,9").live(0, "{heat: 90, bar: 10}");
+        bench.take();
+
+        bench.clock(-3_600_000).live(1_000, "{heat: 20}").live(2_000, "{bar: 1}");
+
+        assertThat(bench.takeKeys()).containsExactly("cleared -3599000", "cleared -3598000");
+    }
+
+    @Test
+    void beyondItsRoomEachMachineGetsOneAlarmAndTagsStillClear() {
+        RuleBench bench = bench(tags(",t%d,,1", "\n"));
+        String high = tags("t%d: 2", ", ");
+        for (int machine = 0; machine < 500; machine++) {
+            bench.live(0, of("p" + machine, high));
+        }
+        int further = 500 - LimitRule.MAX_TAGS / 100;
+        assertThat(bench.take("tag"))
+                .hasSize(LimitRule.MAX_TAGS + further)
+                .filteredOn("(further tags)"::equals)
+                .hasSize(further);
+
+        for (int machine = 0; machine < 10; machine++) {
+            bench.live(1_000, of("p" + machine, tags("t%d: 0", ", ")));
+        }
+        assertThat(bench.takeKeys()).hasSize(1_000).containsOnly("cleared 1000");
+
+        bench.change(ALARM, HEADER + tags(",t%d,,1", "\n"));
+        bench.live(2_000, "{machine: {name: p499, partial: true}, t0: 2}");
+        assertThat(bench.takeKeys()).containsExactly("raised 2000");
+        bench.live(3_000, of("p499", high));
+        assertThat(bench.takeKeys()).hasSize(100).containsOnlyOnce("cleared 3000");
+    }
+
+    private static String tags(String form, String between) {
+        return IntStream.range(0, 100).mapToObj(form::formatted).collect(Collectors.joining(between));
     }
 
     @Test

@@ -21,7 +21,7 @@ final class RuleBench {
     private final List<Output> outputs = new ArrayList<>();
     private Rule rule;
     private long now;
-    private int writes;
+    private long writes;
     /** By how much the device's clock is wrong. */
     private long clockError;
 
@@ -89,7 +89,7 @@ final class RuleBench {
     }
 
     List<ListedAlarm> listed() {
-        return rule.alarms(state);
+        return rule.alarmsOf(state, _ -> true);
     }
 
     List<KeptFields> kept() {
@@ -134,15 +134,13 @@ final class RuleBench {
         return this;
     }
 
-    /** How many entries the steps have written. */
-    int writes() {
+    /** How many entries the steps have written, but for the clocks of machines. */
+    long writes() {
         return writes;
     }
 
     List<ListedAlarm> raised() {
-        return rule.alarms(state).stream()
-                .filter(alarm -> alarm.state().equals("raised"))
-                .toList();
+        return listed().stream().filter(alarm -> alarm.state().equals("raised")).toList();
     }
 
     /** The outputs since the last call. */
@@ -168,7 +166,9 @@ final class RuleBench {
 
     private void apply(Step step) {
         state.apply(step);
-        writes += step.written().size();
+        writes += step.written().keySet().stream()
+                .filter(name -> !name.startsWith("clock "))
+                .count();
         // A store gives an entry back as a kanban would hold it.
         step.written()
                 .forEach((name, entry) -> state.put(

@@ -155,7 +155,7 @@ public final class Board {
             line.out(record, !record.key().isEmpty() || !handingOn.contains(record.service()));
         }
         if (record.entered() > 0 && queues.get(record.instance()) instanceof QueueHealth queue) {
-            queue.activity().worked(record.left() - record.entered());
+            queue.activity.worked(record.left() - record.entered());
         }
         boolean first = false;
         for (String parent : record.parents()) {
@@ -191,12 +191,16 @@ public final class Board {
         unlogged.logged(service, id);
     }
 
-    /** Its hop begins anew: the time for which it was parked is no hop. */
-    public void sentAgain(SentAgain kanban) {
-        if (sent.find(kanban.id()) != null) {
-            sent.add(kanban.id(), kanban.at(), kanban.flow());
+    /**
+     * A person has sent a parked kanban again. Its hop begins anew: the time for which it was parked is no hop.
+     *
+     * @param instance who had given it up, and gets it now; without a name for an unrouted kanban
+     */
+    public void sentAgain(Instance instance, String id, String flow, long at) {
+        if (sent.find(id) != null) {
+            sent.add(id, at, flow);
         }
-        sentByHand(kanban.instance(), kanban.id(), kanban.flow());
+        sentByHand(instance, id, flow);
     }
 
     /** An instance has told how far it is, or that it waits for its counterpart. */
@@ -209,7 +213,7 @@ public final class Board {
         if (line != null) {
             line.underway(told);
         }
-        queue(told.instance()).ifPresent(queue -> queue.activity().active());
+        queue(told.instance()).ifPresent(queue -> queue.activity.active());
     }
 
     /** An operator has dropped or set aside what waited for a microservice: those kanban are not lost. */

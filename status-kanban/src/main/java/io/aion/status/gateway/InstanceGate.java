@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,10 +42,13 @@ final class InstanceGate {
     private final GatewaySettings settings;
     private final KanbanOutcomes fates;
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Ledger<HandedItem> ledger;
+    /** The kanban for a microservice that starts is made here, and has no delivery. */
+    private final Ledger<Optional<Delivery>> ledger;
+
     private final Map<Long, ReceiveStream> streams = new LinkedHashMap<>();
-    private final OwnSender sender;
+    /** Opened when it first sends: many only receive. */
+    private @Nullable KanbanSender sender;
+
     private volatile boolean fed;
     private final Rounding rounding;
     private volatile long used = System.nanoTime();
@@ -55,7 +57,6 @@ final class InstanceGate {
         this.instance = instance;
         rounding = new Rounding(instance);
         this.links = links;
-        sender = new OwnSender(links);
         this.settings = settings;
         this.fates = fates;
         ledger = new Ledger<>(instance.service(), instance.number(), settings.rules());
@@ -70,24 +71,18 @@ final class InstanceGate {
         ReceiveStream stream = new ReceiveStream(id, observer);
         observer.setOnReadyThreshold(1);
         observer.setOnReadyHandler(() -> ready(stream));
-        lock.lock();
-        try {
+        synchronized (this) {
             ledger.connected();
             streams.put(id, stream);
             if (start) {
                 start(stream);
             }
-        } finally {
-            lock.unlock();
         }
         KanbanReader reader = links.reader(instance, device, delivery -> offer(stream, delivery));
         boolean late;
-        lock.lock();
-        try {
+        synchronized (this) {
             stream.readBy(reader);
             late = stream.ended();
-        } finally {
-            lock.unlock();
         }
         if (late) {
             ReceiveStream.giveBack(reader);
@@ -102,25 +97,22 @@ final class InstanceGate {
      */
     void end(ReceiveStream stream, @Nullable Status status) {
         KanbanReader reader;
-        lock.lock();
-        try {
-            if (streams.remove(stream.id()) == null) {
+        synchronized (this) {
+            if (streams.remove(stream.id) == null) {
                 return;
             }
-            List<Handed<HandedItem>> back;
+            List<Handed<Optional<Delivery>>> back;
             if (status == null) {
-                back = ledger.wentAway(stream.id());
+                back = ledger.wentAway(stream.id);
                 fates.blame(instance, back);
             } else {
-                back = ledger.ended(stream.id());
+                back = ledger.ended(stream.id);
             }
             reader = stream.end(status);
             LOG.info(
                     "{} no longer receives; {} kanban go back to its queue",
                     Names.instance(instance.service(), instance.number()),
                     back.size());
-        } finally {
-            lock.unlock();
         }
         touch();
         ReceiveStream.giveBack(reader);
@@ -148,13 +140,12 @@ final class InstanceGate {
      * @return as {@link GatewayConnections#send}
      */
     CompletableFuture<Void> send(Target target, Sent sent, String content, long deadline) throws InterruptedException {
-        PendingOutput<HandedItem> output;
-        KanbanSender open = sender.open();
-        lock.lock();
-        try {
+        PendingOutput<Optional<Delivery>> output;
+        KanbanSender open;
+        synchronized (this) {
+            open = sender == null ? links.sender() : sender;
+            sender = open;
             output = ledger.output(content, () -> KanbanId.first(links.clock()), now());
-        } finally {
-            lock.unlock();
         }
         CompletableFuture<Void> confirm;
         try {
@@ -195,14 +186,21 @@ final class InstanceGate {
 
     void close() {
         endAll(Status.UNAVAILABLE.withDescription("status-kanban is stopping; connect again"));
-        sender.close();
+        KanbanSender open;
+        synchronized (this) {
+            open = sender;
+            sender = null;
+        }
+        if (open != null) {
+            open.close();
+        }
     }
 
     private void start(ReceiveStream stream) {
         Kanban kanban = StartKanban.of(instance, settings.data(), links.clock().instant());
         Trail trail = Trail.first(KanbanId.first(links.clock()), instance.service(), instance.number(), 0);
         StatusKanban message = KanbanCodec.toProto(kanban);
-        ledger.started(stream.id(), new HandedItem.Started(), message.getSerializedSize(), trail, now());
+        ledger.started(stream.id, Optional.empty(), message.getSerializedSize(), trail, now());
         stream.write(message);
     }
 
@@ -216,7 +214,7 @@ final class InstanceGate {
         rounding.tell(delivery);
         silently(handled -> {
             if (!stream.ended()) {
-                stream.waiting().add(next.get());
+                stream.waiting.add(next.get());
                 pump(stream, handled);
             }
         });
@@ -229,17 +227,14 @@ final class InstanceGate {
         });
     }
 
-    private void answered(PendingOutput<HandedItem> output, boolean confirmed, boolean unseen) {
-        List<Handed<HandedItem>> answered = List.of();
-        lock.lock();
-        try {
+    private void answered(PendingOutput<Optional<Delivery>> output, boolean confirmed, boolean unseen) {
+        List<Handed<Optional<Delivery>>> answered = List.of();
+        synchronized (this) {
             if (confirmed) {
                 answered = ledger.confirmed(output, now());
             } else {
                 ledger.unconfirmed(output);
             }
-        } finally {
-            lock.unlock();
         }
         fates.handled(instance, answered, unseen);
         if (confirmed) {
@@ -248,33 +243,30 @@ final class InstanceGate {
     }
 
     /** With the lock held; what counts as handled without an answer by that is settled after it. */
-    private void silently(Consumer<List<Handed<HandedItem>>> work) {
-        List<Handed<HandedItem>> handled = new ArrayList<>();
-        lock.lock();
-        try {
+    private void silently(Consumer<List<Handed<Optional<Delivery>>>> work) {
+        List<Handed<Optional<Delivery>>> handled = new ArrayList<>();
+        synchronized (this) {
             work.accept(handled);
-        } finally {
-            lock.unlock();
         }
         fates.handled(instance, handled, true);
     }
 
     private void noteTaken(ReceiveStream stream) {
         if (!stream.ended() && stream.taken()) {
-            ledger.taken(stream.id());
+            ledger.taken(stream.id);
         }
     }
 
     /** Writes what waits, as far as transport and window allow. With the lock held. */
-    private void pump(ReceiveStream stream, List<Handed<HandedItem>> handled) {
-        while (!stream.ended() && !stream.waiting().isEmpty() && stream.taken()) {
-            ledger.taken(stream.id());
-            Next next = stream.waiting().element();
-            if (ledger.mayHand(stream.id(), next.bytes(), next.suspect(), now())) {
-                stream.waiting().remove();
+    private void pump(ReceiveStream stream, List<Handed<Optional<Delivery>>> handled) {
+        while (!stream.ended() && !stream.waiting.isEmpty() && stream.taken()) {
+            ledger.taken(stream.id);
+            Next next = stream.waiting.element();
+            if (ledger.mayHand(stream.id, next.bytes(), next.suspect(), now())) {
+                stream.waiting.remove();
                 hand(stream, next);
             } else {
-                List<Handed<HandedItem>> room = ledger.makeRoom(stream.id(), next.bytes(), now());
+                List<Handed<Optional<Delivery>>> room = ledger.makeRoom(stream.id, next.bytes(), now());
                 if (room.isEmpty()) {
                     return;
                 }
@@ -285,18 +277,12 @@ final class InstanceGate {
 
     private void hand(ReceiveStream stream, Next next) {
         Delivery delivery = next.delivery();
-        ledger.handed(
-                stream.id(), new HandedItem.Queued(delivery), next.bytes(), delivery.trail(), next.suspect(), now());
+        ledger.handed(stream.id, Optional.of(delivery), next.bytes(), delivery.trail(), next.suspect(), now());
         stream.write(next.message());
     }
 
-    private List<ReceiveStream> streams() {
-        lock.lock();
-        try {
-            return List.copyOf(streams.values());
-        } finally {
-            lock.unlock();
-        }
+    private synchronized List<ReceiveStream> streams() {
+        return List.copyOf(streams.values());
     }
 
     private long now() {

@@ -110,8 +110,7 @@ public final class RuleHost implements AutoCloseable {
         store = new RuleStore(redis, settings.broker().virtualHost());
         limits = new LimitFiles(settings.servicesDir());
         cache = Cache.at(settings.cache());
-        leftovers = new LeftoverWatch(
-                file.revisions(), () -> context().connections().queues());
+        leftovers = new LeftoverWatch(file.revisions(), () -> context().connections().queues);
     }
 
     /** Begins to follow the file, which has been looked at. Returns at once. */
@@ -168,15 +167,15 @@ public final class RuleHost implements AutoCloseable {
     public synchronized RuleTroubles troubles(List<StuckQueue> stuck) {
         List<RuleTrouble> own = Stream.concat(
                         groups.values().stream().flatMap(group -> group.troubles().stream()),
-                        rules.stream().flatMap(rule -> limits.trouble(rule).stream()))
+                        rules.stream().flatMap(rule -> limits.trouble(rule).or(() -> leftovers.trouble(rule)).stream()))
                 .toList();
         troubleSince.keySet().retainAll(own.stream().map(RuleTrouble::instance).toList());
         own.forEach(one -> troubleSince.putIfAbsent(one.instance(), System.nanoTime()));
         return new RuleTroubles(rules, own, Map.copyOf(troubleSince), stuck);
     }
 
-    /** Erases from the states of all rules, and from their copies. Counts the entries that it changes. */
-    public Erased erase(Wanted wanted, List<RuleStateCopies> copies) {
+    /** Erases from the states of all rules. Counts the entries that it changes. */
+    public Erased erase(Wanted wanted) {
         StateErasure erasure = new StateErasure(wanted, file.current());
         // On this thread, no group is being replaced.
         List<Optional<Integer>> counts = CompletableFuture.supplyAsync(
@@ -187,9 +186,6 @@ public final class RuleHost implements AutoCloseable {
                                 .toList(),
                         changes)
                 .join();
-        if (!wanted.dryRun()) {
-            copies.forEach(copy -> copy.erase(erasure));
-        }
         boolean whole = followed && counts.stream().allMatch(Optional::isPresent);
         return new Erased(
                 counts.stream().mapToLong(count -> count.orElse(0)).sum(),
@@ -263,7 +259,7 @@ public final class RuleHost implements AutoCloseable {
                     store,
                     settings.home(),
                     folder -> new Payloads(folder, settings.home().root(), cache, settings.cache(), clock),
-                    new Upstream(connections.queues(), oldestUnfinished, leftovers::detours),
+                    new Upstream(connections.queues, oldestUnfinished, leftovers::detours),
                     new RepeatedOutputs(),
                     () -> file.current(MAX_FILE_AGE) == grouped,
                     clock);

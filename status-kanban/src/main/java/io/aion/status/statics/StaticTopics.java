@@ -6,8 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,8 +24,6 @@ public final class StaticTopics implements AutoCloseable {
     private final StaticStore store;
     private final int maxSubscribers;
     private final Duration recheck;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
     private final Map<String, Topic> topics = new HashMap<>();
     private final Thread watcher;
     private int subscribers;
@@ -53,23 +50,19 @@ public final class StaticTopics implements AutoCloseable {
      *
      * @param after begin after this entry; {@link StaticStore#BEGINNING} for every kept one
      */
-    public Subscription subscribe(String topic, String after) {
-        lock.lock();
-        try {
-            if (closed) {
-                throw new StaticsUnavailable("status-kanban is stopping; try again");
-            }
-            if (subscribers >= maxSubscribers) {
-                throw new StaticsFull("there are " + subscribers + " subscriptions to static kanban, as many as"
-                        + " aion.status-kanban.static-kanban.max-subscribers allows; end one");
-            }
-            subscribers++;
-            topics.computeIfAbsent(topic, name -> new Topic()).subscribers++;
-            changed.signalAll();
-            return new Subscription(topic, after);
-        } finally {
-            lock.unlock();
+    public synchronized Subscription subscribe(String topic, String after) {
+        if (closed) {
+            throw new StaticsUnavailable("status-kanban is stopping; try again");
         }
+        if (subscribers >= maxSubscribers) {
+            throw new StaticsFull("there are " + subscribers + " subscriptions to static kanban, as many as"
+                    + " aion.status-kanban.static-kanban.max-subscribers allows; end one");
+        }
+        subscribers++;
+        Topic listened = topics.computeIfAbsent(topic, name -> new Topic());
+        listened.subscribers++;
+        notifyAll();
+        return new Subscription(topic, listened, after);
     }
 
     /** This process has added to a topic: its subscriptions need not wait for Redis to say so. */
@@ -79,12 +72,9 @@ public final class StaticTopics implements AutoCloseable {
 
     @Override
     public void close() {
-        lock.lock();
-        try {
+        synchronized (this) {
             closed = true;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
+            notifyAll();
         }
         watcher.interrupt();
     }
@@ -108,7 +98,7 @@ public final class StaticTopics implements AutoCloseable {
                 } catch (StaticsUnavailable e) {
                     LOG.debug("{}", e.getMessage());
                     last.clear();
-                    pause();
+                    Thread.sleep(recheck);
                     wake(watched);
                 }
             }
@@ -118,60 +108,40 @@ public final class StaticTopics implements AutoCloseable {
     }
 
     /** The topics someone listens to; waits for the first; none when this is closed. */
-    private Set<String> awaitTopics() throws InterruptedException {
-        lock.lock();
-        try {
-            while (topics.isEmpty() && !closed) {
-                changed.await();
-            }
-            return closed ? Set.of() : Set.copyOf(topics.keySet());
-        } finally {
-            lock.unlock();
+    private synchronized Set<String> awaitTopics() throws InterruptedException {
+        while (topics.isEmpty() && !closed) {
+            wait();
         }
+        return closed ? Set.of() : Set.copyOf(topics.keySet());
     }
 
-    private void wake(Set<String> news) {
-        lock.lock();
-        try {
-            for (String name : news) {
-                Topic topic = topics.get(name);
-                if (topic != null) {
-                    topic.version++;
-                }
+    private synchronized void wake(Set<String> news) {
+        for (String name : news) {
+            Topic topic = topics.get(name);
+            if (topic != null) {
+                topic.version++;
             }
-            changed.signalAll();
-        } finally {
-            lock.unlock();
         }
-    }
-
-    private void pause() throws InterruptedException {
-        lock.lock();
-        try {
-            long nanos = recheck.toNanos();
-            while (nanos > 0 && !closed) {
-                nanos = changed.awaitNanos(nanos);
-            }
-        } finally {
-            lock.unlock();
-        }
+        notifyAll();
     }
 
     private static final class Topic {
         int subscribers;
-        long version;
+        volatile long version;
     }
 
     /** One listener's place in a topic. For one thread. */
     public final class Subscription implements AutoCloseable {
 
         private final String topic;
+        private final Topic listened;
         private String after;
         private boolean established;
         private boolean ended;
 
-        private Subscription(String topic, String after) {
+        private Subscription(String topic, Topic listened, String after) {
             this.topic = topic;
+            this.listened = listened;
             this.after = after;
         }
 
@@ -183,7 +153,7 @@ public final class StaticTopics implements AutoCloseable {
         public List<StaticEntry> next(Duration wait) throws InterruptedException {
             long deadline = System.nanoTime() + wait.toNanos();
             while (true) {
-                long seen = version();
+                long seen = listened.version;
                 List<StaticEntry> entries = read();
                 if (!entries.isEmpty()) {
                     after = entries.getLast().id();
@@ -197,20 +167,15 @@ public final class StaticTopics implements AutoCloseable {
 
         /** Whether the service is stopping: nothing more will come. */
         public boolean over() {
-            lock.lock();
-            try {
+            synchronized (StaticTopics.this) {
                 return closed || ended;
-            } finally {
-                lock.unlock();
             }
         }
 
         @Override
         public void close() {
-            lock.lock();
-            try {
-                Topic listened = topics.get(topic);
-                if (ended || listened == null) {
+            synchronized (StaticTopics.this) {
+                if (ended) {
                     return;
                 }
                 ended = true;
@@ -218,9 +183,7 @@ public final class StaticTopics implements AutoCloseable {
                 if (--listened.subscribers == 0) {
                     topics.remove(topic);
                 }
-                changed.signalAll();
-            } finally {
-                lock.unlock();
+                StaticTopics.this.notifyAll();
             }
         }
 
@@ -237,32 +200,16 @@ public final class StaticTopics implements AutoCloseable {
             }
         }
 
-        private long version() {
-            lock.lock();
-            try {
-                Topic listened = topics.get(topic);
-                return listened == null ? -1 : listened.version;
-            } finally {
-                lock.unlock();
-            }
-        }
-
         private boolean awaitNews(long seen, long deadline) throws InterruptedException {
-            lock.lock();
-            try {
-                while (!closed && !ended) {
-                    Topic listened = topics.get(topic);
-                    if (listened == null || listened.version != seen) {
-                        return listened != null;
-                    }
+            synchronized (StaticTopics.this) {
+                while (!over() && listened.version == seen) {
                     long left = deadline - System.nanoTime();
-                    if (left <= 0 || changed.awaitNanos(left) <= 0) {
+                    if (left <= 0) {
                         return false;
                     }
+                    TimeUnit.NANOSECONDS.timedWait(StaticTopics.this, left);
                 }
-                return false;
-            } finally {
-                lock.unlock();
+                return !over();
             }
         }
     }

@@ -9,7 +9,6 @@ import com.rabbitmq.client.Connection;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
-import io.aion.rules.Rule;
 import io.aion.spring.erase.Erased;
 import io.aion.spring.erase.Person;
 import io.aion.spring.erase.Wanted;
@@ -72,7 +71,7 @@ class RuleChangeTest extends HostedRules {
 
             Wanted person =
                     new Wanted(Person.of("key", "B-erased", List.of("badge")), null, Instant.now(), List.of(), false);
-            assertThat(host.host.erase(person, List.of())).isEqualTo(new Erased(1, ""));
+            assertThat(host.host.erase(person)).isEqualTo(new Erased(1, ""));
             RuleStore store = new RuleStore(host.redis, host.address.virtualHost());
             store.ageOthers(List.of(), 7 * 24);
             assertThat(host.redis.opsForHash().entries(host.key("warm")).toString())
@@ -125,6 +124,31 @@ class RuleChangeTest extends HostedRules {
             wires.delete(Names.beforeQueue("sum", 1));
 
             assertThat(take(wires, rows, 1).getFirst().kanban().metadata()).containsEntry("n", Map.of("sum", 5L));
+        }
+    }
+
+    @Test
+    @Tag("more")
+    void windowsAndAlarmsReportThatTheyWaitForAMove() throws Exception {
+        String rules = WARM + "  sum: {readyMade: {window: {every: 100ms, wait: 100ms, fields: {temp: [sum]}}}}\n";
+        try (Wires wires = new Wires("sum", "total", "warm", "hot");
+                Running host = new Running(wires, TestRedis.get())) {
+            String rows = wires.tap("total", "default.1");
+            put(wires, "total", 0, Map.of("temp", 1));
+            put(wires, "total", 120_000, Map.of("temp", 2));
+            put(wires, "sum", 120_001, Map.of("temp", 4));
+            put(wires, "warm", 0, Map.of("badge", "B", "temp", 12));
+
+            keepRevision(rules);
+            host.follow(rules.replace("sum: {", "total: {renamedFrom: sum, ")
+                    .replace("warm: {", "hot: {renamedFrom: warm, "));
+            host.awaitTrouble("total UPSTREAM", "hot UPSTREAM");
+            assertThat(host.host.troubles(List.of()).asStuck()).hasSize(2);
+
+            wires.delete(Names.beforeQueue("sum", 1));
+            wires.delete(Names.beforeQueue("warm", 1));
+            take(wires, rows, 1);
+            host.awaitTrouble();
         }
     }
 
@@ -254,7 +278,8 @@ class RuleChangeTest extends HostedRules {
 
     private static void awaitGone(Running host, String service) {
         await().atMost(SOON)
-                .until(() ->
-                        host.host.read(new Instance(service, 1), Rule::alarms).isEmpty());
+                .until(() -> host.host
+                        .read(new Instance(service, 1), HostedRules::alarms)
+                        .isEmpty());
     }
 }

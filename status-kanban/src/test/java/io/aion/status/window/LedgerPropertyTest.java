@@ -68,13 +68,13 @@ class LedgerPropertyTest {
                 default -> {
                     if (random.nextInt(5) == 0) {
                         List<Handed<Integer>> back = ledger.ended(stream);
-                        assertThat(back).isSortedAccordingTo((a, b) -> a.item() - b.item());
+                        assertThat(back).isSortedAccordingTo((a, b) -> a.item - b.item);
                         settle(back, done);
                     }
                 }
             }
             assertThat(done.size() + ledger.size()).isEqualTo(next);
-            open.removeIf(handed -> done.contains(handed.item()));
+            open.removeIf(handed -> done.contains(handed.item));
             assertWithinWindow(open);
         }
     }
@@ -83,21 +83,21 @@ class LedgerPropertyTest {
         for (long stream = 0; stream < 2; stream++) {
             long of = stream;
             List<Handed<Integer>> window =
-                    open.stream().filter(handed -> handed.stream() == of).toList();
+                    open.stream().filter(handed -> handed.stream == of).toList();
             assertThat(window).hasSizeLessThanOrEqualTo(RULES.size());
             assertThat(window.size() < 2
-                            || window.stream().mapToLong(Handed::bytes).sum() <= RULES.bytes())
+                            || window.stream().mapToLong(one -> one.bytes).sum() <= RULES.bytes())
                     .as(
                             "bytes handed out: %s",
-                            window.stream().map(Handed::bytes).toList())
+                            window.stream().map(one -> one.bytes).toList())
                     .isTrue();
         }
     }
 
     private static void settle(List<Handed<Integer>> handed, Set<Integer> done) {
         for (Handed<Integer> one : handed) {
-            assertThat(done.add(one.item()))
-                    .as("kanban %s settled once", one.item())
+            assertThat(done.add(one.item))
+                    .as("kanban %s settled once", one.item)
                     .isTrue();
         }
     }

@@ -84,6 +84,9 @@ final class GroupTimers {
             } else {
                 notBefore = now + RETRY;
             }
+            // A compute's timers only forget.
+            boolean sends = !member.definition.has(Trait.HANDS_ON_EACH);
+            member.health.stands(sends && member.journal.nextTime() < until - HOLD_ALARM, now);
             // The rules after it must know of the windows that it has opened in this turn.
             member.owed.add(member.openWindows());
         }
@@ -100,7 +103,7 @@ final class GroupTimers {
         }
         return hasSettled(rule.instance(), upstream.isClear(rule, members.keySet(), due))
                 && upstream.isEmpty(rule.instance())
-                && !upstream.sendersMayHold();
+                && !context.connections().queues.hasJustReturned();
     }
 
     private boolean hasSettled(Instance rule, boolean clear) {

@@ -8,7 +8,9 @@ import io.aion.kanban.Kanban;
 import io.aion.kanban.KanbanId;
 import io.aion.kanban.Trail;
 import io.aion.messaging.message.LogBatch;
+import io.aion.rules.Limits;
 import io.aion.rules.Output;
+import io.aion.rules.RuleInput;
 import io.aion.rules.RuleRun;
 import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
@@ -50,7 +52,7 @@ class KillPropertyTest {
               sink: {}
             """.getBytes(UTF_8), "services.yml").file().orElseThrow();
     private static final List<RuleDefinition> GROUP =
-            RuleGroups.of(FILE, "").iterator().next();
+            RuleGroups.of(FILE, Map.of(), _ -> Limits.NONE, "").iterator().next();
 
     private int kills;
 
@@ -79,9 +81,9 @@ class KillPropertyTest {
     }
 
     private static List<Output> inMemory(String rule, List<Output> inputs) {
-        RuleRun run = new RuleRun(FILE.rule(FILE.microservice(rule).orElseThrow()), END);
+        RuleRun run = new RuleRun(FILE.rule(FILE.microservice(rule).orElseThrow()), Map.of(), END);
         List<Output> outputs = new ArrayList<>();
-        inputs.forEach(one -> outputs.addAll(run.receive(one.kanban(), one.time(), END)));
+        inputs.forEach(one -> outputs.addAll(run.receive(new RuleInput(one.kanban(), "", one.time(), END), END)));
         outputs.addAll(run.advance(2 * END));
         return outputs;
     }
@@ -211,6 +213,16 @@ class KillPropertyTest {
         @Override
         public long micros() {
             return END * 1_000;
+        }
+
+        @Override
+        public boolean wasRerouted(long time) {
+            return false;
+        }
+
+        @Override
+        public boolean cameByFormerRoute(Trail trail) {
+            return false;
         }
 
         @Override
