@@ -62,6 +62,10 @@ class ReleasedLogsTest {
     }
 
     private static List<Trace> traces(KanbanLog log, List<KanbanView> kanban) {
-        return kanban.stream().map(one -> log.trace(one.flow()).orElseThrow()).toList();
+        return kanban.stream()
+                .map(KanbanView::flow)
+                .distinct()
+                .map(flow -> log.trace(flow).orElseThrow())
+                .toList();
     }
 }
