@@ -9,9 +9,13 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Where the programs under test are: as `make build` leaves them. */
 final class Programs {
+
+    private static final Set<String> STARTED = ConcurrentHashMap.newKeySet();
 
     private Programs() {}
 
@@ -67,6 +71,10 @@ final class Programs {
 
     /** Options of a JVM that leaves an archive of the classes of this jar, and starts from one that is there. */
     static List<String> archived(String jar) throws IOException {
+        // Writing an archive takes longer than a start, and `make test` starts each program only once.
+        if (STARTED.add(jar)) {
+            return List.of();
+        }
         // Java does not notice that only the jar has changed.
         long changed = Files.getLastModifiedTime(Path.of(jar)).toMillis();
         String name = Path.of(jar).getFileName().toString().replace(".jar", "-" + changed + ".jsa");

@@ -33,6 +33,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +52,8 @@ class StoredStateTest {
 
     private static final Path STORED = Programs.root().resolve("testing/system-tests/stored");
 
+    private static final String LAST_RELEASE = "33a86859.tar.gz";
+
     /** The stored kanban grow older than the log keeps them by default. */
     private static final String KEEP_ALL = "--aion.kanban-replicator.retention.max-age=36500d";
 
@@ -59,11 +63,17 @@ class StoredStateTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
 
+    @Test
+    void everythingThatTheLastReleaseHasStoredIsThere() throws Exception {
+        opensWhole(LAST_RELEASE);
+    }
+
     @TestFactory
+    @Tag("more")
     Stream<DynamicTest> everythingThatAnEarlierAionHasStoredIsThere() throws IOException {
         try (Stream<Path> files = Files.list(STORED)) {
             List<String> versions = files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.endsWith(".tar.gz"))
+                    .filter(name -> name.endsWith(".tar.gz") && !name.equals(LAST_RELEASE))
                     .sorted()
                     .toList();
             assertThat(versions).isNotEmpty();
