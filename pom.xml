@@ -397,6 +397,16 @@
   </build>
 
   <profiles>
+    <!-- For `make test`. Surefire also runs the tests on servers, because a second JVM for each module would load the same classes again.
+         The facts of git would change common-spring's jar after `make run`, and Maven would compile every service again. -->
+    <profile>
+      <id>quick</id>
+      <properties>
+        <tests.alone>${tests.tags}</tests.alone>
+        <skipITs>true</skipITs>
+        <maven.gitcommitid.skip>true</maven.gitcommitid.skip>
+      </properties>
+    </profile>
     <!-- Slow tests, such as those that kill or fill a server, and tests that need root. -->
     <profile>
       <id>more</id>
