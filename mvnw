@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# ./mvnw ARGUMENT...: Maven on a JDK 25. It offers to fetch what the machine lacks, checked by its hash, as `make` does.
+# ./mvnw ARGUMENT...: Maven on a JDK 25, two modules at a time. It offers to fetch what the machine lacks, checked by its hash, as `make` does.
 # shellcheck source-path=SCRIPTDIR
 set -euo pipefail
 here=$(dirname "${BASH_SOURCE[0]}")
@@ -10,4 +10,4 @@ here=$(dirname "${BASH_SOURCE[0]}")
 need_tools
 JAVA_HOME=$("$project/scripts/jdk")
 export JAVA_HOME TESTCONTAINERS_RYUK_DISABLED=${TESTCONTAINERS_RYUK_DISABLED:-true}
-exec "$(maven_program)" "$@"
+exec "$(maven_program)" "$@" -T 2 # last, because Maven takes the first -T
