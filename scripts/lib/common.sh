@@ -89,7 +89,7 @@ show_progress() {
       printf '\r\e[K%s' "${last:0:width-1}" >&2
     elif [ $((SECONDS - began)) -ge $((told + 15)) ]; then
       told=$((SECONDS - began))
-      last=$(grep -o 'Building .* \[[0-9]*/[0-9]*\]' "$log" 2>/dev/null | tail -n 1 | tr -s ' ' || true)
+      last=$(grep -ao 'Building .* \[[0-9]*/[0-9]*\]' "$log" 2>/dev/null | tail -n 1 | tr -s ' ' || true)
       say "  $text: $told s${last:+  $last}"
     fi
     turn=$((turn + 1))
