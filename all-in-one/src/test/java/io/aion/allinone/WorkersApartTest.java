@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -64,6 +65,7 @@ class WorkersApartTest {
     }
 
     @Test
+    @Tag("more")
     void aWorkerTakesItsPartOrSaysWhyNot() throws Exception {
         TestVirtualHost office = host();
         TestVirtualHost press = host();

@@ -266,6 +266,7 @@ class SweeperTest {
     }
 
     @Test
+    @Tag("more")
     void aHundredThousandFilesWhileSomeVanish() throws Exception {
         rules("rules: [{service: camera, maxFiles: 10}]");
         for (int i = 0; i < 100_000; i++) {

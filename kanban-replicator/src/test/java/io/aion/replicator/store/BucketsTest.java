@@ -38,6 +38,7 @@ import java.util.function.Function;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A log in buckets answers as one in memory does. */
@@ -68,6 +69,7 @@ class BucketsTest {
     }
 
     @Test
+    @Tag("more")
     void everyQuestionHasTheSameAnswerAlsoAfterRemovals() {
         Seeds.once(random -> {
             List<Document> all = log(random, 900);

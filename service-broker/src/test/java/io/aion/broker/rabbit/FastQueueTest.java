@@ -9,6 +9,7 @@ import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -49,6 +50,7 @@ class FastQueueTest extends OwnedTopology {
     }
 
     @Test
+    @Tag("more")
     void waitingKanbanKeepTheirOrderWhenTheKeyIsSetAndRemoved() throws Exception {
         apply(Files.file(A, B));
         publish("after.a", "default.1", "1");

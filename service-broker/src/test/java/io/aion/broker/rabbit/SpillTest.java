@@ -53,6 +53,7 @@ class SpillTest {
     }
 
     @Test
+    @Tag("more")
     void anAbsentReceiverHoldsNobodyUpAndThenGetsAllInOrderWhileMoreCome() throws Exception {
         try (SpillScene scene =
                 scene(home, PLENTY, "{name: store}, {name: alarm}", "store: {always: yes}\n  alarm: {always: yes}")) {

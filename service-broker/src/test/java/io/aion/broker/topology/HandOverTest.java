@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A service gets another name, or its queue another type: what waits comes along, in front of what comes then. */
@@ -150,6 +151,7 @@ class HandOverTest {
 
     /** Interrupted anywhere, changed back or on, with kanban coming and going: none is lost, and it ends. */
     @Test
+    @Tag("more")
     void losesNothingWhateverHappensInBetween() {
         List<ServicesFile> files = List.of(OLD, RENAMED, MULTIPLE, FAST);
         Seeds.forEach(200, random -> run(random, files));
