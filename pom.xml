@@ -44,8 +44,9 @@
     <tests.alone>!servers &amp; (${tests.tags})</tests.alone>
     <tests.on-servers>servers &amp; (${tests.tags})</tests.on-servers>
     <tests.at-once>4</tests.at-once>
-    <!-- JVMs of tests live for minutes: the second compiler would take a third of their processor time and give nothing back. -->
-    <tests.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</tests.jvm>
+    <!-- JVMs of tests live for minutes: the second compiler would take a third of their processor time and give nothing back.
+         Much of the rest goes into loading classes, so they verify no bytecode. Programs that tests start do. -->
+    <tests.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.jvm>
     <!-- Mockito is not used; jline and netty reach for native access.
          A JVM has one Logback, which each start of a service would set up anew: of two at once, one may fail. So tests log with its
          defaults. Programs that tests start as processes log as they do for users.
