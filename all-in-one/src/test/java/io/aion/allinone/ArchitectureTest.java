@@ -11,6 +11,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.aion.spring.AionService;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -172,29 +173,23 @@ class ArchitectureTest {
 
     /** A reader who does not know the inside finds on each public type what it is for. */
     @Test
-    void everyPublicTypeSaysWhatItIs() throws IOException {
-        try (Stream<Path> files = Files.walk(Path.of(".."))) {
-            List<String> silent = files.filter(file -> file.toString().endsWith(".java"))
-                    .filter(file -> file.toString().contains("src/main/java"))
-                    .filter(file -> PUBLIC_TYPE.matcher(text(file)).find())
-                    .filter(file -> !DOCUMENTED_TYPE.matcher(text(file)).find())
-                    .map(Path::toString)
-                    .toList();
-            assertThat(silent).as("public types without Javadoc").isEmpty();
-        }
+    void everyPublicTypeSaysWhatItIs() {
+        List<String> silent = mainSources(new File(".."))
+                .filter(file -> PUBLIC_TYPE.matcher(text(file)).find())
+                .filter(file -> !DOCUMENTED_TYPE.matcher(text(file)).find())
+                .map(Path::toString)
+                .toList();
+        assertThat(silent).as("public types without Javadoc").isEmpty();
     }
 
     /** From info upwards; a line that names a kanban in its text has to be searchable by it. */
     @Test
-    void aLogLineAboutAKanbanCarriesItsIds() throws IOException {
-        try (Stream<Path> files = Files.walk(Path.of(".."))) {
-            List<String> plain = files.filter(file -> file.toString().endsWith(".java"))
-                    .filter(file -> file.toString().contains("src/main/java"))
-                    .filter(file -> PLAIN_LINE.matcher(text(file)).find())
-                    .map(Path::toString)
-                    .toList();
-            assertThat(plain).as("use KanbanLogLine.about").isEmpty();
-        }
+    void aLogLineAboutAKanbanCarriesItsIds() {
+        List<String> plain = mainSources(new File(".."))
+                .filter(file -> PLAIN_LINE.matcher(text(file)).find())
+                .map(Path::toString)
+                .toList();
+        assertThat(plain).as("use KanbanLogLine.about").isEmpty();
     }
 
     @Test
@@ -210,17 +205,24 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyNamesSpellsAQueue() throws IOException {
+    void onlyNamesSpellsAQueue() {
         List<String> spelled = List.of("\"after.", "\"before.", "\"route.", "\"activate.", "\"kanban.log\"");
-        try (Stream<Path> files = Files.walk(Path.of(".."))) {
-            List<String> offenders = files.filter(file -> file.toString().endsWith(".java"))
-                    .filter(file -> file.toString().contains("src/main/java"))
-                    .filter(file -> !file.endsWith("Names.java"))
-                    .filter(file -> spelled.stream().anyMatch(text(file)::contains))
-                    .map(Path::toString)
-                    .toList();
-            assertThat(offenders).isEmpty();
-        }
+        List<String> offenders = mainSources(new File(".."))
+                .filter(file -> !file.endsWith("Names.java"))
+                .filter(file -> spelled.stream().anyMatch(text(file)::contains))
+                .map(Path::toString)
+                .toList();
+        assertThat(offenders).isEmpty();
+    }
+
+    /** Leaves out the folders that the build makes: other tests add and remove files there meanwhile. */
+    private static Stream<Path> mainSources(File folder) {
+        return Stream.ofNullable(folder.listFiles())
+                .flatMap(Stream::of)
+                .filter(file -> !file.getName().matches("\\..*|target|node_modules"))
+                .flatMap(file -> file.isDirectory() ? mainSources(file) : Stream.of(file.toPath()))
+                .filter(file -> file.toString().endsWith(".java"))
+                .filter(file -> file.toString().contains("src/main/java"));
     }
 
     private static String[] packagesOf(String module) throws IOException {
