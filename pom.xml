@@ -44,8 +44,9 @@
     <tests.alone>!servers &amp; (${tests.tags})</tests.alone>
     <tests.on-servers>servers &amp; (${tests.tags})</tests.on-servers>
     <tests.at-once>4</tests.at-once>
-    <!-- JVMs of tests live for minutes: the second compiler would take a third of their processor time and give nothing back. -->
-    <tests.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</tests.jvm>
+    <!-- JVMs of tests live for minutes: the second compiler would take a third of their processor time and give nothing back.
+         Much of the rest goes into loading classes, so they verify no bytecode. Programs that tests start do. -->
+    <tests.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tests.jvm>
     <!-- Mockito is not used; jline and netty reach for native access.
          A JVM has one Logback, which each start of a service would set up anew: of two at once, one may fail. So tests log with its
          defaults. Programs that tests start as processes log as they do for users.
@@ -397,6 +398,16 @@
   </build>
 
   <profiles>
+    <!-- For `make test`. Surefire also runs the tests on servers, because a second JVM for each module would load the same classes again.
+         The facts of git would change common-spring's jar after `make run`, and Maven would compile every service again. -->
+    <profile>
+      <id>quick</id>
+      <properties>
+        <tests.alone>${tests.tags}</tests.alone>
+        <skipITs>true</skipITs>
+        <maven.gitcommitid.skip>true</maven.gitcommitid.skip>
+      </properties>
+    </profile>
     <!-- Slow tests, such as those that kill or fill a server, and tests that need root. -->
     <profile>
       <id>more</id>
