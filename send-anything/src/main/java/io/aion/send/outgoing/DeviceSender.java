@@ -7,7 +7,6 @@ import io.aion.send.plan.Peer;
 import io.aion.send.protocol.DeviceConnection;
 import io.aion.send.protocol.DeviceRefused;
 import io.aion.send.protocol.FrameSocket;
-import io.aion.send.transfer.Traffic;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -28,8 +27,6 @@ final class DeviceSender implements AutoCloseable {
     private final Peer peer;
     private final DeviceDialer dialer;
     private final DeviceSenderContext context;
-    private final DeviceSenderSettings settings;
-    private final Traffic traffic;
     private final Runnable taken;
     private final Backoff pauses;
     private final PauseSwitch pauseSwitch;
@@ -58,27 +55,18 @@ final class DeviceSender implements AutoCloseable {
     /**
      * One that has not begun.
      *
-     * @param traffic with the device
      * @param paused whether it is to wait until {@link #pause} says otherwise
      * @param taken run for each kanban that the device has taken over
      */
-    DeviceSender(
-            Peer peer,
-            String ownName,
-            DeviceSenderContext context,
-            DeviceSenderSettings settings,
-            Traffic traffic,
-            boolean paused,
-            Runnable taken) {
-        this.peer = peer;
-        dialer = new DeviceDialer(peer, ownName, context.sockets(), context.reverseConnections(), settings);
+    DeviceSender(DeviceSenderContext context, boolean paused, Runnable taken) {
+        peer = context.peer();
+        dialer = new DeviceDialer(
+                peer, context.ownName(), context.sockets(), context.reverseConnections(), context.settings());
         this.context = context;
-        this.settings = settings;
-        this.traffic = traffic;
         pauseSwitch = new PauseSwitch(paused);
-        cancellation = new TransferCancellation(peer, context, settings.window(), traffic, reading);
+        cancellation = new TransferCancellation(context, reading);
         this.taken = taken;
-        pauses = new Backoff(FIRST_PAUSE, settings.longestPause(), 2);
+        pauses = new Backoff(FIRST_PAUSE, context.settings().longestPause(), 2);
         thread = Thread.ofVirtual().name("send-to-" + peer.name()).unstarted(this::run);
     }
 
@@ -173,8 +161,7 @@ final class DeviceSender implements AutoCloseable {
     private void send(DeviceConnection connection) throws IOException {
         answered = true;
         try (FrameSocket socket = connection.socket();
-                OutgoingTransfers files = new OutgoingTransfers(
-                        dialer, connection, context.files(), context.clock(), traffic, this::reached)) {
+                OutgoingTransfers files = new OutgoingTransfers(dialer, connection, context, this::reached)) {
             if (pauseSwitch.isStopped()) {
                 return;
             }
@@ -188,10 +175,9 @@ final class DeviceSender implements AutoCloseable {
             }
             waiting = files::fault;
             fault = "";
-            traffic.connected();
+            context.traffic().connected();
             reading.lock();
-            try (OutgoingConnection outgoing =
-                    new OutgoingConnection(peer, socket, files, traffic, context, settings, this::taken)) {
+            try (OutgoingConnection outgoing = new OutgoingConnection(socket, files, context, this::taken)) {
                 inFlight = outgoing::inFlight;
                 outgoing.begin();
                 outgoing.answers();
@@ -208,7 +194,7 @@ final class DeviceSender implements AutoCloseable {
         if (dialer.sockets().hasJoined(peer.name())) {
             return false; // It speaks TLS only, and this is plain text.
         }
-        try (OriginalChannel connection = new OriginalChannel(peer, settings)) {
+        try (OriginalChannel connection = new OriginalChannel(peer, context.settings())) {
             opened(connection::close);
             if (!connection.connect(known)) {
                 return false;
@@ -220,10 +206,10 @@ final class DeviceSender implements AutoCloseable {
                     peer.name(),
                     peer.host(),
                     connection.port());
-            traffic.connected();
+            context.traffic().connected();
             reading.lock();
             try (OriginalOutgoingConnection outgoing =
-                    new OriginalOutgoingConnection(peer, connection, context, settings, traffic, this::taken)) {
+                    new OriginalOutgoingConnection(connection, context, this::taken)) {
                 waiting = outgoing::fault;
                 inFlight = outgoing::inFlight;
                 fault = "";
@@ -241,7 +227,7 @@ final class DeviceSender implements AutoCloseable {
         waiting = () -> "";
         inFlight = Stream::empty;
         if (reading.isHeldByCurrentThread()) {
-            traffic.breakOff();
+            context.traffic().breakOff();
             reading.unlock();
         }
     }
@@ -295,7 +281,7 @@ final class DeviceSender implements AutoCloseable {
         end.run();
         try {
             thread.join();
-            traffic.forget();
+            context.traffic().forget();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -2,8 +2,10 @@ package io.aion.send.outgoing;
 
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.sending.KanbanSender;
+import io.aion.send.plan.Peer;
 import io.aion.send.protocol.DeviceSockets;
 import io.aion.send.protocol.ReverseConnections;
+import io.aion.send.transfer.Traffic;
 import io.aion.services.ServicesFile;
 import java.time.Clock;
 import java.util.function.Supplier;
@@ -11,6 +13,8 @@ import java.util.function.Supplier;
 /**
  * What the connections to one other device share.
  *
+ * @param ownName of this device
+ * @param traffic with the device
  * @param connection to read
  * @param parker sends to {@code dead}
  * @param files where those are that kanban name
@@ -20,6 +24,10 @@ import java.util.function.Supplier;
  * @param redeliveries recognises kanban that RabbitMQ delivers again
  */
 record DeviceSenderContext(
+        Peer peer,
+        String ownName,
+        DeviceSenderSettings settings,
+        Traffic traffic,
         BrokerConnection connection,
         KanbanSender parker,
         OutgoingTransfers.FileSources files,

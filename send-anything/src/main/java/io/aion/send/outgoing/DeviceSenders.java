@@ -102,6 +102,10 @@ public final class DeviceSenders implements AutoCloseable {
 
     private DeviceSender started(Peer peer) {
         DeviceSenderContext context = new DeviceSenderContext(
+                peer,
+                ownName,
+                settings,
+                transfers.with(peer.name()),
                 reading,
                 parker,
                 files,
@@ -110,14 +114,7 @@ public final class DeviceSenders implements AutoCloseable {
                 () -> Objects.requireNonNull(file),
                 redeliveries,
                 clock);
-        DeviceSender sender = new DeviceSender(
-                peer,
-                ownName,
-                context,
-                settings,
-                transfers.with(peer.name()),
-                paused.has(peer.name()),
-                counting.apply(peer.name()));
+        DeviceSender sender = new DeviceSender(context, paused.has(peer.name()), counting.apply(peer.name()));
         sender.start();
         return sender;
     }

@@ -11,7 +11,6 @@ import io.aion.routes.Destination;
 import io.aion.send.files.OriginalFileSender;
 import io.aion.send.files.Unsendable;
 import io.aion.send.plan.Peer;
-import io.aion.send.transfer.Traffic;
 import io.aion.send.transfer.Transfer;
 import io.aion.topology.Names;
 import java.io.IOException;
@@ -43,11 +42,8 @@ final class OriginalOutgoingConnection implements AutoCloseable {
     /** Kanban in hand of a queue: the next one is there when one is answered. */
     private static final int PREFETCH = 4;
 
-    private final Peer peer;
     private final OriginalChannel channel;
     private final DeviceSenderContext context;
-    private final DeviceSenderSettings settings;
-    private final Traffic traffic;
     private final Runnable taken;
     private final DeviceQueueReaders readers;
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -63,29 +59,19 @@ final class OriginalOutgoingConnection implements AutoCloseable {
      * Over a connection that is made.
      *
      * @param context of the kanban and their files
-     * @param traffic with the device
      * @param taken run for each kanban that the other device has taken over
      */
-    OriginalOutgoingConnection(
-            Peer peer,
-            OriginalChannel channel,
-            DeviceSenderContext context,
-            DeviceSenderSettings settings,
-            Traffic traffic,
-            Runnable taken) {
-        this.peer = peer;
+    OriginalOutgoingConnection(OriginalChannel channel, DeviceSenderContext context, Runnable taken) {
         this.channel = channel;
         this.context = context;
         readers = new DeviceQueueReaders(context);
-        this.settings = settings;
-        this.traffic = traffic;
         this.taken = taken;
     }
 
     /** Begins to read the queues. */
     void begin() {
-        for (Peer.DeviceQueue queue : peer.queues()) {
-            Backoff pauses = new Backoff(FIRST_PAUSE, settings.longestPause(), 2);
+        for (Peer.DeviceQueue queue : context.peer().queues()) {
+            Backoff pauses = new Backoff(FIRST_PAUSE, context.settings().longestPause(), 2);
             readers.read(queue.queue(), PREFETCH, delivery -> send(queue, delivery, pauses));
         }
     }
@@ -143,7 +129,7 @@ final class OriginalOutgoingConnection implements AutoCloseable {
     /** @return why an upload that had begun has failed; else empty */
     private String settle(Peer.DeviceQueue queue, Delivery delivery) throws InterruptedException {
         Transfer transfer = OutgoingTransfers.transfer(queue, delivery.trail(), context.clock());
-        OriginalUpload upload = new OriginalUpload(channel, settings.silence(), traffic, transfer);
+        OriginalUpload upload = new OriginalUpload(channel, context.settings().silence(), context.traffic(), transfer);
         open.add(delivery);
         try {
             checkNotEnded();
@@ -154,7 +140,7 @@ final class OriginalOutgoingConnection implements AutoCloseable {
             }
             delivery.handled();
         } catch (Unsendable | BadKanban e) {
-            delivery.park("not sent on to device '" + peer.name() + "': " + e.getMessage());
+            delivery.park("not sent on to device '" + context.peer().name() + "': " + e.getMessage());
             return upload.isStarted() ? String.valueOf(e.getMessage()) : "";
         } catch (IOException e) {
             // Uploads of other queues go on while they can.
@@ -162,7 +148,7 @@ final class OriginalOutgoingConnection implements AutoCloseable {
             finish(false);
             delivery.giveBack();
         } finally {
-            traffic.end(transfer);
+            context.traffic().end(transfer);
             open.remove(delivery);
             if (ended.getCount() == 0 && open.isEmpty()) {
                 channel.close();
@@ -191,7 +177,7 @@ final class OriginalOutgoingConnection implements AutoCloseable {
         }
         KanbanCodec.checkForGrpc(kanban);
         if (!kanban.fileList().isEmpty()) {
-            traffic.begin(transfer);
+            context.traffic().begin(transfer);
         }
         try (OriginalFileSender files =
                 OriginalFileSender.prepare(context.files().data(), kanban, delivery.trail())) {
@@ -204,11 +190,12 @@ final class OriginalOutgoingConnection implements AutoCloseable {
 
     private SendKanban message(Kanban kanban, Destination target) {
         return SendKanban.newBuilder()
-                .setDeviceName(peer.name())
-                .setDeviceAddr(peer.host())
+                .setDeviceName(context.peer().name())
+                .setDeviceAddr(context.peer().host())
                 .setNextService(target.service())
                 .setNextNumber(target.number())
-                .setAfterKanban(KanbanCodec.toProto(kanban.withNextDeviceName(peer.name())))
+                .setAfterKanban(KanbanCodec.toProto(
+                        kanban.withNextDeviceName(context.peer().name())))
                 .build();
     }
 
@@ -217,7 +204,7 @@ final class OriginalOutgoingConnection implements AutoCloseable {
     public void close() {
         readers.stop();
         ended.countDown();
-        traffic.breakOff();
+        context.traffic().breakOff();
         channel.close();
         readers.close(() -> {});
     }

@@ -12,17 +12,13 @@ import io.aion.send.protocol.Frame;
 import io.aion.send.protocol.FrameSocket;
 import io.aion.send.protocol.MessageProperties;
 import io.aion.send.protocol.ProtocolViolation;
-import io.aion.send.transfer.Traffic;
-import io.aion.services.ServicesFile;
 import java.io.IOException;
-import java.time.Clock;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,14 +28,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class OutgoingConnection implements AutoCloseable {
 
-    private final Peer peer;
+    private final DeviceSenderContext context;
     private final FrameSocket socket;
     private final OutgoingTransfers files;
-    private final Traffic traffic;
     private final DeviceQueueReaders readers;
-    private final Clock clock;
-    private final Supplier<ServicesFile> file;
-    private final DeviceSenderSettings settings;
     private final Runnable taken;
     private final Map<Long, UnansweredKanban> unanswered = new ConcurrentHashMap<>();
     private final AtomicLong sequence = new AtomicLong();
@@ -63,34 +55,22 @@ final class OutgoingConnection implements AutoCloseable {
 
     /**
      * @param files sends those that kanban name
-     * @param traffic with the device
      * @param context with the connection to RabbitMQ
      * @param taken run for each kanban that the other device has taken over
      */
-    OutgoingConnection(
-            Peer peer,
-            FrameSocket socket,
-            OutgoingTransfers files,
-            Traffic traffic,
-            DeviceSenderContext context,
-            DeviceSenderSettings settings,
-            Runnable taken) {
-        this.peer = peer;
+    OutgoingConnection(FrameSocket socket, OutgoingTransfers files, DeviceSenderContext context, Runnable taken) {
         this.socket = socket;
         this.files = files;
-        this.traffic = traffic;
+        this.context = context;
         readers = new DeviceQueueReaders(context);
-        clock = context.clock();
-        file = context.file();
-        this.settings = settings;
         this.taken = taken;
     }
 
     /** Begins to read the queues. */
     void begin() {
-        for (Peer.DeviceQueue queue : peer.queues()) {
-            QueueWindow window = new QueueWindow(queue, settings.windowBytes());
-            readers.read(queue.queue(), settings.window(), delivery -> send(window, delivery));
+        for (Peer.DeviceQueue queue : context.peer().queues()) {
+            QueueWindow window = new QueueWindow(queue, context.settings().windowBytes());
+            readers.read(queue.queue(), context.settings().window(), delivery -> send(window, delivery));
         }
     }
 
@@ -132,13 +112,14 @@ final class OutgoingConnection implements AutoCloseable {
     }
 
     private void park(UnansweredKanban sent, String reason) {
-        sent.delivery().park("not sent on to device '" + peer.name() + "': " + reason);
+        sent.delivery().park("not sent on to device '" + context.peer().name() + "': " + reason);
     }
 
     private void send(QueueWindow window, Delivery delivery) {
-        LockSupport.parkNanos(window.pacer.delay(delivery.trail().sent(), Micros.now(clock), System.nanoTime()));
-        traffic.kanban(delivery.body().length);
-        int bytes = Math.min(delivery.body().length, settings.windowBytes());
+        LockSupport.parkNanos(
+                window.pacer.delay(delivery.trail().sent(), Micros.now(context.clock()), System.nanoTime()));
+        context.traffic().kanban(delivery.body().length);
+        int bytes = Math.min(delivery.body().length, context.settings().windowBytes());
         window.freeBytes.acquireUninterruptibly(bytes);
         long number = sequence.incrementAndGet();
         unanswered.put(number, new UnansweredKanban(delivery, window, bytes));
@@ -197,7 +178,7 @@ final class OutgoingConnection implements AutoCloseable {
                         .correlationId(trail.flow())
                         .build();
         Map<String, @Nullable Object> packed = MessageProperties.pack(properties);
-        long receivers = InstanceRoutes.of(file.get())
+        long receivers = InstanceRoutes.of(context.file().get())
                 .targets(trail.service(), delivery.kanban().routingConnectionKey(), Math.max(1, trail.number()))
                 .stream()
                 .filter(target -> target.service().equals(queue.service()))

@@ -12,7 +12,6 @@ import io.aion.send.files.Unsendable;
 import io.aion.send.plan.Peer;
 import io.aion.send.protocol.ChunkFrame;
 import io.aion.send.protocol.DeviceConnection;
-import io.aion.send.transfer.Traffic;
 import io.aion.send.transfer.Transfer;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -47,11 +46,8 @@ final class OutgoingTransfers implements AutoCloseable {
      */
     record FileSources(Path data, Path home, Cache cache) {}
 
-    private final DeviceDialer dialer;
+    private final DeviceSenderContext context;
     private final DeviceConnection kanbanConnection;
-    private final FileSources store;
-    private final Clock clock;
-    private final Traffic traffic;
     private final ObjLongConsumer<String> reached;
     private final Map<Peer.DeviceQueue, Payloads> payloads = new ConcurrentHashMap<>();
     /** By queue, why kanban wait though the device is connected. */
@@ -65,23 +61,17 @@ final class OutgoingTransfers implements AutoCloseable {
 
     /**
      * @param kanbanConnection the connection for kanban
-     * @param traffic with the device
      * @param reached told how many chunks of a kanban's files the other device has when they go on
      */
     OutgoingTransfers(
             DeviceDialer dialer,
             DeviceConnection kanbanConnection,
-            FileSources store,
-            Clock clock,
-            Traffic traffic,
+            DeviceSenderContext context,
             ObjLongConsumer<String> reached) {
-        this.dialer = dialer;
         this.kanbanConnection = kanbanConnection;
-        this.store = store;
-        this.clock = clock;
-        this.traffic = traffic;
+        this.context = context;
         this.reached = reached;
-        connections = new FileConnections(dialer, kanbanConnection, traffic::files);
+        connections = new FileConnections(dialer, kanbanConnection, context.traffic()::files);
     }
 
     /** Why kanban wait for their files, for a person; empty if none do. */
@@ -98,12 +88,12 @@ final class OutgoingTransfers implements AutoCloseable {
     CompletableFuture<String> send(Peer.DeviceQueue queue, Delivery delivery) {
         CompletableFuture<String> stored = new CompletableFuture<>();
 
-        Transfer transfer = transfer(queue, delivery.trail(), clock);
-        traffic.begin(transfer);
+        Transfer transfer = transfer(queue, delivery.trail(), context.clock());
+        context.traffic().begin(transfer);
         stored.whenComplete((_, failure) -> {
             // One whose connection has ended is not over.
             if (failure == null || failure instanceof Unsendable) {
-                traffic.end(transfer);
+                context.traffic().end(transfer);
             }
         });
         new OutgoingTransfer(this, queue, delivery, transfer, stored).run(!delivery.repeated());
@@ -132,7 +122,7 @@ final class OutgoingTransfers implements AutoCloseable {
             KanbanLogLine.about(LOG.atWarn(), delivery.trail())
                     .log(
                             "the files of a kanban for device {} in {} have to wait: {}; trying again until they are there",
-                            dialer.peer().name(),
+                            context.peer().name(),
                             queue.queue(),
                             reason);
         }
@@ -144,7 +134,7 @@ final class OutgoingTransfers implements AutoCloseable {
     }
 
     FileSources store() {
-        return store;
+        return context.files();
     }
 
     FileConnections connections() {
@@ -158,7 +148,7 @@ final class OutgoingTransfers implements AutoCloseable {
 
     /** Between attempts. */
     Backoff pauses() {
-        return new Backoff(FIRST_PAUSE, dialer.settings().longestPause(), 2);
+        return new Backoff(FIRST_PAUSE, context.settings().longestPause(), 2);
     }
 
     boolean isClosed() {
@@ -185,7 +175,11 @@ final class OutgoingTransfers implements AutoCloseable {
         return payloads.computeIfAbsent(queue, _ -> {
             String reader = queue.service().isEmpty() ? "" : queue.service() + "_" + queue.number();
             return new Payloads(
-                    reader + "@" + dialer.peer().name(), store.home(), store.cache(), CacheSettings.NONE, clock);
+                    reader + "@" + context.peer().name(),
+                    store().home(),
+                    store().cache(),
+                    CacheSettings.NONE,
+                    context.clock());
         });
     }
 
@@ -199,7 +193,7 @@ final class OutgoingTransfers implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        traffic.breakOff();
+        context.traffic().breakOff();
         connections.close();
         payloads.values().forEach(Payloads::close);
     }

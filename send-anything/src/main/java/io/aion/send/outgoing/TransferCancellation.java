@@ -2,7 +2,6 @@ package io.aion.send.outgoing;
 
 import io.aion.messaging.receiving.Delivery;
 import io.aion.send.plan.Peer;
-import io.aion.send.transfer.Traffic;
 import io.aion.send.transfer.Transfer;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,19 +14,16 @@ import java.util.concurrent.locks.ReentrantLock;
 /**
  * Cancels transfers to one device. The kanban is parked, and the kanban behind it keep their order.
  *
- * @param window how many kanban of a queue are in hand at once
- * @param traffic with the device
  * @param reading held by whoever reads the queues
  */
-record TransferCancellation(
-        Peer peer, DeviceSenderContext context, int window, Traffic traffic, ReentrantLock reading) {
+record TransferCancellation(DeviceSenderContext context, ReentrantLock reading) {
 
     private static final String REASON = "cancelled by a person; 'aionctl dead resend' sends it again";
     /** RabbitMQ hands out what is in front within milliseconds; on a busy device it takes longer. */
     private static final Duration LIMIT = Duration.ofSeconds(3);
 
     CancelResult cancel(String kanban) throws InterruptedException {
-        Optional<Transfer> transfer = traffic.sending(kanban);
+        Optional<Transfer> transfer = context.traffic().sending(kanban);
         if (transfer.isPresent() && !transfer.get().isBroken()) {
             return transfer.get().cancel(REASON) ? CancelResult.DONE : CancelResult.TOO_LATE;
         }
@@ -38,7 +34,7 @@ record TransferCancellation(
             if (!park(kanban)) {
                 return CancelResult.UNKNOWN;
             }
-            transfer.ifPresent(traffic::end);
+            transfer.ifPresent(context.traffic()::end);
             return CancelResult.DONE;
         } finally {
             reading.unlock();
@@ -50,10 +46,10 @@ record TransferCancellation(
         CountDownLatch found = new CountDownLatch(1);
         Queue<Delivery> others = new ConcurrentLinkedQueue<>();
         DeviceQueueReaders readers = new DeviceQueueReaders(context);
-        for (Peer.DeviceQueue queue : peer.queues()) {
-            readers.read(queue.queue(), window, delivery -> {
+        for (Peer.DeviceQueue queue : context.peer().queues()) {
+            readers.read(queue.queue(), context.settings().window(), delivery -> {
                 if (delivery.trail().id().equals(kanban)) {
-                    delivery.park("not sent on to device '" + peer.name() + "': " + REASON);
+                    delivery.park("not sent on to device '" + context.peer().name() + "': " + REASON);
                     found.countDown();
                 } else {
                     others.add(delivery);
