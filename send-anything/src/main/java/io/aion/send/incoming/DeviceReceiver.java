@@ -9,7 +9,6 @@ import io.aion.send.protocol.FrameSocket;
 import io.aion.send.protocol.ReverseConnections;
 import io.aion.send.transfer.Transfers;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -119,17 +118,7 @@ public final class DeviceReceiver implements AutoCloseable {
 
     /** Begins to listen, and returns at once. A port that is taken is waited for. */
     public void start() {
-        binder.open(new PortBinder.PortServer() {
-            @Override
-            public String refusal(InetAddress address) {
-                return sockets.refusalToListen(address);
-            }
-
-            @Override
-            public void listen(InetSocketAddress address) throws IOException {
-                DeviceReceiver.this.listen(address);
-            }
-        });
+        binder.open(sockets::refusalToListen, this::listen);
         Thread.ofVirtual().name("clean-staging").start(this::clean);
     }
 

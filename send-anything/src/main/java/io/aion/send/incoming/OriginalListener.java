@@ -17,7 +17,6 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -66,17 +65,7 @@ public final class OriginalListener implements AutoCloseable {
     /** Begins to listen, and returns at once. A port that is taken is waited for. */
     public void start() {
         QUIET.forEach(logger -> logger.setLevel(Level.SEVERE));
-        binder.open(new PortBinder.PortServer() {
-            @Override
-            public String refusal(InetAddress on) {
-                return PlainText.refusalToListen(on, settings.plainText());
-            }
-
-            @Override
-            public void listen(InetSocketAddress on) throws IOException {
-                OriginalListener.this.listen(on);
-            }
-        });
+        binder.open(on -> PlainText.refusalToListen(on, settings.plainText()), this::listen);
     }
 
     /** Where it listens in fact; 0 while it does not. */

@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -28,9 +29,6 @@ final class PortBinder {
 
     /** The server that listens on the port. */
     interface PortServer {
-
-        /** Why nobody may listen on an address, for a person; empty if somebody may. */
-        String refusal(InetAddress address);
 
         /** Listens, and calls {@link #opened} once others can connect. May return at once, or when nobody listens any more. */
         void listen(InetSocketAddress address) throws IOException;
@@ -56,11 +54,15 @@ final class PortBinder {
         return closed.getCount() == 0;
     }
 
-    /** Opens it in the background. */
-    void open(PortServer portServer) {
+    /**
+     * Opens it in the background.
+     *
+     * @param refusals why nobody may listen on an address, for a person; empty if somebody may
+     */
+    void open(Function<InetAddress, String> refusals, PortServer portServer) {
         Thread.ofVirtual().name("port-" + endpoint.port()).start(() -> {
             try {
-                while (!isClosed() && !tried(portServer)) {
+                while (!isClosed() && !tried(refusals, portServer)) {
                     closed.await(pauses.next().toMillis(), TimeUnit.MILLISECONDS);
                 }
             } catch (InterruptedException e) {
@@ -70,10 +72,10 @@ final class PortBinder {
     }
 
     /** @return whether somebody has listened */
-    private boolean tried(PortServer portServer) {
+    private boolean tried(Function<InetAddress, String> refusals, PortServer portServer) {
         try {
             InetAddress address = InetAddress.getByName(endpoint.address());
-            String refusal = portServer.refusal(address);
+            String refusal = refusals.apply(address);
             if (refusal.isEmpty()) {
                 portServer.listen(new InetSocketAddress(address, endpoint.port()));
                 return true;

@@ -2,10 +2,9 @@ package io.aion.send.incoming;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
@@ -20,18 +19,9 @@ class PortBinderTest {
                 new PortBinder(new PortBinder.Endpoint("others", "127.0.0.1", 0, "port"), Duration.ofMillis(100));
         Queue<String> refusedHosts = new ConcurrentLinkedQueue<>(List.of("the disk is full", "the disk is full"));
         CountDownLatch listening = new CountDownLatch(1);
-        binder.open(new PortBinder.PortServer() {
-            @Override
-            public String refusal(InetAddress address) {
-                String refusal = refusedHosts.poll();
-                return refusal == null ? "" : refusal;
-            }
-
-            @Override
-            public void listen(InetSocketAddress address) {
-                binder.opened(address.getPort());
-                listening.countDown();
-            }
+        binder.open(_ -> Objects.requireNonNullElse(refusedHosts.poll(), ""), address -> {
+            binder.opened(address.getPort());
+            listening.countDown();
         });
         assertThat(listening.await(20, TimeUnit.SECONDS)).isTrue();
         assertThat(binder.fault()).isEmpty();
