@@ -19,7 +19,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
@@ -46,12 +47,13 @@ final class DeviceTls {
     /**
      * What makes connections while a certificate is shown.
      *
+     * @param clients by protocol
      * @param made on {@link System#nanoTime()}'s scale
      */
-    record Contexts(SslContext server, SslContext client, SslContext joining, SslContext worker, long made) {
+    record Contexts(SslContext server, Map<String, SslContext> clients, long made) {
         void release() {
             // Connections hold theirs for as long as they need it.
-            Stream.of(server, client, joining, worker).forEach(ReferenceCountUtil::release);
+            Stream.concat(Stream.of(server), clients.values().stream()).forEach(ReferenceCountUtil::release);
         }
     }
 
@@ -82,26 +84,12 @@ final class DeviceTls {
 
     /** For a connection that another device has opened. */
     SSLEngine server() throws IOException {
-        return engine(Contexts::server);
+        return contexts().server().newEngine(UnpooledByteBufAllocator.DEFAULT);
     }
 
-    /** For a connection that this device opens, to send. */
-    SSLEngine client() throws IOException {
-        return engine(Contexts::client);
-    }
-
-    /** For one that it opens to join another device. */
-    SSLEngine joining() throws IOException {
-        return engine(Contexts::joining);
-    }
-
-    /** For one that it opens to its master. */
-    SSLEngine worker() throws IOException {
-        return engine(Contexts::worker);
-    }
-
-    private SSLEngine engine(Function<Contexts, SslContext> which) throws IOException {
-        return which.apply(contexts()).newEngine(UnpooledByteBufAllocator.DEFAULT);
+    /** For a connection that this device opens, with {@link #DEVICE}, {@link #JOIN} or {@link #WORKER}. */
+    SSLEngine client(String protocol) throws IOException {
+        return Objects.requireNonNull(contexts().clients().get(protocol)).newEngine(UnpooledByteBufAllocator.DEFAULT);
     }
 
     /** The first call takes a moment. */
@@ -132,9 +120,13 @@ final class DeviceTls {
                             DEVICE,
                             JOIN,
                             WORKER),
-                    client(device, certificate, DEVICE),
-                    client(device, certificate, JOIN),
-                    client(device, certificate, WORKER),
+                    Map.of(
+                            DEVICE,
+                            client(device, certificate, DEVICE),
+                            JOIN,
+                            client(device, certificate, JOIN),
+                            WORKER,
+                            client(device, certificate, WORKER)),
                     System.nanoTime());
         } catch (GeneralSecurityException e) {
             throw new IOException("the certificate of this device can't be made: " + e.getMessage(), e);

@@ -81,8 +81,8 @@ public final class Joining {
     public TrustedDevice join(String typed, Set<String> allowed) throws IOException {
         String[] parts = typed.strip().split("\\+", 2);
         JoinCode code = JoinCode.read(parts[0]);
-        try (TlsSocket socket = handshaker.dial(
-                        byProxy(code.host(), code.port(), JOIN_WITHIN), JOIN_WITHIN, DeviceTls::joining);
+        try (TlsSocket socket =
+                        handshaker.dial(byProxy(code.host(), code.port(), JOIN_WITHIN), JOIN_WITHIN, DeviceTls.JOIN);
                 SocketDeadline _ = new SocketDeadline(socket, JOIN_WITHIN)) {
             JoinHandshake handshake = new JoinHandshake(tls.key().id(), name.get(), devices);
             TrustedDevice joined = parts.length == 2

@@ -8,7 +8,6 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.function.Consumer;
-import javax.net.ssl.SSLEngine;
 
 /**
  * Makes TLS connections. It does not ask whose key the other side has.
@@ -16,11 +15,6 @@ import javax.net.ssl.SSLEngine;
  * @param closed told of each connection that ends
  */
 record TlsHandshaker(DeviceTls tls, Consumer<TlsSocket> closed) {
-
-    /** Chooses what a connection is for. */
-    interface EngineFactory {
-        SSLEngine engine(DeviceTls tls) throws IOException;
-    }
 
     static Socket reach(String host, int port, Duration within) throws IOException {
         Socket socket = new Socket();
@@ -35,8 +29,10 @@ record TlsHandshaker(DeviceTls tls, Consumer<TlsSocket> closed) {
         }
     }
 
-    TlsSocket dial(Socket lower, Duration within, EngineFactory purpose) throws IOException {
-        TlsSocket socket = over(lower, lower.getInputStream(), purpose);
+    TlsSocket dial(Socket lower, Duration within, String protocol) throws IOException {
+        // The engine last: it holds memory that is freed only with the connection.
+        TlsSocket socket =
+                new TlsSocket(lower, lower.getInputStream(), lower.getOutputStream(), tls.client(protocol), closed);
         try (SocketDeadline deadline = new SocketDeadline(lower, within)) {
             try {
                 return handshaken(socket);
@@ -48,12 +44,7 @@ record TlsHandshaker(DeviceTls tls, Consumer<TlsSocket> closed) {
 
     /** @param in of the socket, with what was read of it put back */
     TlsSocket accept(Socket socket, InputStream in) throws IOException {
-        return handshaken(over(socket, in, DeviceTls::server));
-    }
-
-    private TlsSocket over(Socket lower, InputStream in, EngineFactory purpose) throws IOException {
-        // The engine last: it holds memory that is freed only with the connection.
-        return new TlsSocket(lower, in, lower.getOutputStream(), purpose.engine(tls), closed);
+        return handshaken(new TlsSocket(socket, in, socket.getOutputStream(), tls.server(), closed));
     }
 
     private static TlsSocket handshaken(TlsSocket socket) throws IOException {

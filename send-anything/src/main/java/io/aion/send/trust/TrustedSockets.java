@@ -135,7 +135,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
             // No refusal of the other device: it may run the original AION.
             throw new IOException("the devices have not joined; " + ConnectionFaults.HOW_TO_JOIN);
         }
-        return connect(device, host, port, within, DeviceTls::client);
+        return connect(device, host, port, within, DeviceTls.DEVICE);
     }
 
     /**
@@ -144,7 +144,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
      * @throws IOException for a person
      */
     public Socket connectToMaster(MasterAddress master, Duration within) throws IOException {
-        TlsSocket socket = connect(master.name(), master.host(), master.port(), within, DeviceTls::worker);
+        TlsSocket socket = connect(master.name(), master.host(), master.port(), within, DeviceTls.WORKER);
         if (!DeviceTls.WORKER.equals(socket.protocol())) {
             socket.close();
             throw new DeviceRefused("it runs an older AION, which has no workers; update it");
@@ -152,8 +152,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
         return socket;
     }
 
-    private TlsSocket connect(
-            String device, String host, int port, Duration within, TlsHandshaker.EngineFactory purpose)
+    private TlsSocket connect(String device, String host, int port, Duration within, String protocol)
             throws IOException {
         TlsSocket socket;
         try {
@@ -161,7 +160,7 @@ public final class TrustedSockets implements DeviceSockets, AutoCloseable {
             socket = handshaker.dial(
                     master ? joining.byProxy(host, port, within) : TlsHandshaker.reach(host, port, within),
                     within,
-                    purpose);
+                    protocol);
         } catch (IOException e) {
             // A refusal, so that nobody gets its kanban in the original's protocol.
             throw new DeviceRefused(ConnectionFaults.describe(e));
