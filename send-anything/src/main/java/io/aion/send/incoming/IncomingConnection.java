@@ -6,6 +6,7 @@ import io.aion.send.protocol.Frame;
 import io.aion.send.protocol.FrameSocket;
 import io.aion.send.protocol.ProtocolViolation;
 import io.aion.send.protocol.ReverseConnections;
+import io.aion.send.trust.SocketDeadline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
@@ -32,7 +33,6 @@ final class IncomingConnection implements AutoCloseable {
     /** Kanban without an answer. */
     private final AtomicInteger open = new AtomicInteger();
 
-    private volatile boolean greeted;
     private volatile boolean bringsKanban;
     private volatile boolean ending;
 
@@ -61,24 +61,25 @@ final class IncomingConnection implements AutoCloseable {
      * @param reverseConnections keep it if that device is not to send on it, but this one
      */
     void run(Duration greetWithin, ReverseConnections reverseConnections) throws InterruptedException {
-        Thread limit = Thread.ofVirtual().name("hello-timeout").start(() -> endUnlessGreeted(greetWithin));
-        try {
-            untilTheEnd(() -> {
-                if (!(socket.receive() instanceof Frame.Hello hello)) {
-                    throw new ProtocolViolation("a connection begins with a greeting");
-                }
-                greeted = true;
-                Frame.Hello peer = welcome(hello);
-                socket.keepAlive();
-                if (peer.processId() == 0) {
-                    take(peer);
-                } else {
-                    tellUnlisted(peer.from());
-                    reverseConnections.keep(peer.from(), peer.processId(), !known.isEmpty(), socket);
-                }
-            });
-        } finally {
-            limit.interrupt();
+        untilTheEnd(() -> {
+            Frame.Hello peer = welcome(greeting(greetWithin));
+            socket.keepAlive();
+            if (peer.processId() == 0) {
+                take(peer);
+            } else {
+                tellUnlisted(peer.from());
+                reverseConnections.keep(peer.from(), peer.processId(), !known.isEmpty(), socket);
+            }
+        });
+    }
+
+    /** The silence that ends a connection is no limit for one that sends a byte now and then. */
+    private Frame.Hello greeting(Duration within) throws IOException {
+        try (SocketDeadline _ = new SocketDeadline(socket::close, within)) {
+            if (socket.receive() instanceof Frame.Hello hello) {
+                return hello;
+            }
+            throw new ProtocolViolation("a connection begins with a greeting");
         }
     }
 
@@ -114,18 +115,6 @@ final class IncomingConnection implements AutoCloseable {
         } finally {
             socket.close();
             context.publishers().dropGone();
-        }
-    }
-
-    /** The silence that ends a connection is no limit for one that sends a byte now and then. */
-    private void endUnlessGreeted(Duration limit) {
-        try {
-            Thread.sleep(limit);
-            if (!greeted) {
-                socket.close();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 

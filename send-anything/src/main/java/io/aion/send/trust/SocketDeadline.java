@@ -1,24 +1,24 @@
 package io.aion.send.trust;
 
+import java.io.Closeable;
 import java.io.IOException;
-import java.net.Socket;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Closes a socket after a time. A read timeout does not stop a peer that sends a byte now and then. */
-final class SocketDeadline implements AutoCloseable {
+public final class SocketDeadline implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SocketDeadline.class);
 
     private final Thread thread;
     private volatile boolean over;
 
-    SocketDeadline(Socket socket, Duration within) {
+    public SocketDeadline(Closeable socket, Duration within) {
         thread = Thread.ofVirtual().name("deadline").start(() -> end(socket, within));
     }
 
-    private void end(Socket socket, Duration within) {
+    private void end(Closeable socket, Duration within) {
         try {
             Thread.sleep(within);
             over = true;
