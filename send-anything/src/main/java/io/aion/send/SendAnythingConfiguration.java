@@ -1,7 +1,6 @@
 package io.aion.send;
 
 import io.aion.cache.CacheSettings;
-import io.aion.fleet.workers.MasterLink;
 import io.aion.messaging.BrokerAddress;
 import io.aion.send.api.TransferController;
 import io.aion.send.api.TransferList;
@@ -15,7 +14,6 @@ import io.aion.send.outgoing.DeviceSenders;
 import io.aion.send.plan.PlainText;
 import io.aion.send.transfer.Transfers;
 import io.aion.send.trust.HttpProxy;
-import io.aion.send.trust.OwnAddress;
 import io.aion.send.trust.TrustedSockets;
 import io.aion.spring.AionHome;
 import io.aion.spring.AionMeter;
@@ -28,8 +26,6 @@ import io.aion.spring.audit.AuditConfiguration;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.io.IOException;
-import java.net.InetAddress;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -39,7 +35,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -47,7 +42,14 @@ import org.springframework.context.annotation.Import;
 /** Everything of send-anything; what composes it imports this class. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(SendAnythingProperties.class)
-@Import({CommonConfiguration.class, AuditConfiguration.class, WorkerLinkConfiguration.class, HealthConfiguration.class})
+@Import({
+    CommonConfiguration.class,
+    AuditConfiguration.class,
+    WorkerLinkConfiguration.class,
+    HealthConfiguration.class,
+    TrustController.class,
+    TransferController.class
+})
 public class SendAnythingConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(SendAnythingConfiguration.class);
@@ -69,32 +71,6 @@ public class SendAnythingConfiguration {
             sockets.useProxy(new HttpProxy(properties.proxy()));
         }
         return sockets;
-    }
-
-    @Bean
-    TrustController trustController(
-            TrustedSockets sockets,
-            SendAnythingProperties properties,
-            SendAnythingLifecycle lifecycle,
-            MasterLink master) {
-        return new TrustController(sockets, master, new TrustController.DevicePort() {
-            @Override
-            public void readName() {
-                lifecycle.look();
-            }
-
-            @Override
-            public void begin() {
-                lifecycle.begin();
-            }
-
-            @Override
-            public TrustController.HostAndPort open() throws IOException {
-                int port = lifecycle.open();
-                return new TrustController.HostAndPort(
-                        OwnAddress.of(InetAddress.getByName(properties.address())), port);
-            }
-        });
     }
 
     @Bean
@@ -127,12 +103,6 @@ public class SendAnythingConfiguration {
                 .<MeterSource>map(meters -> new TransferMeters(
                         list, senders, transfers, clock, meters, aion.meters().maxInstances()))
                 .orElse(() -> {});
-    }
-
-    @Bean
-    TransferController transferController(
-            TransferList list, DeviceSenders senders, ConfigurableApplicationContext service) {
-        return new TransferController(list, senders, service);
     }
 
     @Bean(destroyMethod = "")
@@ -237,16 +207,7 @@ public class SendAnythingConfiguration {
             OriginalListener original,
             Transfers transfers,
             TrustedSockets sockets) {
-        return new SendAnythingLifecycle(
-                device,
-                properties.fileEvery(),
-                senders,
-                receiver,
-                original,
-                transfers,
-                sockets,
-                () -> properties.plainText()
-                        || !sockets.devices().permits().devices().isEmpty());
+        return new SendAnythingLifecycle(properties, device, senders, receiver, original, transfers, sockets);
     }
 
     /**

@@ -1,25 +1,27 @@
 package io.aion.send;
 
+import io.aion.send.api.TrustController;
 import io.aion.send.incoming.DeviceReceiver;
 import io.aion.send.incoming.OriginalListener;
 import io.aion.send.outgoing.DeviceSenders;
 import io.aion.send.transfer.Transfers;
+import io.aion.send.trust.OwnAddress;
 import io.aion.send.trust.TrustedSockets;
 import io.aion.spring.ServicesView;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
 /** Starts both directions, follows the file, and ends taking before sending. */
-final class SendAnythingLifecycle implements SmartLifecycle {
+final class SendAnythingLifecycle implements SmartLifecycle, TrustController.DevicePort {
 
     private static final Logger LOG = LoggerFactory.getLogger(SendAnythingLifecycle.class);
 
@@ -27,31 +29,28 @@ final class SendAnythingLifecycle implements SmartLifecycle {
     private static final Duration OPEN_WITHIN = Duration.ofSeconds(8);
 
     private final ServicesView file;
-    private final Duration fileEvery;
+    private final SendAnythingProperties properties;
     private final LocalDeviceView device;
     private final DeviceSenders senders;
     private final DeviceReceiver receiver;
     private final OriginalListener original;
     private final Transfers transfers;
     private final TrustedSockets sockets;
-    private final BooleanSupplier expected;
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("devices-file").factory());
     private final AtomicBoolean open = new AtomicBoolean();
     private volatile boolean running;
 
-    /** @param expected whether other devices may send already; else their port stays closed until {@link #open} */
     SendAnythingLifecycle(
+            SendAnythingProperties properties,
             LocalDeviceView device,
-            Duration fileEvery,
             DeviceSenders senders,
             DeviceReceiver receiver,
             OriginalListener original,
             Transfers transfers,
-            TrustedSockets sockets,
-            BooleanSupplier expected) {
+            TrustedSockets sockets) {
         file = device.view();
-        this.fileEvery = fileEvery;
+        this.properties = properties;
         this.device = device;
         this.senders = senders;
         this.receiver = receiver;
@@ -59,7 +58,6 @@ final class SendAnythingLifecycle implements SmartLifecycle {
         this.transfers = transfers;
         senders.use(receiver.reverseConnections());
         this.sockets = sockets;
-        this.expected = expected;
     }
 
     @Override
@@ -67,25 +65,21 @@ final class SendAnythingLifecycle implements SmartLifecycle {
         file.look();
         file.onChange(_ -> follow());
         original.start();
-        scheduler.scheduleWithFixedDelay(this::look, fileEvery.toMillis(), fileEvery.toMillis(), TimeUnit.MILLISECONDS);
+        long pause = properties.fileEvery().toMillis();
+        scheduler.scheduleWithFixedDelay(this::look, pause, pause, TimeUnit.MILLISECONDS);
         scheduler.scheduleAtFixedRate(() -> transfers.sample(System.nanoTime()), 1, 1, TimeUnit.SECONDS);
         running = true;
     }
 
-    /** Opens the port for other devices, unless it is open, and returns at once. */
-    void begin() {
+    @Override
+    public void begin() {
         if (open.compareAndSet(false, true)) {
             receiver.start();
         }
     }
 
-    /**
-     * The same, and waits for it.
-     *
-     * @return its number
-     * @throws IOException for a person, if that takes too long
-     */
-    int open() throws IOException {
+    @Override
+    public TrustController.HostAndPort open() throws IOException {
         begin();
         long end = System.nanoTime() + OPEN_WITHIN.toNanos();
         while (receiver.port() == 0) {
@@ -95,7 +89,8 @@ final class SendAnythingLifecycle implements SmartLifecycle {
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
         }
-        return receiver.port();
+        return new TrustController.HostAndPort(
+                OwnAddress.of(InetAddress.getByName(properties.address())), receiver.port());
     }
 
     /** Why other devices can't send, for a person; empty if they can, or if none has joined. */
@@ -104,7 +99,8 @@ final class SendAnythingLifecycle implements SmartLifecycle {
     }
 
     /** Follows services.yml if it has changed. */
-    void look() {
+    @Override
+    public void look() {
         try {
             file.look();
         } catch (RuntimeException e) {
@@ -115,7 +111,10 @@ final class SendAnythingLifecycle implements SmartLifecycle {
 
     private void follow() {
         sockets.follow(file.current());
-        if (expected.getAsBoolean() || sockets.joining().admissions().isOpen()) {
+        // Unless other devices may send already, their port stays closed until open().
+        if (properties.plainText()
+                || !sockets.devices().permits().devices().isEmpty()
+                || sockets.joining().admissions().isOpen()) {
             begin();
         }
         if (file.any()) {

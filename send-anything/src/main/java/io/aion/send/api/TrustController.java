@@ -29,7 +29,7 @@ public final class TrustController {
     public interface DevicePort {
 
         /** Reads services.yml now: a device joins under the name that was just applied. */
-        void readName();
+        void look();
 
         /** Opens it, unless it is open, and returns at once. */
         void begin();
@@ -130,7 +130,7 @@ public final class TrustController {
     Invited invite(@RequestBody Invite asked) {
         Set<String> allow = names(asked.allow());
         return change(() -> {
-            port.readName();
+            port.look();
             HostAndPort here = port.open();
             HostAndPort place =
                     asked.address() == null || asked.address().isBlank() ? here : place(asked.address(), here.port());
@@ -166,7 +166,7 @@ public final class TrustController {
     Trusted join(@RequestBody Join asked) {
         Set<String> allow = names(asked.allow());
         return change(() -> {
-            port.readName();
+            port.look();
             TrustedDevice joined = sockets.joining().join(asked.code() == null ? "" : asked.code(), allow);
             port.begin();
             if (Boolean.TRUE.equals(asked.manage())) {
