@@ -15,8 +15,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
@@ -65,10 +65,11 @@ final class QueuePublisher implements AutoCloseable {
     private final Supplier<Optional<LocalDevice>> local;
     private final KanbanSender rabbit;
     private final KanbanSender log;
+    private final int remembered;
     private final Clock clock;
     private final BlockingQueue<PendingKanban> waiting = new LinkedBlockingQueue<>();
     /** By id, what became of a kanban or will; only for the publisher's thread. */
-    private final Map<String, CompletableFuture<@Nullable Void>> known;
+    private final SequencedMap<String, CompletableFuture<@Nullable Void>> known = new LinkedHashMap<>();
 
     /** Microservices whose queue has taken one; only for the publisher's thread. */
     private final Set<String> reached = new HashSet<>();
@@ -100,14 +101,7 @@ final class QueuePublisher implements AutoCloseable {
         this.rabbit = rabbit;
         this.log = log;
         this.clock = clock;
-        known = new LinkedHashMap<>() {
-            private static final long serialVersionUID = 1L;
-
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<String, CompletableFuture<@Nullable Void>> eldest) {
-                return size() > remembered;
-            }
-        };
+        this.remembered = remembered;
         thread = Thread.ofVirtual().name("publisher-" + device + "-" + queue).start(this::run);
     }
 
@@ -177,6 +171,9 @@ final class QueuePublisher implements AutoCloseable {
         }
         if (!id.isEmpty()) {
             known.put(id, outcome);
+        }
+        if (known.size() > remembered) {
+            known.pollFirstEntry();
         }
         answer(next, outcome, true);
         // The first alone: between an exchange and its first binding lies a moment. By key, it is not known here whose

@@ -1,7 +1,7 @@
 package io.aion.send.incoming;
 
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 
 /** Why the connections of other hosts are refused. A refused device tries again every few seconds, which is worth one line in the log. */
 final class RefusedHosts {
@@ -9,14 +9,7 @@ final class RefusedHosts {
     /** As many as a services.yml may have devices. */
     private static final int HOSTS = 1_000;
 
-    private final Map<String, String> known = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, String> eldest) {
-            return size() > HOSTS;
-        }
-    };
+    private final SequencedMap<String, String> known = new LinkedHashMap<>();
 
     /**
      * Whether a refusal is the first one of a host, or the first one for that reason since it was let in.
@@ -24,7 +17,11 @@ final class RefusedHosts {
      * @param remote address and port of the other side
      */
     synchronized boolean shouldLog(String remote, String reason) {
-        return !reason.equals(known.put(host(remote), reason));
+        String before = known.put(host(remote), reason);
+        if (known.size() > HOSTS) {
+            known.pollFirstEntry();
+        }
+        return !reason.equals(before);
     }
 
     /** A connection from there is in use. */

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -62,14 +63,7 @@ public final class ReverseConnections {
     private final int limit;
     private final Clock clock;
     private final Map<String, ConnectedDevice> present = new HashMap<>();
-    private final Map<String, Instant> left = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Instant> eldest) {
-            return size() > REMEMBERED;
-        }
-    };
+    private final SequencedMap<String, Instant> left = new LinkedHashMap<>();
     /** Those that wait to be taken. */
     private int kept;
     /** With those that are taken. */
@@ -176,8 +170,10 @@ public final class ReverseConnections {
         ConnectedDevice there = present.get(device);
         if (there != null && there.isGone()) {
             present.remove(device);
-            left.remove(device);
-            left.put(device, clock.instant());
+            left.putLast(device, clock.instant());
+            if (left.size() > REMEMBERED) {
+                left.pollFirstEntry();
+            }
         }
     }
 
