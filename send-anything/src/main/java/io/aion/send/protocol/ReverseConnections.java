@@ -64,9 +64,7 @@ public final class ReverseConnections {
     private final Clock clock;
     private final Map<String, ConnectedDevice> present = new HashMap<>();
     private final SequencedMap<String, Instant> left = new LinkedHashMap<>();
-    /** Those that wait to be taken. */
-    private int kept;
-    /** With those that are taken. */
+    /** Those that wait to be taken, and those that are taken. */
     private int all;
 
     /** @param limit most connections of all devices that wait to be taken */
@@ -120,6 +118,9 @@ public final class ReverseConnections {
                 }
                 there = null;
             }
+            int kept = present.values().stream()
+                    .mapToInt(one -> one.reverse.size())
+                    .sum();
             if (kept >= limit) {
                 throw new ProtocolViolation(limit + " devices keep connections open for kanban already;"
                         + " aion.send-anything.device.max-connections there allows more");
@@ -131,11 +132,9 @@ public final class ReverseConnections {
             }
             there.sockets.add(reverse.socket());
             there.reverse.addFirst(reverse);
-            kept++;
             all++;
             if (there.reverse.size() > OF_ONE) {
                 oldest = there.reverse.removeLast();
-                kept--;
             }
             notifyAll();
         }
@@ -157,11 +156,7 @@ public final class ReverseConnections {
 
     private synchronized boolean remove(String device, ReverseConnection reverse) {
         ConnectedDevice there = present.get(device);
-        boolean removed = there != null && there.reverse.remove(reverse);
-        if (removed) {
-            kept--;
-        }
-        return removed;
+        return there != null && there.reverse.remove(reverse);
     }
 
     private synchronized void ended(String device, ReverseConnection reverse) {
@@ -189,7 +184,6 @@ public final class ReverseConnections {
             ConnectedDevice there = present.get(device);
             if (there != null && there.processId != connection.processId()) {
                 others = List.copyOf(there.reverse);
-                kept -= others.size();
                 there.reverse.clear();
                 there = null;
             }
@@ -274,11 +268,7 @@ public final class ReverseConnections {
     /** The newest: it is the least likely to be dead. */
     private synchronized @Nullable ReverseConnection next(String device) {
         ConnectedDevice there = present.get(device);
-        ReverseConnection reverse = there == null ? null : there.reverse.pollFirst();
-        if (reverse != null) {
-            kept--;
-        }
-        return reverse;
+        return there == null ? null : there.reverse.pollFirst();
     }
 
     /** Since when a device is away that has to connect by itself, for a person. */
