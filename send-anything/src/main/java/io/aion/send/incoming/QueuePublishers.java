@@ -13,6 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -122,19 +124,10 @@ final class QueuePublishers implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        publishers.values().stream()
-                .map(publisher -> Thread.ofVirtual().name("close-publisher").start(publisher::close))
-                .toList()
-                .forEach(QueuePublishers::join);
+        try (ExecutorService closing = Executors.newVirtualThreadPerTaskExecutor()) {
+            publishers.values().forEach(publisher -> closing.execute(publisher::close));
+        }
         publishers.clear();
         log.close();
-    }
-
-    private static void join(Thread thread) {
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

@@ -6,6 +6,8 @@ import io.aion.messaging.receiving.KanbanReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
@@ -52,16 +54,9 @@ final class DeviceQueueReaders {
     /** Ends it; nothing is in hand afterwards. @param meanwhile gives back what is not answered */
     void close(Runnable meanwhile) {
         stop();
-        List<Thread> closing = readers.stream()
-                .map(reader -> Thread.ofVirtual().name("close-reader").start(() -> reader.close(PARKING)))
-                .toList();
-        meanwhile.run();
-        try {
-            for (Thread each : closing) {
-                each.join();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        try (ExecutorService closing = Executors.newVirtualThreadPerTaskExecutor()) {
+            readers.forEach(reader -> closing.execute(() -> reader.close(PARKING)));
+            meanwhile.run();
         }
     }
 }
