@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.springframework.util.FileSystemUtils;
 
 /**
  * Chooses the staging folder of a transfer, and moves its complete files from there to the folders of the receiving
@@ -40,7 +41,7 @@ final class FilePlacement {
             return Files.createDirectories(own);
         }
         // The transfer may have begun before that disk was there. It begins again, since it may not fit here.
-        IncomingFileStore.delete(own);
+        FileSystemUtils.deleteRecursively(own);
         return Files.createDirectories(staging.getLast().resolve(key));
     }
 
@@ -66,7 +67,7 @@ final class FilePlacement {
         if (Files.exists(files)) {
             Path received = make(owner, IncomingFileStore.RECEIVED);
             // From an earlier time at which a person has sent the same kanban.
-            IncomingFileStore.delete(received.resolve(key));
+            FileSystemUtils.deleteRecursively(received.resolve(key));
             // The first files may have come days ago. The data-sweeper leaves young ones alone until their kanban is
             // there.
             FileTime now = FileTime.from(Instant.now());
@@ -102,17 +103,17 @@ final class FilePlacement {
         } catch (AtomicMoveNotSupportedException e) {
             Path part = target.resolveSibling("." + target.getFileName() + ".part");
             Path copied = transfer.resolve("copied");
-            IncomingFileStore.delete(part);
+            FileSystemUtils.deleteRecursively(part);
             try {
                 walk(source, each -> copy(each, part.resolve(source.relativize(each))));
                 walk(part, DiskSyncer::force);
                 Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
             } finally {
-                IncomingFileStore.delete(part);
+                FileSystemUtils.deleteRecursively(part);
             }
             DiskSyncer.force(Objects.requireNonNull(target.getParent()));
-            IncomingFileStore.delete(copied);
-            IncomingFileStore.delete(Files.move(source, copied, StandardCopyOption.ATOMIC_MOVE));
+            FileSystemUtils.deleteRecursively(copied);
+            FileSystemUtils.deleteRecursively(Files.move(source, copied, StandardCopyOption.ATOMIC_MOVE));
         }
     }
 

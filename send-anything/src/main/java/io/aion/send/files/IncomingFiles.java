@@ -17,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.FileSystemUtils;
 
 /**
  * The files of one kanban while they arrive. They are written into a folder of their own, and moved to their place when all of
@@ -69,8 +70,8 @@ public final class IncomingFiles implements AutoCloseable {
         ProgressFile found = ProgressFile.open(folder.resolve(IncomingFileStore.PROGRESS), fingerprint);
         if (!found.stored() && (fresh || found.written() == 0)) {
             found.restart();
-            IncomingFileStore.delete(folder.resolve(TransferPaths.FILES));
-            IncomingFileStore.delete(folder.resolve(TransferPaths.PAYLOADS));
+            FileSystemUtils.deleteRecursively(folder.resolve(TransferPaths.FILES));
+            FileSystemUtils.deleteRecursively(folder.resolve(TransferPaths.PAYLOADS));
         }
         progress = found;
         doubtful = found.doubtful();
@@ -287,6 +288,6 @@ public final class IncomingFiles implements AutoCloseable {
     /** The same, and nothing stays. */
     void discard() throws IOException {
         close();
-        IncomingFileStore.delete(folder);
+        FileSystemUtils.deleteRecursively(folder);
     }
 }

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.FileSystemUtils;
 
 /**
  * The files of one kanban as a device of the original sends them: one after the other, each with its MD5. Not for several threads at
@@ -285,7 +286,7 @@ public final class OriginalFileReceiver implements AutoCloseable {
     /** Its kanban is refused: what is in its place goes too. */
     public void discard() throws IOException {
         if (!entries.isEmpty()) {
-            IncomingFileStore.delete(place());
+            FileSystemUtils.deleteRecursively(place());
         }
     }
 

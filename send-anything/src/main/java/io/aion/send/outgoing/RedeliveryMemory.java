@@ -4,12 +4,10 @@ import com.rabbitmq.client.AMQP;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
 import io.aion.messaging.receiving.Delivery;
+import io.aion.programs.ContentHash;
 import io.aion.send.protocol.MessageProperties;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -115,14 +113,9 @@ final class RedeliveryMemory {
     }
 
     private static String content(String queue, Delivery delivery) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            String rest = queue + '\0' + MessageProperties.pack(delivery.properties()) + '\0';
-            digest.update(rest.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest.digest(delivery.body()));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime has SHA-256", e);
-        }
+        String all =
+                queue + '\0' + MessageProperties.pack(delivery.properties()) + '\0' + ContentHash.of(delivery.body());
+        return ContentHash.of(all.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Tells the memory how a kanban was settled. @param came as RabbitMQ delivered it */
