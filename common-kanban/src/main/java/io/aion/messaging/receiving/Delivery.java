@@ -3,6 +3,7 @@ package io.aion.messaging.receiving;
 import com.rabbitmq.client.AMQP;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
+import io.aion.messaging.message.TrailHeaders;
 
 /**
  * A kanban from a {@link KanbanReader}. Settle it with {@link #handled()} or {@link #park}, from any thread and in any order; a
@@ -18,7 +19,9 @@ public interface Delivery {
     Trail trail();
 
     /** Whether its sender gave it an id. If not, {@link #trail()} has a new id at each delivery. */
-    boolean named();
+    default boolean named() {
+        return TrailHeaders.id(properties()) != null;
+    }
 
     /** Whether the body was no kanban; it is presented as metadata, {@link #body()} has it unchanged. */
     boolean foreign();
@@ -30,7 +33,9 @@ public interface Delivery {
     int number();
 
     /** Unknown fields of its gRPC message, as protobuf bytes; usually empty. Not copied. */
-    byte[] unknown();
+    default byte[] unknown() {
+        return TrailHeaders.unknown(properties());
+    }
 
     /** The body as it came. Not copied: don't change it. */
     byte[] body();

@@ -3,7 +3,6 @@ package io.aion.messaging.receiving;
 import com.rabbitmq.client.AMQP;
 import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
-import io.aion.messaging.message.TrailHeaders;
 import io.aion.messaging.receiving.ReceiveWindow.WindowSlot;
 import java.lang.ref.WeakReference;
 import java.util.function.Function;
@@ -96,11 +95,6 @@ public final class QueueDelivery implements Delivery {
     }
 
     @Override
-    public boolean named() {
-        return slot.id != null;
-    }
-
-    @Override
     public boolean foreign() {
         return slot.foreign;
     }
@@ -113,11 +107,6 @@ public final class QueueDelivery implements Delivery {
     @Override
     public int number() {
         return number;
-    }
-
-    @Override
-    public byte[] unknown() {
-        return TrailHeaders.unknown(properties);
     }
 
     @Override

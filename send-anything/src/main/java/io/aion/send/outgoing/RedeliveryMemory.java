@@ -128,11 +128,6 @@ final class RedeliveryMemory {
         }
 
         @Override
-        public boolean named() {
-            return came.named();
-        }
-
-        @Override
         public boolean foreign() {
             return came.foreign();
         }
@@ -145,11 +140,6 @@ final class RedeliveryMemory {
         @Override
         public int number() {
             return came.number();
-        }
-
-        @Override
-        public byte[] unknown() {
-            return came.unknown();
         }
 
         @Override
