@@ -1,13 +1,12 @@
 package io.aion.log;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.aion.threads.Monitors;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,11 +108,12 @@ final class LogTail implements LogHandler {
          * @throws LogUnavailable if the consumer has ended
          */
         synchronized @Nullable List<LogEntry> next(Duration wait) throws LogUnavailable, InterruptedException {
-            waitUntil(() -> !backlog.entries.isEmpty(), wait);
+            Monitors.await(this, wait, () -> detached || !backlog.entries.isEmpty());
             if (!backlog.entries.isEmpty()) {
                 // The follower wakes no more often than with a consumer of its own.
                 boolean lingersLonger = settings.linger().compareTo(settings.gather()) > 0;
-                waitUntil(this::hasFullBatch, lingersLonger ? settings.linger() : settings.gather());
+                Monitors.await(
+                        this, lingersLonger ? settings.linger() : settings.gather(), () -> detached || hasFullBatch());
             }
             if (failed) {
                 throw new LogUnavailable("the shared consumer of the log was interrupted", null);
@@ -159,13 +159,6 @@ final class LogTail implements LogHandler {
 
         private boolean isFull(EntryQueue batch) {
             return batch.entries.size() >= settings.batchKanban() || batch.bytes >= settings.batchBytes();
-        }
-
-        private void waitUntil(BooleanSupplier done, Duration limit) throws InterruptedException {
-            long until = System.nanoTime() + limit.toNanos();
-            while (!detached && !done.getAsBoolean() && until - System.nanoTime() > 0) {
-                NANOSECONDS.timedWait(this, until - System.nanoTime());
-            }
         }
     }
 

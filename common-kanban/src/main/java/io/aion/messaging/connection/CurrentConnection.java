@@ -1,10 +1,9 @@
 package io.aion.messaging.connection;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import com.rabbitmq.client.Connection;
+import io.aion.threads.Monitors;
 import java.time.Duration;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the current connection, or the reason why there is none, and lets threads wait for a change. */
@@ -86,13 +85,6 @@ final class CurrentConnection {
 
     /** Waits this long, or until this is closed. */
     synchronized void pause(Duration pause) throws InterruptedException {
-        waitUntil(() -> closed, pause);
-    }
-
-    private void waitUntil(BooleanSupplier done, Duration limit) throws InterruptedException {
-        long until = System.nanoTime() + limit.toNanos();
-        while (!done.getAsBoolean() && until - System.nanoTime() > 0) {
-            NANOSECONDS.timedWait(this, until - System.nanoTime());
-        }
+        Monitors.await(this, pause, () -> closed);
     }
 }

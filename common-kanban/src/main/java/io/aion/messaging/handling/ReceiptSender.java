@@ -8,13 +8,13 @@ import io.aion.messaging.message.Receipt;
 import io.aion.messaging.message.Target;
 import io.aion.messaging.receiving.QueueDelivery;
 import io.aion.messaging.sending.KanbanSender;
+import io.aion.threads.Monitors;
 import io.aion.threads.Threads;
 import io.aion.topology.Names;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +34,7 @@ final class ReceiptSender {
     private final KanbanSender sender;
     private final Target target;
     private final ReceiverSettings settings;
-    private final long gatherNanos;
+    private final Duration gather;
     /** So many kanban end the wait of a receipt; 1 if it does not wait. */
     private final int enough;
 
@@ -45,9 +45,9 @@ final class ReceiptSender {
     ReceiptSender(KanbanSender sender, ReceiverSettings settings, Duration gather) {
         this.sender = sender;
         this.settings = settings;
-        gatherNanos = gather.toNanos();
+        this.gather = gather;
         // The rest of the prefetch keeps kanban coming until the receipt is confirmed.
-        enough = gatherNanos > 0 ? Math.max(1, settings.reader().maxPrefetch() / 4) : 1;
+        enough = gather.toNanos() > 0 ? Math.max(1, settings.reader().maxPrefetch() / 4) : 1;
         target = new Target(settings.exchange(), Names.receiptKey(settings.number()));
     }
 
@@ -82,15 +82,14 @@ final class ReceiptSender {
     }
 
     private void gather() {
-        long until = System.nanoTime() + gatherNanos;
         synchronized (lock) {
             try {
                 // Redelivered kanban come one at a time, so no other one would join.
-                while (waiting.size() < enough
-                        && !waiting.get(0).kanban().repeated()
-                        && until - System.nanoTime() > 0) {
-                    TimeUnit.NANOSECONDS.timedWait(lock, until - System.nanoTime());
-                }
+                Monitors.await(
+                        lock,
+                        gather,
+                        () -> waiting.size() >= enough
+                                || waiting.get(0).kanban().repeated());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import io.aion.messaging.ReaderStats;
 import io.aion.messaging.connection.Spool;
 import io.aion.messaging.receiving.QueueSubscription.DeliveryTag;
+import io.aion.threads.Monitors;
 import io.aion.threads.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -267,11 +268,8 @@ final class ReceiveWindow {
 
     /** Waits until all deliveries are acknowledged, at most this long. Returns the subscription to close, if there is one. */
     synchronized @Nullable QueueSubscription finishClosing(Duration limit) {
-        long until = System.nanoTime() + limit.toNanos();
         try {
-            while (until - System.nanoTime() > 0 && (!unsettled.isEmpty() || unwrittenAcks > 0)) {
-                NANOSECONDS.timedWait(this, until - System.nanoTime());
-            }
+            Monitors.await(this, limit, () -> unsettled.isEmpty() && unwrittenAcks <= 0);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -4,13 +4,13 @@ import io.aion.messaging.KanbanRefused;
 import io.aion.messaging.connection.AckBatch;
 import io.aion.messaging.message.LogBatch;
 import io.aion.messaging.message.Target;
+import io.aion.threads.Monitors;
 import io.aion.threads.Threads;
 import io.aion.topology.Names;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -92,11 +92,9 @@ final class LogBatchSender implements AutoCloseable {
     /** Waits until the open batch is due, and takes it. Null if it is empty. */
     private synchronized @Nullable Batch next() {
         sending = !open.copies.isEmpty();
-        long due = lastSent + GATHER.toNanos();
         try {
-            while (sending && !open.hurried && !open.holds(1) && due - System.nanoTime() > 0) {
-                TimeUnit.NANOSECONDS.timedWait(this, due - System.nanoTime());
-            }
+            Duration left = GATHER.minusNanos(System.nanoTime() - lastSent);
+            Monitors.await(this, left, () -> !sending || open.hurried || open.holds(1));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -141,11 +139,8 @@ final class LogBatchSender implements AutoCloseable {
 
     /** Only a full window keeps the last batch from being written at once. */
     private synchronized void awaitSent() {
-        long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(2);
         try {
-            while (sending && until - System.nanoTime() > 0) {
-                TimeUnit.NANOSECONDS.timedWait(this, until - System.nanoTime());
-            }
+            Monitors.await(this, Duration.ofSeconds(2), () -> !sending);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -1,9 +1,9 @@
 package io.aion.send.incoming;
 
+import io.aion.threads.Monitors;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A budget that all sending devices share. Each may hold at most as much as is still free, so a device that releases
@@ -20,13 +20,8 @@ final class FairBudget {
 
     /** Takes a part for a device. @return false if there was none for it in that time */
     synchronized boolean take(String device, int part, Duration within) throws InterruptedException {
-        long end = System.nanoTime() + within.toNanos();
-        while (taken.getOrDefault(device, 0) + part > free) {
-            long left = end - System.nanoTime();
-            if (left <= 0) {
-                return false;
-            }
-            TimeUnit.NANOSECONDS.timedWait(this, left);
+        if (!Monitors.await(this, within, () -> taken.getOrDefault(device, 0) + part <= free)) {
+            return false;
         }
         taken.merge(device, part, Integer::sum);
         free -= part;

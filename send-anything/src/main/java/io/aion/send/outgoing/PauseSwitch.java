@@ -1,5 +1,6 @@
 package io.aion.send.outgoing;
 
+import io.aion.threads.Monitors;
 import java.time.Duration;
 
 /** Whether a {@link DeviceSender} runs, is paused by a person, or is closed. */
@@ -48,10 +49,6 @@ final class PauseSwitch {
 
     /** @return whether it was closed within that time */
     synchronized boolean awaitClosed(Duration atMost) throws InterruptedException {
-        long end = System.nanoTime() + atMost.toNanos();
-        for (long left = atMost.toMillis(); !closed && left > 0; left = (end - System.nanoTime()) / 1_000_000) {
-            wait(left);
-        }
-        return closed;
+        return Monitors.await(this, atMost, () -> closed);
     }
 }

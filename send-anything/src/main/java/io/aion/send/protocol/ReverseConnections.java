@@ -1,5 +1,6 @@
 package io.aion.send.protocol;
 
+import io.aion.threads.Monitors;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -216,12 +217,7 @@ public final class ReverseConnections {
      * @param over ends it early, once {@link #wake} is called
      */
     public synchronized void await(String device, Duration atMost, BooleanSupplier over) throws InterruptedException {
-        long end = System.nanoTime() + atMost.toNanos();
-        for (long remaining = atMost.toNanos();
-                remaining > 0 && !has(device) && !over.getAsBoolean();
-                remaining = end - System.nanoTime()) {
-            TimeUnit.NANOSECONDS.timedWait(this, remaining);
-        }
+        Monitors.await(this, atMost, () -> has(device) || over.getAsBoolean());
     }
 
     /** Wakes all threads in {@link #await}. */

@@ -1,0 +1,24 @@
+package io.aion.threads;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/** Waits with a time limit for a condition that a monitor guards. */
+public final class Monitors {
+
+    private Monitors() {}
+
+    /** Waits until the condition holds, at most this long, and returns whether it does. The caller holds the monitor. */
+    public static boolean await(Object monitor, Duration limit, BooleanSupplier done) throws InterruptedException {
+        long until = System.nanoTime() + limit.toNanos();
+        while (!done.getAsBoolean()) {
+            long left = until - System.nanoTime();
+            if (left <= 0) {
+                return false;
+            }
+            TimeUnit.NANOSECONDS.timedWait(monitor, left);
+        }
+        return true;
+    }
+}
