@@ -1,5 +1,6 @@
 package io.aion.kanban;
 
+import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,7 @@ final class JsonPaths {
 
     /** As {@link KanbanCodec#withPaths}. */
     static byte[] replace(byte[] json, String dataPath, List<String> fileList, Map<String, ?> metadata) {
-        Bytes bytes = new Bytes();
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), json);
                 JsonGenerator out = FACTORY.createGenerator(ObjectWriteContext.empty(), bytes, JsonEncoding.UTF8)) {
             in.nextToken();
@@ -47,7 +48,7 @@ final class JsonPaths {
             }
             out.writeEndObject();
         }
-        return bytes.toArray();
+        return bytes.toByteArray();
     }
 
     /** Copies an object in which some members, which it has, get another value. */

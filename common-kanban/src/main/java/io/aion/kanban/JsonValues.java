@@ -1,5 +1,6 @@
 package io.aion.kanban;
 
+import java.io.ByteArrayOutputStream;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,11 +31,11 @@ public final class JsonValues {
     public static byte[] write(String name, @Nullable Object value, KanbanLimits limits) {
         Object frozen =
                 Kanban.of(Collections.singletonMap(name, value)).metadata().get(name);
-        Bytes bytes = new Bytes();
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), bytes, JsonEncoding.UTF8)) {
             KanbanJsonWriter.value(out, name, frozen, limits);
         }
-        return bytes.toArray();
+        return bytes.toByteArray();
     }
 
     /** Whether a value has only texts, numbers, booleans, nulls, and lists and maps that were not made from records. */

@@ -1,5 +1,6 @@
 package io.aion.kanban;
 
+import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -31,12 +32,12 @@ final class KanbanJsonWriter {
 
     static byte[] write(Kanban kanban, KanbanLimits limits) {
         limits.checkFiles(kanban.fileList().size());
-        Bytes bytes = new Bytes();
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JsonGenerator out = FACTORY.createGenerator(ObjectWriteContext.empty(), bytes, JsonEncoding.UTF8)) {
             new KanbanJsonWriter(out, limits).kanban(kanban);
         }
         limits.checkBytes(bytes.size());
-        return bytes.toArray();
+        return bytes.toByteArray();
     }
 
     /** Writes one value of a kanban's metadata. */
