@@ -1,7 +1,6 @@
 package io.aion.topology;
 
 import java.util.HexFormat;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -253,22 +252,7 @@ public final class Names {
 
     /** A user's name with RabbitMQ's special characters escaped. */
     public static String escape(String name) {
-        StringBuilder out = null;
-        for (int i = 0; i < name.length(); i++) {
-            char c = name.charAt(i);
-            boolean special = c == '.' || c == '*' || c == '#' || c == '%';
-            if (special && out == null) {
-                out = new StringBuilder(name.length() + 8).append(name, 0, i);
-            }
-            if (out != null) {
-                if (special) {
-                    out.append('%').append(Integer.toHexString(c).toUpperCase(Locale.ROOT));
-                } else {
-                    out.append(c);
-                }
-            }
-        }
-        return out == null ? name : out.toString();
+        return name.replace("%", "%25").replace(".", "%2E").replace("*", "%2A").replace("#", "%23");
     }
 
     /** The user's name that {@link #escape} was given; what that does not make stays as it is. */

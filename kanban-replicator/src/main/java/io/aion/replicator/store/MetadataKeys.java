@@ -1,6 +1,6 @@
 package io.aion.replicator.store;
 
-import java.util.Locale;
+import io.aion.topology.Names;
 
 /**
  * Keys of metadata as names of fields. MongoDB gives {@code .} and a leading {@code $} a meaning and takes no NUL; these
@@ -17,43 +17,13 @@ public final class MetadataKeys {
         if (key.isEmpty()) {
             return EMPTY;
         }
-        StringBuilder out = null;
-        for (int i = 0; i < key.length(); i++) {
-            char c = key.charAt(i);
-            boolean special = c == '.' || c == '%' || c == 0 || (c == '$' && i == 0);
-            if (special && out == null) {
-                out = new StringBuilder(key.length() + 8).append(key, 0, i);
-            }
-            if (out != null) {
-                if (special) {
-                    out.append(String.format(Locale.ROOT, "%%%02X", (int) c));
-                } else {
-                    out.append(c);
-                }
-            }
-        }
-        return out == null ? key : out.toString();
+        String name = key.replace("%", "%25").replace(".", "%2E").replace("\0", "%00");
+        return name.startsWith("$") ? "%24" + name.substring(1) : name;
     }
 
     /** The key that {@link #escape} was given; what is no escape stays as it is. */
     public static String unescape(String name) {
-        if (name.indexOf('%') < 0) {
-            return name;
-        }
-        if (name.equals(EMPTY)) {
-            return "";
-        }
-        StringBuilder out = new StringBuilder(name.length());
-        for (int i = 0; i < name.length(); i++) {
-            char c = name.charAt(i);
-            if (c == '%' && i + 2 < name.length() && isHex(name.charAt(i + 1)) && isHex(name.charAt(i + 2))) {
-                out.append((char) Integer.parseInt(name, i + 1, i + 3, 16));
-                i += 2;
-            } else {
-                out.append(c);
-            }
-        }
-        return out.toString();
+        return name.equals(EMPTY) ? "" : Names.unescape(name);
     }
 
     /**
@@ -66,9 +36,5 @@ public final class MetadataKeys {
             out.append(out.isEmpty() ? "" : ".").append(escape(unescape(key)));
         }
         return out.toString();
-    }
-
-    private static boolean isHex(char c) {
-        return Character.digit(c, 16) >= 0 && c < 128;
     }
 }
