@@ -154,12 +154,10 @@ final class PayloadFiles {
     }
 
     private static List<Path> list(Path folder, String beginning) throws IOException {
-        List<Path> found = new ArrayList<>();
         try (Stream<Path> files = Files.list(folder)) {
-            files.filter(file -> file.getFileName().toString().startsWith(beginning))
-                    .forEach(found::add);
+            return files.filter(file -> file.getFileName().toString().startsWith(beginning))
+                    .toList();
         }
-        return found;
     }
 
     private static UncheckedIOException unreadable(Path file, IOException e) {

@@ -25,20 +25,12 @@ final class KeptJson {
 
     private KeptJson() {}
 
-    static String id(byte[] json) {
-        return one(json).id();
-    }
-
     static Kept one(byte[] json) {
-        return read(json).get(0);
-    }
-
-    static List<Kept> list(byte[] json) {
-        return read(json);
+        return list(json).get(0);
     }
 
     /** An object with {@code id} and perhaps {@code kanban}, or a list of them. */
-    private static List<Kept> read(byte[] json) {
+    static List<Kept> list(byte[] json) {
         List<Kept> all = new ArrayList<>();
         try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), json)) {
             for (JsonToken token = in.nextToken(); token != null; token = in.nextToken()) {

@@ -76,7 +76,7 @@ public final class StaticKanban implements AutoCloseable {
                 .header("Content-Type", KanbanCodec.JSON)
                 .POST(HttpRequest.BodyPublishers.ofByteArray(KanbanCodec.toJson(kanban)))
                 .build();
-        return KeptJson.id(send(request, CREATED));
+        return KeptJson.one(send(request, CREATED)).id();
     }
 
     /**

@@ -28,11 +28,15 @@ final class ProtoCodec {
 
     static Kanban parse(byte[] body, KanbanLimits limits) {
         ProtoScan.check(body, limits);
+        return read(message(body, limits), limits);
+    }
+
+    private static StatusKanban message(byte[] body, KanbanLimits limits) {
         try {
             CodedInputStream in = CodedInputStream.newInstance(body);
             // A level of metadata is three messages: the value, its struct, the struct's entry.
             in.setRecursionLimit(3 * limits.maxDepth() + 2);
-            return read(StatusKanban.parseFrom(in), limits);
+            return StatusKanban.parseFrom(in);
         } catch (IOException e) {
             throw new BadKanban("the body is not a StatusKanban in protobuf: " + e.getMessage());
         }
@@ -70,21 +74,12 @@ final class ProtoCodec {
     }
 
     static byte[] withPaths(byte[] body, String dataPath, List<String> fileList, Map<String, ?> metadata) {
-        try {
-            CodedInputStream in = CodedInputStream.newInstance(body);
-            in.setRecursionLimit(3 * KanbanLimits.GRPC.maxDepth() + 2);
-            StatusKanban.Builder kanban = StatusKanban.parseFrom(in).toBuilder()
-                    .setDataPath(dataPath)
-                    .clearFileList()
-                    .addAllFileList(fileList);
-            if (!metadata.isEmpty()) {
-                metadata.forEach(
-                        (key, value) -> kanban.getMetadataBuilder().putFields(String.valueOf(key), value(key, value)));
-            }
-            return kanban.build().toByteArray();
-        } catch (IOException e) {
-            throw new BadKanban("the body is not a StatusKanban in protobuf: " + e.getMessage());
-        }
+        StatusKanban.Builder kanban = message(body, KanbanLimits.GRPC).toBuilder()
+                .setDataPath(dataPath)
+                .clearFileList()
+                .addAllFileList(fileList);
+        metadata.forEach((key, value) -> kanban.getMetadataBuilder().putFields(key, value(key, value)));
+        return kanban.build().toByteArray();
     }
 
     static void checkNesting(Kanban kanban) {

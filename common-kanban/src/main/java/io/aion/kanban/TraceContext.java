@@ -1,8 +1,6 @@
 package io.aion.kanban;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -62,11 +60,7 @@ public record TraceContext(String traceId, String spanId, List<String> parents, 
         if (ID.matcher(id).matches()) {
             return id.replace("-", "");
         }
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(id.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(hash, 0, TRACE_DIGITS / 2);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime has SHA-256", e);
-        }
+        byte[] hash = KanbanId.sha256().digest(id.getBytes(StandardCharsets.UTF_8));
+        return HexFormat.of().formatHex(hash, 0, TRACE_DIGITS / 2);
     }
 }

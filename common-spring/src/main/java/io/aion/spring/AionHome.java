@@ -28,11 +28,6 @@ public record AionHome(Path root) {
         return root.resolve("Data");
     }
 
-    /** Folder of what runs now: one folder an instance. */
-    public Path run() {
-        return root.resolve("run");
-    }
-
     /** Folder of what makes this device known to others: its key, and whom it trusts. */
     public Path devices() {
         return root.resolve("devices");

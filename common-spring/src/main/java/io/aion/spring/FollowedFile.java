@@ -77,7 +77,11 @@ public final class FollowedFile<T> {
 
     /** The file as it lies there now; empty where it does not exist. @throws IOException it can't be read */
     public byte[] content() throws IOException {
-        return read();
+        try (var in = Files.newInputStream(file)) {
+            return in.readNBytes(LARGEST);
+        } catch (NoSuchFileException e) {
+            return new byte[0];
+        }
     }
 
     /** What is wrong with the file as it lies there now. */
@@ -88,14 +92,14 @@ public final class FollowedFile<T> {
     /** Reads the file again if it has changed. */
     public synchronized void look() {
         try {
-            byte[] content = read();
+            byte[] content = content();
             unreadable = "";
             if (Arrays.equals(content, seen)) {
                 return;
             }
             Thread.sleep(SETTLE);
             // The start of a file that is still being written may be a right one that lacks what comes behind.
-            if (Arrays.equals(content, read())) {
+            if (Arrays.equals(content, content())) {
                 seen = content;
                 take(content);
             }
@@ -103,14 +107,6 @@ public final class FollowedFile<T> {
             unreadable(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private byte[] read() throws IOException {
-        try (var in = Files.newInputStream(file)) {
-            return in.readNBytes(LARGEST);
-        } catch (NoSuchFileException e) {
-            return new byte[0];
         }
     }
 

@@ -1,7 +1,6 @@
 package io.aion.messaging.connection;
 
 import com.rabbitmq.client.AuthenticationFailureException;
-import com.rabbitmq.client.BlockedListener;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ChannelContinuationTimeoutException;
 import com.rabbitmq.client.Connection;
@@ -208,7 +207,7 @@ public final class BrokerConnection implements AutoCloseable {
     }
 
     private void connected(Connection connection) {
-        connection.addBlockedListener(new Blocked());
+        connection.addBlockedListener(this::blocked, this::unblocked);
         if (!current.set(connection)) {
             connection.abort(CLOSE_MILLIS);
             return;
@@ -283,19 +282,15 @@ public final class BrokerConnection implements AutoCloseable {
         }
     }
 
-    private final class Blocked implements BlockedListener {
-        @Override
-        public void handleBlocked(String reason) {
-            LOG.warn("RabbitMQ at {} takes nothing more for now ({}); senders wait", address, reason);
-            current.full("RabbitMQ takes nothing from anybody: " + reason);
-            alarmListeners.forEach(listener -> listener.blocked(true));
-        }
+    private void blocked(String reason) {
+        LOG.warn("RabbitMQ at {} takes nothing more for now ({}); senders wait", address, reason);
+        current.full("RabbitMQ takes nothing from anybody: " + reason);
+        alarmListeners.forEach(listener -> listener.blocked(true));
+    }
 
-        @Override
-        public void handleUnblocked() {
-            LOG.info("RabbitMQ at {} takes kanban again", address);
-            current.full("");
-            alarmListeners.forEach(listener -> listener.blocked(false));
-        }
+    private void unblocked() {
+        LOG.info("RabbitMQ at {} takes kanban again", address);
+        current.full("");
+        alarmListeners.forEach(listener -> listener.blocked(false));
     }
 }

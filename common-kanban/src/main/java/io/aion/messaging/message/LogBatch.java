@@ -6,7 +6,6 @@ import io.aion.kanban.BadKanban;
 import io.aion.kanban.Trail;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.core.JacksonException;
@@ -77,17 +76,10 @@ public final class LogBatch {
     }
 
     /**
-     * The kanban of a batch, at least one. Their service and number are those of the message.
+     * The kanban of a batch, at least one. Their service and number are those of the message. Their bodies stay in the batch.
      *
      * @throws BadKanban if it is no batch
      */
-    public static List<Copy> read(AMQP.BasicProperties properties, byte[] body) {
-        return locate(properties, body).stream()
-                .map(one -> new Copy(one.routingKey(), one.trail(), Arrays.copyOfRange(body, one.from(), one.to())))
-                .toList();
-    }
-
-    /** As {@link #read}, but the bodies stay in the batch. */
     public static List<Located> locate(AMQP.BasicProperties properties, byte[] body) {
         Map<String, Object> headers = properties.getHeaders() == null ? Map.of() : properties.getHeaders();
         String service = properties.getAppId() == null ? "" : properties.getAppId();
