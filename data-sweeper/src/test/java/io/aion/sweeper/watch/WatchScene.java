@@ -22,6 +22,7 @@ import io.aion.messaging.handling.KanbanReceiver;
 import io.aion.messaging.message.LogBatch;
 import io.aion.messaging.message.Target;
 import io.aion.messaging.sending.KanbanSender;
+import io.aion.messaging.sending.OutputSender;
 import io.aion.sweeper.waiting.Delays;
 import io.aion.sweeper.waiting.PathHash;
 import io.aion.testing.OnRabbitMq;
@@ -157,9 +158,9 @@ abstract class WatchScene {
     KanbanReceiver receive(BrokerConnection receiving, String service) {
         Payloads none = new Payloads(
                 service + "_1", Path.of("/nowhere"), Cache.at(CacheSettings.NONE), CacheSettings.NONE, CLOCK);
-        return KanbanReceiver.open(
+        return new KanbanReceiver(
                 receiving,
-                sender,
+                OutputSender.persistent(sender),
                 Names.beforeQueue(service, 1),
                 ReceiverSettings.of(service, 1),
                 work -> {
@@ -168,7 +169,8 @@ abstract class WatchScene {
                     }
                 },
                 none,
-                CLOCK);
+                CLOCK,
+                Duration.ZERO);
     }
 
     /** As the gateway for gRPC does: nothing in the log says that a kanban was handled. */
