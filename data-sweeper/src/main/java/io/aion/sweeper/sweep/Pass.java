@@ -1,6 +1,5 @@
 package io.aion.sweeper.sweep;
 
-import io.aion.sweeper.files.KeptFiles;
 import io.aion.sweeper.files.LinkedFolders;
 import io.aion.sweeper.files.Tree;
 import io.aion.sweeper.rules.Decision;
@@ -11,8 +10,6 @@ import io.aion.sweeper.rules.SweepRule;
 import io.aion.sweeper.rules.UnicodeNames;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
-import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** One way through all files that may concern a rule: to look at them, to count them for a plan, or to delete them. */
@@ -43,66 +40,55 @@ final class Pass implements Tree.Visitor<Pass.FolderContext> {
             FileUsers.Folder use,
             boolean linked) {}
 
+    private final SweepRun run;
     private final RuleSet set;
     private final List<SweepRule> rules;
-    private final IntPredicate due;
     private final Decision decision;
-    private final KeptFiles kept;
     private final LinkedFolders links;
-    private final FileUsers users;
     private final Purpose purpose;
-    private final BooleanSupplier ended;
-    private final BooleanSupplier hurry;
     private final Tally tally;
 
-    Pass(
-            RuleSet set,
-            IntPredicate due,
-            Decision decision,
-            KeptFiles kept,
-            LinkedFolders links,
-            FileUsers users,
-            Purpose purpose,
-            BooleanSupplier ended,
-            BooleanSupplier hurry,
-            Tally tally) {
-        this.set = set;
+    Pass(SweepRun run, Decision decision, LinkedFolders links, Purpose purpose, Tally tally) {
+        this.run = run;
+        this.set = run.set();
         this.rules = set.rules();
-        this.due = due;
         this.decision = decision;
-        this.kept = kept;
         this.links = links;
-        this.users = users;
         this.purpose = purpose;
-        this.ended = ended;
-        this.hurry = hurry;
         this.tally = tally;
     }
 
     @Override
     public @Nullable FolderContext enter(String folder) {
         Territory territory = set.of(folder);
-        boolean keeps = kept.folder(folder);
+        boolean keeps = run.kept().folder(folder);
         if (purpose == Purpose.PLAN) {
             return contextOf(folder, territory, keeps, List.of());
         }
         boolean here = concerned(territory.rules());
-        if (ended.getAsBoolean() || keeps || (!here && !concerned(territory.below()))) {
+        if (run.ended().getAsBoolean() || keeps || (!here && !concerned(territory.below()))) {
             return null;
         }
         List<Integer> below =
-                territory.below().stream().filter(due::test).distinct().toList();
+                territory.below().stream().filter(run.due()::test).distinct().toList();
         boolean instance = !here && folder.indexOf('/') > 0 && folder.indexOf('/') == folder.lastIndexOf('/');
         return contextOf(folder, territory, false, instance ? set.only(below) : List.of());
     }
 
     private FolderContext contextOf(String folder, Territory territory, boolean keeps, List<String> only) {
         boolean linked = links.cover(folder) && !RuleSet.forOneKanban(folder);
-        return new FolderContext(folder, territory, keeps, kept.in(folder), only, users.folder(folder), linked);
+        return new FolderContext(
+                folder,
+                territory,
+                keeps,
+                run.kept().in(folder),
+                only,
+                run.users().folder(folder),
+                linked);
     }
 
     private boolean concerned(List<Integer> numbers) {
-        return numbers.stream().anyMatch(due::test);
+        return numbers.stream().anyMatch(run.due()::test);
     }
 
     @Override
@@ -135,7 +121,7 @@ final class Pass implements Tree.Visitor<Pass.FolderContext> {
         boolean keeps = folder.kept()
                 || (!folder.names().isEmpty() && folder.names().contains(UnicodeNames.composed(entry.name())));
         boolean ruled = rule != Tally.NO_RULE && !keeps && entry.plain() && reaches(rule, folder);
-        String use = ruled ? users.of(folder.use(), entry, set.outlived(rule)) : "";
+        String use = ruled ? run.users().of(folder.use(), entry, set.outlived(rule)) : "";
         if (purpose == Purpose.LOOK) {
             if (ruled && use.isEmpty()) {
                 decision.look(rule, own, date(folder, rule, entry), entry.bytes());
@@ -150,7 +136,7 @@ final class Pass implements Tree.Visitor<Pass.FolderContext> {
             return false;
         }
         tally.decided(verdict);
-        return verdict.goes() && !rules.get(by).dryRun() && !ended.getAsBoolean();
+        return verdict.goes() && !rules.get(by).dryRun() && !run.ended().getAsBoolean();
     }
 
     /** Whether a link or mount is one of the {@link LinkedFolders}. A walk of its own lists its files, or the plan says why not. */
@@ -208,13 +194,13 @@ final class Pass implements Tree.Visitor<Pass.FolderContext> {
     /** From which the age of a file counts. */
     private long date(FolderContext folder, int rule, Tree.Entry entry) {
         return rules.get(rule).limits().byUse()
-                ? Math.max(entry.written(), users.last(folder.use(), entry) - SweepRule.SOON_USED)
+                ? Math.max(entry.written(), run.users().last(folder.use(), entry) - SweepRule.SOON_USED)
                 : entry.written();
     }
 
     @Override
     public boolean slowly() {
-        return !hurry.getAsBoolean();
+        return !run.hurries();
     }
 
     @Override

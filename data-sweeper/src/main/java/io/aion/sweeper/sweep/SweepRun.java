@@ -39,7 +39,7 @@ record SweepRun(
         return Volume.usedBytes(home) > hurryAbove;
     }
 
-    private boolean hurries() {
+    boolean hurries() {
         return !users.waiting().busy() || fills();
     }
 
@@ -61,8 +61,7 @@ record SweepRun(
     }
 
     private void walk(Volume disk, Decision decision, Pass.Purpose purpose, Tally tally) {
-        Tree<Pass.FolderContext> tree = new Tree<>(
-                new Pass(set, due, decision, kept, disk.links(), users, purpose, ended, this::hurries, tally));
+        Tree<Pass.FolderContext> tree = new Tree<>(new Pass(this, decision, disk.links(), purpose, tally));
         disk.folders().forEach(folder -> tree.walk(disk.links().root(home, folder), folder));
     }
 }
