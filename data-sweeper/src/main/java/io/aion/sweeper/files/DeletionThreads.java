@@ -27,7 +27,8 @@ final class DeletionThreads implements AutoCloseable {
     /** In nanoseconds. The kernel wakes nobody much sooner. */
     private static final long SHORTEST_PAUSE = 200_000;
 
-    private @Nullable ExecutorService helpers;
+    private final ExecutorService helpers = Executors.newFixedThreadPool(
+            WORKERS - 1, Thread.ofPlatform().daemon().name("data-sweeper-", 1).factory());
     /** Nanoseconds that this thread still has to pause. */
     private long pauseDue;
 
@@ -42,17 +43,18 @@ final class DeletionThreads implements AutoCloseable {
     @Nullable
     IOException[] delete(OpenFolder folder, int[] places, int count, boolean slowly) {
         @Nullable IOException[] failures = new IOException[count];
-        if (slowly) {
-            slowly(folder, places, failures);
-            return failures;
-        }
-        share(count, 1, (worker, i) -> {
+        Task deletion = (worker, i) -> {
             try {
                 folder.delete(worker, places[i]);
             } catch (IOException e) {
                 failures[i] = e;
             }
-        });
+        };
+        if (slowly) {
+            slowly(count, deletion);
+        } else {
+            share(count, 1, deletion);
+        }
         return failures;
     }
 
@@ -78,7 +80,7 @@ final class DeletionThreads implements AutoCloseable {
     private void share(int count, int piece, Task task) {
         AtomicInteger next = new AtomicInteger();
         CompletableFuture<?> others = CompletableFuture.allOf(IntStream.range(1, Math.min(WORKERS, count / piece / FEW))
-                .mapToObj(worker -> CompletableFuture.runAsync(() -> work(worker, count, piece, next, task), helpers()))
+                .mapToObj(worker -> CompletableFuture.runAsync(() -> work(worker, count, piece, next, task), helpers))
                 .toArray(CompletableFuture<?>[]::new));
         try {
             work(0, count, piece, next, task);
@@ -97,14 +99,10 @@ final class DeletionThreads implements AutoCloseable {
     }
 
     /** One at a time, and after each the disk is free for others for several times as long. */
-    private void slowly(OpenFolder folder, int[] places, @Nullable IOException[] failures) {
-        for (int i = 0; i < failures.length; i++) {
+    private void slowly(int count, Task task) {
+        for (int i = 0; i < count; i++) {
             long begin = System.nanoTime();
-            try {
-                folder.delete(0, places[i]);
-            } catch (IOException e) {
-                failures[i] = e;
-            }
+            task.carryOut(0, i);
             pause(begin);
         }
     }
@@ -118,19 +116,8 @@ final class DeletionThreads implements AutoCloseable {
         }
     }
 
-    private ExecutorService helpers() {
-        if (helpers == null) {
-            helpers = Executors.newFixedThreadPool(
-                    WORKERS - 1,
-                    Thread.ofPlatform().daemon().name("data-sweeper-", 1).factory());
-        }
-        return helpers;
-    }
-
     @Override
     public void close() {
-        if (helpers != null) {
-            helpers.shutdown();
-        }
+        helpers.shutdown();
     }
 }

@@ -1,8 +1,7 @@
 package io.aion.sweeper.files;
 
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /** Runs work on a thread with low priority, so that kanban do not wait for it. */
@@ -12,26 +11,11 @@ public final class LowPriorityThread {
 
     /** Does it, and returns once it is over. An interrupt is kept for afterwards. */
     public static <T> T call(Supplier<T> work) {
-        FutureTask<T> task = new FutureTask<>(() -> {
+        Supplier<T> task = () -> {
             LinuxCalls.giveWay();
             return work.get();
-        });
-        Thread.ofPlatform().daemon().name("data-sweeper-low-priority").start(task);
-        boolean interrupted = false;
-        try {
-            while (true) {
-                try {
-                    return task.get();
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
-            }
-        } catch (ExecutionException | CancellationException e) {
-            throw new IllegalStateException("it has failed", e);
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+        };
+        Executor thread = Thread.ofPlatform().daemon().name("data-sweeper-low-priority")::start;
+        return CompletableFuture.supplyAsync(task, thread).join();
     }
 }
