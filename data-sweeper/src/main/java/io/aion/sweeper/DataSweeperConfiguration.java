@@ -50,7 +50,14 @@ import org.springframework.core.env.Environment;
 /** Everything of data-sweeper; what composes it imports this class. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(DataSweeperProperties.class)
-@Import({CommonConfiguration.class, AuditConfiguration.class, OriginalPort.class})
+@Import({
+    CommonConfiguration.class,
+    AuditConfiguration.class,
+    OriginalPort.class,
+    ErasureController.class,
+    SweepController.class,
+    OriginalController.class
+})
 public class DataSweeperConfiguration {
 
     @Bean
@@ -116,11 +123,6 @@ public class DataSweeperConfiguration {
                 .map(port -> URI.create("http://127.0.0.1:" + port));
     }
 
-    @Bean
-    ErasureController erasureController(Eraser eraser, Clock clock) {
-        return new ErasureController(eraser, clock);
-    }
-
     @Bean(initMethod = "start")
     Sweeper fileSweeper(
             AionHome home,
@@ -151,16 +153,6 @@ public class DataSweeperConfiguration {
         registry.ifAvailable(
                 meters -> AionMeter.DISK_FULL.gauge(meters, () -> watch.secondsUntilFull(sweeper.history())));
         return watch;
-    }
-
-    @Bean
-    SweepController sweepController(Sweeper sweeper, KeptFiles kept, DiskWatch disks) {
-        return new SweepController(sweeper, kept, disks);
-    }
-
-    @Bean
-    OriginalController originalSweepController(AionHome home, Sweeper sweeper) {
-        return new OriginalController(home.root(), sweeper);
     }
 
     /** Part of readiness, never of liveness. */

@@ -1,5 +1,6 @@
 package io.aion.sweeper.api;
 
+import io.aion.spring.AionHome;
 import io.aion.spring.Answers;
 import io.aion.spring.Problem;
 import io.aion.sweeper.files.HomePath;
@@ -30,9 +31,8 @@ public final class OriginalController {
     private final Path home;
     private final Sweeper sweeper;
 
-    /** @param home AION's folder */
-    public OriginalController(Path home, Sweeper sweeper) {
-        this.home = home;
+    public OriginalController(AionHome home, Sweeper sweeper) {
+        this.home = home.root();
         this.sweeper = sweeper;
     }
 
