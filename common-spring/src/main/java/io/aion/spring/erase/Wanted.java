@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.IntStream;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,9 +70,7 @@ public record Wanted(
 
     /** Parts of a list, each small enough for one call. */
     public static <T> List<List<T>> pieces(List<T> all) {
-        return IntStream.range(0, (all.size() + MOST - 1) / MOST)
-                .mapToObj(i -> all.subList(i * MOST, Math.min((i + 1) * MOST, all.size())))
-                .toList();
+        return all.stream().gather(Gatherers.windowFixed(MOST)).toList();
     }
 
     /** The same for these kanban alone. */

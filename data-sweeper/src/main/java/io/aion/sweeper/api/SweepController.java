@@ -5,6 +5,7 @@ import io.aion.spring.HealthFacts;
 import io.aion.spring.Problem;
 import io.aion.sweeper.files.KeptFiles;
 import io.aion.sweeper.files.KeptFiles.NotKept;
+import io.aion.sweeper.rules.Usage;
 import io.aion.sweeper.sweep.DiskWatch;
 import io.aion.sweeper.sweep.SweepPlan;
 import io.aion.sweeper.sweep.Sweeper;
@@ -57,15 +58,12 @@ public final class SweepController {
         List<DiskWatch.Disk> all = disk().disks();
         Stream<Double> full = all.stream()
                 .filter(DiskWatch.Disk::staysFull)
-                .map(one -> Math.max(used(one.bytes(), one.freeBytes()), used(one.inodes(), one.freeInodes())));
+                .map(one ->
+                        Math.ceil(new Usage(one.bytes(), one.freeBytes(), one.inodes(), one.freeInodes()).fullest()));
         Stream<Double> hours = all.stream().flatMap(one -> Stream.ofNullable(one.hoursUntilFull()));
         return new HealthFacts.Disk(
                 full.max(Double::compare).orElse(null),
                 hours.min(Double::compare).orElse(null));
-    }
-
-    private static double used(long all, long free) {
-        return Math.ceil(100.0 * (all - free) / Math.max(1, all));
     }
 
     /** What a sweep would do now. */

@@ -75,13 +75,12 @@ final class Erasures {
     /** Adds it, or takes it for the one with its id. On a full disk it counts until the next start, or until there is room. */
     void put(Erasure erasure) {
         look();
-        boolean known = all.stream().anyMatch(one -> one.id().equals(erasure.id()));
-        List<Erasure> next = known
-                ? new ArrayList<>(all.stream()
-                        .map(one -> one.id().equals(erasure.id()) ? erasure : one)
-                        .toList())
-                : new ArrayList<>(
-                        Stream.concat(Stream.of(erasure), all.stream()).toList());
+        List<Erasure> next = new ArrayList<>(all);
+        if (get(erasure.id()).isPresent()) {
+            next.replaceAll(one -> one.id().equals(erasure.id()) ? erasure : one);
+        } else {
+            next.addFirst(erasure);
+        }
         for (int i = next.size() - 1; i >= 0 && next.size() > MOST; i--) {
             if (next.get(i).done() != null) {
                 next.remove(i);

@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,14 +64,11 @@ public final class LogCopies {
             // Foreign senders give no date. Those of AION among them do.
             return first.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(Instant.EPOCH.plus(
-                            first.stream()
-                                    .mapToLong(entry -> TrailHeaders.read(entry.properties(), clock)
-                                            .sent())
-                                    .filter(sent -> sent > 0)
-                                    .findFirst()
-                                    .orElse(0),
-                            ChronoUnit.MICROS));
+                    : Optional.of(Micros.toInstant(first.stream()
+                            .mapToLong(LogEntry::sent)
+                            .filter(sent -> sent > 0)
+                            .findFirst()
+                            .orElse(0)));
         } catch (LogUnavailable e) {
             throw new IOException("RabbitMQ does not show its log", e);
         }

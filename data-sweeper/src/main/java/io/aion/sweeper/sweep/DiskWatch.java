@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,14 +81,11 @@ public final class DiskWatch implements AutoCloseable {
 
     /** Until the first disk is full; NaN if none fills. @param sweeps the last ones, newest first */
     public double secondsUntilFull(List<Swept> sweeps) {
-        double first = Double.NaN;
-        for (Disk disk : disks(sweeps).disks()) {
-            Double hours = disk.hoursUntilFull();
-            if (hours != null && !(hours >= first)) {
-                first = hours;
-            }
-        }
-        return first * 3600;
+        return disks(sweeps).disks().stream()
+                .flatMap(disk -> Stream.ofNullable(disk.hoursUntilFull()))
+                .mapToDouble(hours -> hours * 3600)
+                .min()
+                .orElse(Double.NaN);
     }
 
     @Override
