@@ -30,7 +30,7 @@ final class FrameLevelSender implements AutoCloseable {
     FrameLevelSender(int port, String name) throws IOException {
         socket = new FrameSocket(new Socket("127.0.0.1", port), DeviceParts.SILENCE);
         socket.send(new Frame.Hello(1, name, "edge-2", 2));
-        assertThat(socket.receive()).isEqualTo(new Frame.Welcome(2));
+        assertThat(socket.receive()).isEqualTo(new Frame.Welcome(2, 0));
         socket.keepAlive();
     }
 

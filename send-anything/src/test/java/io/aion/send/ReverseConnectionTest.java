@@ -324,7 +324,7 @@ class ReverseConnectionTest {
                         .isInstanceOfSatisfying(
                                 Frame.Hello.class,
                                 hello -> assertThat(hello.version()).isEqualTo(1));
-                accepted.send(new Frame.Welcome(2));
+                accepted.send(new Frame.Welcome(2, 0));
                 assertThat(answer(accepted)).isInstanceOf(Frame.Bye.class);
             }
             // Longer than any pause between two attempts.

@@ -17,11 +17,6 @@ public record SweepTime(long wall, long believed, long jumped, long first) {
 
     private static final long FIRST = Dates.FIRST.toEpochMilli();
 
-    /** A moment at which the wall clock is right. */
-    public static SweepTime of(long wall) {
-        return new SweepTime(wall, wall, Long.MAX_VALUE, wall);
-    }
-
     /** This moment, by what the wall clock says and the dates that are believed. */
     public static SweepTime of(Instant wall, Dates.Believed now, Instant first) {
         return new SweepTime(

@@ -5,24 +5,6 @@ import io.aion.sweeper.rules.SweepRule;
 /** Says why a file must stay because a kanban may need it, whatever a rule says. Asked for each file, so it answers at once. */
 public interface InUse {
 
-    /** No kanban needs any file. */
-    InUse NOTHING = new InUse() {
-        @Override
-        public String path(long path) {
-            return "";
-        }
-
-        @Override
-        public String unknown(long written) {
-            return "";
-        }
-
-        @Override
-        public String note() {
-            return "";
-        }
-    };
-
     /**
      * Why a file or folder is needed; empty if no kanban is known to point at it.
      *

@@ -76,7 +76,7 @@ class DecisionTest {
     }
 
     private static List<Outcome> decide(List<SweepRule> rules, List<File> files, Need need) {
-        Decision decision = new Decision(rules, rule -> true, need, SweepTime.of(NOW));
+        Decision decision = new Decision(rules, rule -> true, need, new SweepTime(NOW, NOW, Long.MAX_VALUE, NOW));
         int looks = 0;
         while (decision.undecided()) {
             files.forEach(file -> decision.look(file.rule(), file.rule(), file.written(), file.bytes()));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aion.spring.OwnFile;
 import io.aion.sweeper.files.KeptFiles;
 import io.aion.sweeper.tables.DatabasePaths;
-import io.aion.sweeper.waiting.InUse;
+import io.aion.sweeper.waiting.NothingInUse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +61,7 @@ class FileEraserTest {
         return new FileEraser(
                         home,
                         new KeptFiles(home, new OwnFile(home.resolve("Data/.sweeper/kept"))),
-                        InUse.NOTHING,
+                        new NothingInUse(),
                         () -> DatabasePaths.NOTHING,
                         Duration.ofMinutes(1),
                         Clock.systemUTC())

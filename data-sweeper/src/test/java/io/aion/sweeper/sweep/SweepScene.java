@@ -3,7 +3,7 @@ package io.aion.sweeper.sweep;
 import io.aion.spring.OwnFile;
 import io.aion.sweeper.files.KeptFiles;
 import io.aion.sweeper.tables.DatabasePaths;
-import io.aion.sweeper.waiting.InUse;
+import io.aion.sweeper.waiting.NothingInUse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ record SweepScene(Path home) {
     }
 
     FileEraser.Look erasure() throws IOException {
-        return new FileEraser(home, kept(), InUse.NOTHING, () -> DatabasePaths.NOTHING, CALM.grace(), LATER)
+        return new FileEraser(home, kept(), new NothingInUse(), () -> DatabasePaths.NOTHING, CALM.grace(), LATER)
                 .look(false);
     }
 }

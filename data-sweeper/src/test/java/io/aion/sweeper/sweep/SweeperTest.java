@@ -9,6 +9,7 @@ import io.aion.sweeper.files.RulesSource;
 import io.aion.sweeper.rules.FileVerdict;
 import io.aion.sweeper.waiting.InUse;
 import io.aion.sweeper.waiting.LastUses;
+import io.aion.sweeper.waiting.NothingInUse;
 import io.aion.sweeper.waiting.PathHash;
 import java.io.File;
 import java.io.IOException;
@@ -59,7 +60,7 @@ class SweeperTest {
     private Path camera;
     private Sweeper sweeper;
     private KeptFiles kept;
-    private InUse waiting = InUse.NOTHING;
+    private InUse waiting = new NothingInUse();
 
     @BeforeEach
     void prepare() throws IOException {

@@ -3,7 +3,7 @@ package io.aion.sweeper.sweep;
 import io.aion.spring.OwnFile;
 import io.aion.sweeper.files.KeptFiles;
 import io.aion.sweeper.files.RulesSource;
-import io.aion.sweeper.waiting.InUse;
+import io.aion.sweeper.waiting.NothingInUse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -24,7 +24,7 @@ final class Sweepers {
                         new OwnFile(own.resolve("rules.yml")),
                         settings.grace()),
                 new KeptFiles(home, new OwnFile(own.resolve("kept"))),
-                InUse.NOTHING,
+                new NothingInUse(),
                 clock);
     }
 }

@@ -10,7 +10,7 @@ import io.aion.sweeper.rules.Database;
 import io.aion.sweeper.sweep.SweepPlan;
 import io.aion.sweeper.sweep.SweepSettings;
 import io.aion.sweeper.sweep.Sweeper;
-import io.aion.sweeper.waiting.InUse;
+import io.aion.sweeper.waiting.NothingInUse;
 import io.aion.sweeper.watch.DataPaths;
 import io.aion.testing.FreePorts;
 import io.aion.testing.OnServers;
@@ -136,7 +136,7 @@ class TablesTest {
                 CALM,
                 source,
                 new KeptFiles(home, new OwnFile(own.resolve("kept"))),
-                InUse.NOTHING,
+                new NothingInUse(),
                 Clock.offset(Clock.systemUTC(), Duration.ofDays(30)))) {
             rules(FreePorts.next());
             assertThat(sweeper.sweep().get(50, TimeUnit.SECONDS).files()).isZero();

@@ -43,13 +43,7 @@ public sealed interface Frame {
      * @param version the newest that both speak
      * @param processId as in {@link Hello}; 0 to an older AION
      */
-    record Welcome(int version, long processId) implements Frame {
-
-        /** To an older AION. */
-        public Welcome(int version) {
-            this(version, 0);
-        }
-    }
+    record Welcome(int version, long processId) implements Frame {}
 
     /**
      * A kanban.

@@ -63,7 +63,7 @@ class FrameCodecTest {
         List<Frame> frames = List.of(
                 new Frame.Hello(1, "edge-1", "edge-2", 2),
                 new Frame.Hello(1, "edge-1", "edge-2", 3, -5),
-                new Frame.Welcome(1),
+                new Frame.Welcome(1, 0),
                 new Frame.Welcome(3, 1L << 60),
                 new Frame.Taken(1L << 50),
                 new Frame.Refused(3, "no microservice"),

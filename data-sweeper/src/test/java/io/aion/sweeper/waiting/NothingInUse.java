@@ -1,0 +1,20 @@
+package io.aion.sweeper.waiting;
+
+/** No kanban needs any file. */
+public final class NothingInUse implements InUse {
+
+    @Override
+    public String path(long path) {
+        return "";
+    }
+
+    @Override
+    public String unknown(long written) {
+        return "";
+    }
+
+    @Override
+    public String note() {
+        return "";
+    }
+}
