@@ -97,8 +97,6 @@ public final class KanbanLogController {
     private static <T> T answer(Supplier<T> question) {
         try {
             return question.get();
-        } catch (BadQuery e) {
-            throw Problem.badRequest(e.reason());
         } catch (LogConverting e) {
             throw Problem.unavailable(String.valueOf(e.getMessage()));
         } catch (DataAccessException e) {

@@ -4,6 +4,7 @@ import io.aion.replicator.store.MetadataCondition;
 import io.aion.replicator.store.MetadataKeys;
 import io.aion.replicator.store.PageCursor;
 import io.aion.replicator.store.Selection;
+import io.aion.spring.Problem;
 import io.aion.spring.TimeParameter;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -45,65 +46,55 @@ record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit
     /**
      * Reads the parameters of the request.
      *
-     * @throws BadQuery one of them is unknown, given twice, or makes no sense
+     * @throws Problem one of them is unknown, given twice, or makes no sense
      */
     static KanbanQuery of(Map<String, List<String>> parameters, Instant now) {
-        Conditions conditions = new Conditions();
+        Selection selection = Selection.ALL;
+        String key = "";
+        String text = "";
+        PageCursor begin = PageCursor.NEWEST;
         int limit = DEFAULT_LIMIT;
         @Nullable Instant from = null;
         @Nullable Instant to = null;
         if (parameters.size() > MOST_CONDITIONS) {
-            throw new BadQuery("more than " + MOST_CONDITIONS + " conditions");
+            throw Problem.badRequest("more than " + MOST_CONDITIONS + " conditions");
         }
         for (Map.Entry<String, List<String>> parameter : parameters.entrySet()) {
             String name = parameter.getKey();
             String value = single(name, parameter.getValue());
             switch (name) {
-                case "flow" -> conditions.selection = conditions.selection.ofFlow(notEmpty(name, value));
-                case "service" -> conditions.selection = conditions.selection.ofServices(Set.of(notEmpty(name, value)));
-                case "key" -> conditions.key = notEmpty(name, value);
-                case "text" -> conditions.text = notEmpty(name, value);
-                case "receipts" -> conditions.selection = receipts(value, conditions.selection);
-                case "next" -> conditions.begin = place(value);
+                case "flow" -> selection = selection.ofFlow(notEmpty(name, value));
+                case "service" -> selection = selection.ofServices(Set.of(notEmpty(name, value)));
+                case "key" -> key = notEmpty(name, value);
+                case "text" -> text = notEmpty(name, value);
+                case "receipts" -> selection = receipts(value, selection);
+                case "next" -> begin = place(value);
                 case "from" -> from = time(name, value, now);
                 case "to" -> to = time(name, value, now);
                 case "limit" -> limit = limit(value);
-                default -> conditions.selection = conditions.selection.with(metadata(name, value));
+                default -> selection = selection.with(metadata(name, value));
             }
         }
         if (to == null && !parameters.containsKey("flow")) {
             // A clock that was ahead would hide all kanban since. Those of one flow are few.
-            conditions.selection =
-                    conditions.selection.before(ChronoUnit.MICROS.between(Instant.EPOCH, now.plus(AHEAD)));
+            selection = selection.before(ChronoUnit.MICROS.between(Instant.EPOCH, now.plus(AHEAD)));
         }
-        addRange(conditions, from, to);
-        return conditions.query(limit);
-    }
-
-    private static final class Conditions {
-        private Selection selection = Selection.ALL;
-        private String key = "";
-        private String text = "";
-        private PageCursor begin = PageCursor.NEWEST;
-
-        KanbanQuery query(int limit) {
-            return new KanbanQuery(selection, new Match(text, key), begin, limit);
-        }
+        return new KanbanQuery(within(selection, from, to), new Match(text, key), begin, limit);
     }
 
     private static String single(String name, List<String> values) {
         if (values.size() != 1) {
-            throw new BadQuery(name + " is given " + values.size() + " times; give it once");
+            throw Problem.badRequest(name + " is given " + values.size() + " times; give it once");
         }
         if (values.getFirst().length() > LONGEST_VALUE || name.length() > LONGEST_VALUE) {
-            throw new BadQuery("a condition has more than " + LONGEST_VALUE + " characters");
+            throw Problem.badRequest("a condition has more than " + LONGEST_VALUE + " characters");
         }
         return values.getFirst();
     }
 
     private static String notEmpty(String name, String value) {
         if (value.isEmpty()) {
-            throw new BadQuery(name + " is empty; give a value or leave it out");
+            throw Problem.badRequest(name + " is empty; give a value or leave it out");
         }
         return value;
     }
@@ -112,7 +103,7 @@ record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit
         return switch (value) {
             case "true" -> selection;
             case "false" -> selection.withoutReceipts();
-            default -> throw new BadQuery("receipts must be true or false, not \"" + value + "\"");
+            default -> throw Problem.badRequest("receipts must be true or false, not \"" + value + "\"");
         };
     }
 
@@ -125,13 +116,13 @@ record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit
         } catch (NumberFormatException e) {
             // said below
         }
-        throw new BadQuery("limit must be a number from 1 to " + MOST + ", not \"" + value + "\"");
+        throw Problem.badRequest("limit must be a number from 1 to " + MOST + ", not \"" + value + "\"");
     }
 
     private static PageCursor place(String value) {
         Matcher place = PLACE.matcher(value);
         if (!place.matches()) {
-            throw new BadQuery("next must be what the page before gave as next, not \"" + value + "\"");
+            throw Problem.badRequest("next must be what the page before gave as next, not \"" + value + "\"");
         }
         return new PageCursor(
                 Long.parseLong(place.group(1)),
@@ -145,24 +136,21 @@ record KanbanQuery(Selection selection, Match match, PageCursor begin, int limit
 
     private static Instant time(String name, String value, Instant now) {
         return TimeParameter.read(value, now)
-                .orElseThrow(() -> new BadQuery(name + " must be " + TimeParameter.FORM + "; not \"" + value + "\""));
+                .orElseThrow(
+                        () -> Problem.badRequest(name + " must be " + TimeParameter.FORM + "; not \"" + value + "\""));
     }
 
-    private static void addRange(Conditions conditions, @Nullable Instant from, @Nullable Instant to) {
+    private static Selection within(Selection selection, @Nullable Instant from, @Nullable Instant to) {
         if (from != null && to != null && !from.isBefore(to)) {
-            throw new BadQuery("from must be before to");
+            throw Problem.badRequest("from must be before to");
         }
-        if (from != null) {
-            conditions.selection = conditions.selection.since(ChronoUnit.MICROS.between(Instant.EPOCH, from));
-        }
-        if (to != null) {
-            conditions.selection = conditions.selection.before(ChronoUnit.MICROS.between(Instant.EPOCH, to));
-        }
+        Selection since = from == null ? selection : selection.since(ChronoUnit.MICROS.between(Instant.EPOCH, from));
+        return to == null ? since : since.before(ChronoUnit.MICROS.between(Instant.EPOCH, to));
     }
 
     private static MetadataCondition metadata(String name, String value) {
         if (!name.startsWith(META) || name.length() == META.length()) {
-            throw new BadQuery("there is no condition \"" + name + "\"; there are "
+            throw Problem.badRequest("there is no condition \"" + name + "\"; there are "
                     + String.join(", ", KNOWN.stream().sorted().toList())
                     + " and meta.<path>, for instance meta.load=1");
         }

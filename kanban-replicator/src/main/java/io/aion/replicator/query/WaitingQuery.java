@@ -4,6 +4,7 @@ import io.aion.kanban.Kanban;
 import io.aion.messaging.message.ByHand;
 import io.aion.replicator.store.Selection;
 import io.aion.replicator.store.StoredKanban;
+import io.aion.spring.Problem;
 import io.aion.spring.TimeParameter;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -33,15 +34,15 @@ record WaitingQuery(
         Set<String> elsewhere,
         Set<String> givenUp) {
 
-    /** @throws BadQuery if the count or the time makes no sense */
+    /** @throws Problem if the count or the time makes no sense */
     static WaitingQuery of(String service, Map<String, List<String>> parameters, Instant now) {
         String count = String.join(",", parameters.getOrDefault("count", List.of()));
         if (!count.matches("\\d{1,9}")) {
-            throw new BadQuery("count must be the number of kanban that wait, as GET /api/board has it");
+            throw Problem.badRequest("count must be the number of kanban that wait, as GET /api/board has it");
         }
         String at = String.join(",", parameters.getOrDefault("at", List.of(now.toString())));
         Instant time = TimeParameter.read(at, now)
-                .orElseThrow(() -> new BadQuery("at must be " + TimeParameter.FORM + "; not \"" + at + "\""));
+                .orElseThrow(() -> Problem.badRequest("at must be " + TimeParameter.FORM + "; not \"" + at + "\""));
         return new WaitingQuery(
                 service,
                 Integer.parseInt(count),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aion.replicator.store.MetadataCondition;
 import io.aion.replicator.store.Selection;
+import io.aion.spring.Problem;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,8 @@ class KanbanQueryTest {
             })
     void saysWhatIsWrongAndWhatWouldBeRight(String name, String value, String expected) {
         assertThatThrownBy(() -> KanbanQuery.of(Map.of(name, List.of(value)), NOW))
-                .isInstanceOf(BadQuery.class)
+                .isInstanceOf(Problem.class)
+                .hasMessageStartingWith("400")
                 .hasMessageContaining(expected);
     }
 

@@ -19,6 +19,7 @@ import io.aion.replicator.store.Documents;
 import io.aion.replicator.store.Fields;
 import io.aion.replicator.store.KanbanDocument;
 import io.aion.replicator.store.KanbanStore;
+import io.aion.spring.Problem;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
 import io.aion.testing.OnMongoDb;
@@ -142,7 +143,9 @@ class WaitingKanbanTest {
     void aMicroserviceWithoutASenderHereHasTheKanbanOfOtherDevices() {
         direct("from afar", "far-camera", "reader", 1);
         assertThat(ids(ask(Map.of("count", List.of("1"))))).containsExactly("from afar");
-        assertThatThrownBy(() -> ask(Map.of("count", List.of("-1")))).isInstanceOf(BadQuery.class);
+        assertThatThrownBy(() -> ask(Map.of("count", List.of("-1"))))
+                .isInstanceOf(Problem.class)
+                .hasMessageStartingWith("400");
     }
 
     private void sent(String id, String key, long at) {
