@@ -3,6 +3,7 @@ package io.aion.replicator.erase;
 import io.aion.cache.PayloadReference;
 import io.aion.cache.Payloads;
 import io.aion.kanban.Kanban;
+import io.aion.messaging.message.Micros;
 import io.aion.replicator.store.Found;
 import io.aion.replicator.store.KanbanStore;
 import io.aion.replicator.store.PageCursor;
@@ -25,9 +26,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,8 +45,6 @@ public final class LogErasure {
     private static final int MOST = 5_000;
     /** A search ends after this time; the next call goes on. */
     private static final long LONGEST_NANOS = Duration.ofSeconds(2).toNanos();
-    /** So far another clock may be ahead, as in {@link io.aion.replicator.store.KanbanDocument}. */
-    private static final Duration AHEAD = Duration.ofHours(1);
 
     /** Begins the place from which on erased kanban are looked through; before that come those that match. */
     private static final String LATER = "later ";
@@ -94,7 +91,7 @@ public final class LogErasure {
 
     private Answer matching(Wanted wanted, PageCursor from) {
         Span span = wanted.span();
-        Predicate<StoredKanban> goes = span == null ? ofPerson(wanted) : kanban -> true;
+        Wanted.Choice choice = wanted.lookedAt(clock.instant()).new Choice();
         List<StoredKanban> found = new ArrayList<>();
         long bytes = 0;
         long begun = System.nanoTime();
@@ -105,7 +102,7 @@ public final class LogErasure {
             // it answers.
             Found piece = store.find(span == null ? Selection.ALL : selection(span), last, PIECE);
             for (StoredKanban kanban : piece.kanban()) {
-                if (goes.test(kanban)) {
+                if (span != null || choice.kanban(kanban.metadata(), kanban.service(), Micros.toInstant(kanban.at()))) {
                     found.add(kanban);
                     bytes += kanban.size();
                 }
@@ -116,16 +113,6 @@ public final class LogErasure {
         // Descendants that are left out here come with those that are noted as erased.
         return new Answer(
                 items(withDescendants(found).kanban()), more ? BEFORE + last.at() + " " + last.id() : LATER, false);
-    }
-
-    /** What is dated in the future when somebody asks is from before the clock was set back, and so from before the erasure. */
-    private Predicate<StoredKanban> ofPerson(Wanted wanted) {
-        Person.Search search = Objects.requireNonNull(wanted.person()).new Search();
-        long until = micros(wanted.until());
-        Instant now = clock.instant();
-        // Later, a clock that is set back makes the present itself the future.
-        long ahead = now.isBefore(wanted.until().plus(AHEAD)) ? micros(now.plus(AHEAD)) : Long.MAX_VALUE;
-        return kanban -> (kanban.at() < until || kanban.at() > ahead) && search.in(kanban.metadata());
     }
 
     private static Selection selection(Span span) {
