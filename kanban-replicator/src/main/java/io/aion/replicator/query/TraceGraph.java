@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,26 +64,17 @@ final class TraceGraph {
             return kanban == null ? List.of() : kanban.parents();
         });
         spread(own, all, id -> children.getOrDefault(id, List.of()));
-        List<StoredKanban> trace = new ArrayList<>();
-        for (String id : all) {
-            StoredKanban kanban = byId.get(id);
-            if (kanban != null) {
-                trace.add(kanban);
-            }
-        }
-        trace.sort(Comparator.comparingLong(StoredKanban::at).thenComparing(StoredKanban::id));
-        return trace;
+        return byId.values().stream()
+                .filter(kanban -> all.contains(kanban.id()))
+                .sorted(Comparator.comparingLong(StoredKanban::at).thenComparing(StoredKanban::id))
+                .toList();
     }
 
-    private interface Neighbours {
-        List<String> of(String id);
-    }
-
-    private static void spread(Set<String> from, Set<String> into, Neighbours neighbours) {
+    private static void spread(Set<String> from, Set<String> into, Function<String, List<String>> neighbours) {
         Deque<String> open = new ArrayDeque<>(from);
         Set<String> seen = new HashSet<>(from);
         while (!open.isEmpty()) {
-            for (String next : neighbours.of(open.pop())) {
+            for (String next : neighbours.apply(open.pop())) {
                 if (seen.add(next)) {
                     open.push(next);
                     into.add(next);

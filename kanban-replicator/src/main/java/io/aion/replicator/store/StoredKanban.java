@@ -1,6 +1,5 @@
 package io.aion.replicator.store;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,11 +78,7 @@ public record StoredKanban(
     private static @Nullable Object value(@Nullable Object value) {
         return switch (value) {
             case Document inner -> map(inner);
-            case List<?> list -> {
-                List<@Nullable Object> values = new ArrayList<>(list.size());
-                list.forEach(inner -> values.add(value(inner)));
-                yield values;
-            }
+            case List<?> list -> list.stream().map(inner -> value(inner)).toList();
             case null -> null;
             default -> value;
         };

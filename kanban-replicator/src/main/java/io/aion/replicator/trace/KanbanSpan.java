@@ -5,14 +5,11 @@ import io.aion.kanban.TraceContext;
 import io.aion.kanban.Trail;
 import io.aion.log.LogEntry;
 import io.aion.messaging.message.Micros;
-import io.aion.messaging.message.Receipt;
-import io.aion.messaging.message.TrailHeaders;
 import io.aion.topology.FinishedKey;
 import io.aion.topology.Names;
 import io.aion.topology.Traced;
 import java.time.Clock;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -37,14 +34,7 @@ record KanbanSpan(TraceContext context, Trail trail, String service, String key)
         if (Names.isReceipt(entry.routingKey())) {
             return ofReceipt(entry);
         }
-        Map<String, Object> headers = entry.properties().getHeaders();
-        // The clock is not used: the id is given, and a flow without one is that id.
-        Trail trail = TrailHeaders.read(
-                entry.id(),
-                entry.properties().getCorrelationId(),
-                entry.properties().getAppId(),
-                headers == null ? Map.of() : headers,
-                Clock.systemUTC());
+        Trail trail = entry.trail();
         String key = FinishedKey.read(entry.routingKey())
                 .map(FinishedKey::connectionKey)
                 .orElse("");
@@ -54,9 +44,7 @@ record KanbanSpan(TraceContext context, Trail trail, String service, String key)
 
     private static List<KanbanSpan> ofReceipt(LogEntry entry) {
         try {
-            return Receipt.read(entry.properties(), entry.body()).stream()
-                    .map(trail -> of(trail, entry, ""))
-                    .toList();
+            return entry.receipt().stream().map(trail -> of(trail, entry, "")).toList();
         } catch (BadKanban e) {
             // The log keeps it with the reason; of whom it speaks is not known.
             return List.of();
