@@ -54,20 +54,4 @@ public final class ReplicatorProgress {
     public long read() {
         return (long) batches.totalAmount();
     }
-
-    public long written() {
-        return (long) written.count();
-    }
-
-    public long repeated() {
-        return (long) repeated.count();
-    }
-
-    public long bad() {
-        return (long) bad.count();
-    }
-
-    public long missed() {
-        return (long) missed.count();
-    }
 }

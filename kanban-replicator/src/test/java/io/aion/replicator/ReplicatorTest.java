@@ -9,6 +9,7 @@ import io.aion.log.LogState;
 import io.aion.log.Position;
 import io.aion.replicator.store.Selection;
 import io.aion.replicator.store.StoredKanban;
+import io.aion.spring.AionMeter;
 import io.aion.store.EmbeddedStore;
 import io.aion.store.StoreOptions;
 import io.aion.testing.FreePorts;
@@ -91,9 +92,9 @@ class ReplicatorTest {
             awaitStored(running, 1_500);
             assertAll(running, 1_500);
             running.replicator().close();
-            assertThat(running.progress().written()).isEqualTo(300);
-            assertThat(running.progress().repeated()).isZero();
-            assertThat(running.progress().missed()).isZero();
+            assertThat(running.count(AionMeter.WRITTEN)).isEqualTo(300);
+            assertThat(running.count(AionMeter.KNOWN)).isZero();
+            assertThat(running.count(AionMeter.MISSED)).isZero();
         }
     }
 
@@ -106,9 +107,9 @@ class ReplicatorTest {
                 await().atMost(LIMIT).until(() -> running.progress().read() >= 74);
                 running.replicator().close();
 
-                assertThat(running.progress().written()).isEqualTo(74);
-                assertThat(running.progress().repeated()).isZero();
-                assertThat(running.progress().bad()).isEqualTo(2);
+                assertThat(running.count(AionMeter.WRITTEN)).isEqualTo(74);
+                assertThat(running.count(AionMeter.KNOWN)).isZero();
+                assertThat(running.count(AionMeter.BAD)).isEqualTo(2);
                 assertAll(running, from + 74);
                 assertThat(running.store().ofFlows(List.of("k" + from), 10).kanban())
                         .hasSize(1);
@@ -153,8 +154,8 @@ class ReplicatorTest {
         try (Running running = start()) {
             await().atMost(LIMIT).until(() -> running.progress().read() == 300);
             running.replicator().close();
-            assertThat(running.progress().repeated()).isEqualTo(300);
-            assertThat(running.progress().written()).isZero();
+            assertThat(running.count(AionMeter.KNOWN)).isEqualTo(300);
+            assertThat(running.count(AionMeter.WRITTEN)).isZero();
             assertAll(running, 400);
         }
     }
@@ -185,7 +186,7 @@ class ReplicatorTest {
         stream.publish(1, 2);
         try (Running running = start()) {
             awaitStored(running, 7);
-            await().atMost(LIMIT).until(() -> running.progress().bad() == 3);
+            await().atMost(LIMIT).until(() -> running.count(AionMeter.BAD) == 3);
             List<StoredKanban> all = running.store().find(Selection.ALL, 10).kanban();
             assertThat(all)
                     .filteredOn(kanban -> !kanban.bad().isEmpty())
@@ -265,7 +266,7 @@ class ReplicatorTest {
             long stored = running.store().extent().kanban();
             assertThat(stored).isLessThan(1_010);
             // RabbitMQ uses a few offsets for itself.
-            assertThat(running.progress().missed()).isBetween(1_010 - stored, 1_010 - stored + 50);
+            assertThat(running.count(AionMeter.MISSED)).isBetween(1_010 - stored, 1_010 - stored + 50);
         }
     }
 
@@ -289,7 +290,7 @@ class ReplicatorTest {
         try (Running running = start()) {
             awaitStored(running, 700);
             assertAll(running, 700);
-            assertThat(running.progress().missed()).isZero();
+            assertThat(running.count(AionMeter.MISSED)).isZero();
         }
     }
 

@@ -4,13 +4,16 @@ import io.aion.log.LogReader;
 import io.aion.log.LogReaderSettings;
 import io.aion.messaging.BrokerAddress;
 import io.aion.replicator.store.KanbanStore;
+import io.aion.spring.AionMeter;
 import io.aion.topology.Names;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
 
 /** A replicator that runs, with its store and figures. */
-record Running(Replicator replicator, KanbanStore store, ReplicatorProgress progress) implements AutoCloseable {
+record Running(Replicator replicator, KanbanStore store, ReplicatorProgress progress, MeterRegistry meters)
+        implements AutoCloseable {
 
     static Running start(String broker, String storeUrl) {
         return start(broker, storeUrl, Duration.ofSeconds(60));
@@ -29,7 +32,8 @@ record Running(Replicator replicator, KanbanStore store, ReplicatorProgress prog
                 Duration.ofMillis(50),
                 Duration.ofMillis(500));
         KanbanStore store = Stores.open(storeUrl);
-        ReplicatorProgress progress = new ReplicatorProgress(new SimpleMeterRegistry());
+        MeterRegistry meters = new SimpleMeterRegistry();
+        ReplicatorProgress progress = new ReplicatorProgress(meters);
         Replicator replicator = new Replicator(
                 Names.LOG,
                 new LogReader(new BrokerAddress(broker), "replicator test", settings),
@@ -38,7 +42,11 @@ record Running(Replicator replicator, KanbanStore store, ReplicatorProgress prog
                 batch -> {},
                 Clock.systemUTC());
         replicator.start();
-        return new Running(replicator, store, progress);
+        return new Running(replicator, store, progress, meters);
+    }
+
+    long count(AionMeter counter) {
+        return (long) meters.get(counter.id()).counter().count();
     }
 
     @Override
