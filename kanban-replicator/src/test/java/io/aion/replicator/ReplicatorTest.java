@@ -256,13 +256,18 @@ class ReplicatorTest {
         await().atMost(LIMIT).until(() -> {
             try (Running running = Running.start(host.amqp(), Stores.newDatabase(embedded.url()))) {
                 await().atMost(LIMIT).until(() -> running.progress().read() > 0);
-                return running.store().byId(List.of("k10")).kanban().isEmpty();
+                return running.store()
+                        .byId(List.of("k10"), Selection.ALL)
+                        .kanban()
+                        .isEmpty();
             }
         });
         try (Running running = start()) {
             await().atMost(LIMIT)
-                    .until(() ->
-                            !running.store().byId(List.of("k1009")).kanban().isEmpty());
+                    .until(() -> !running.store()
+                            .byId(List.of("k1009"), Selection.ALL)
+                            .kanban()
+                            .isEmpty());
             long stored = running.store().extent().kanban();
             assertThat(stored).isLessThan(1_010);
             // RabbitMQ uses a few offsets for itself.

@@ -77,7 +77,7 @@ class StoreKillTest {
                         for (int i = from; i < Math.min(all, from + 1_000); i++) {
                             wanted.add("k" + i);
                         }
-                        running.store().byId(wanted).kanban().stream()
+                        running.store().byId(wanted, Selection.ALL).kanban().stream()
                                 .map(StoredKanban::id)
                                 .forEach(ids::add);
                     }

@@ -167,12 +167,7 @@ public final class KanbanStore implements AutoCloseable {
         return matches.found();
     }
 
-    /** Kanban by their ids, in no order. For an old or unknown one it reads the headers of all buckets. */
-    public Found byId(Collection<String> ids) {
-        return byId(ids, Selection.ALL);
-    }
-
-    /** The same, but it looks only into the buckets of this selection. */
+    /** Kanban by their ids, in no order. For an old or unknown one it reads the headers of all buckets of this selection. */
     public Found byId(Collection<String> ids, Selection likely) {
         Set<String> wanted = Set.copyOf(ids);
         Matches matches = inMemory(kanban -> wanted.contains(kanban.id()), ids.size());

@@ -11,6 +11,7 @@ import io.aion.replicator.Stores;
 import io.aion.replicator.store.Documents;
 import io.aion.replicator.store.KanbanDocument;
 import io.aion.replicator.store.KanbanStore;
+import io.aion.replicator.store.Selection;
 import io.aion.replicator.store.StoredKanban;
 import io.aion.spring.AionHome;
 import io.aion.spring.ApiToken;
@@ -63,7 +64,8 @@ class FileLinksTest {
                     List.of(KanbanDocument.of(Entries.entry(properties, body), 0)
                             .getFirst()
                             .document()));
-            StoredKanban kanban = store.byId(List.of("k")).kanban().getFirst();
+            StoredKanban kanban =
+                    store.byId(List.of("k"), Selection.ALL).kanban().getFirst();
             DataLinks links =
                     new DataLinks(ApiToken.of(new AionHome(home)), Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
             return new FileLinks(links)

@@ -188,7 +188,8 @@ class BucketsTest {
 
         assertThat(pages(packed, Selection.ALL, 30)).hasSize(100);
         packed.remove(List.of(ref(all.getFirst())));
-        assertThat(packed.byId(List.of(ref(all.getFirst()).id())).kanban()).isEmpty();
+        assertThat(packed.byId(List.of(ref(all.getFirst()).id()), Selection.ALL).kanban())
+                .isEmpty();
 
         assertThat(packed.extent().kanban()).isEqualTo(99);
     }
@@ -238,7 +239,7 @@ class BucketsTest {
                 random.ints(30, 0, all.size()).mapToObj(i -> ref(all.get(i))).toList();
         List<String> ids = refs.stream().map(Ref::id).toList();
         List<String> flows = refs.stream().map(Ref::flow).toList();
-        assertSame(store -> sorted(store.byId(ids)));
+        assertSame(store -> sorted(store.byId(ids, Selection.ALL)));
         assertSame(store -> sorted(store.byRef(refs)));
         assertSame(store -> sorted(store.ofFlows(flows, 1_000)));
         assertSame(store -> sorted(store.linkedTo(ids, 1_000)));

@@ -69,7 +69,7 @@ class EmbeddedStoreContractTest extends StoreContract {
             }
             assertThat(List.of(
                             store.ofFlows(List.of("f"), 100),
-                            store.byId(ids),
+                            store.byId(ids, Selection.ALL),
                             store.linkedTo(List.of("b"), 100),
                             store.childrenOf(List.of("a"), List.of("f"), 100)))
                     .allSatisfy(found -> {

@@ -93,7 +93,8 @@ abstract class StoreContract {
         metadata.put("list", Arrays.asList(1L, null, 2.5, "\uFFFD"));
         // Not every store has a number for it.
         metadata.put("large", "18446744073709551615");
-        assertThat(store.byId(List.of("odd")).kanban().getFirst().metadata()).isEqualTo(metadata);
+        assertThat(store.byId(List.of("odd"), Selection.ALL).kanban().getFirst().metadata())
+                .isEqualTo(metadata);
     }
 
     @Test
