@@ -1,29 +1,21 @@
 package io.aion.replicator.store;
 
+import java.util.regex.Pattern;
+
 /** Text as a database takes it. */
 final class StorableText {
 
-    private static final char REPLACEMENT = '\uFFFD';
+    private static final Pattern LONE_SURROGATE = Pattern.compile("\\p{Cs}");
 
     private StorableText() {}
 
     /** The same, with each half of a surrogate pair that stands alone replaced: it has no UTF-8. */
     static String storable(String text) {
-        StringBuilder out = null;
         for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (!Character.isSurrogate(c)) {
-                continue;
+            if (Character.isSurrogate(text.charAt(i))) {
+                return LONE_SURROGATE.matcher(text).replaceAll("\uFFFD");
             }
-            if (Character.isHighSurrogate(c) && i + 1 < text.length() && Character.isLowSurrogate(text.charAt(i + 1))) {
-                i++;
-                continue;
-            }
-            if (out == null) {
-                out = new StringBuilder(text);
-            }
-            out.setCharAt(i, REPLACEMENT);
         }
-        return out == null ? text : out.toString();
+        return text;
     }
 }
