@@ -5,13 +5,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /** The secret in {@code AION_HOME/token}: whoever can read that file may change what runs here. */
 public final class ApiToken {
@@ -19,7 +16,6 @@ public final class ApiToken {
     static final String VIEWER = "Viewer ";
 
     private static final int BYTES = 32;
-    private static final String HMAC = "HmacSHA256";
 
     private final byte[] secret;
 
@@ -56,15 +52,8 @@ public final class ApiToken {
 
     /** What only a service of this AION can make of a text. */
     String proof(String text) {
-        try {
-            Mac mac = Mac.getInstance(HMAC);
-            mac.init(new SecretKeySpec(secret, HMAC));
-            return Base64.getUrlEncoder()
-                    .withoutPadding()
-                    .encodeToString(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e); // every JDK has it
-        }
+        byte[] hash = Hmac.sha256(secret).doFinal(text.getBytes(StandardCharsets.UTF_8));
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(hash);
     }
 
     /** Whether this is the token; takes the same time for every answer. */

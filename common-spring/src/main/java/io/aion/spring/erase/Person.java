@@ -1,7 +1,7 @@
 package io.aion.spring.erase;
 
+import io.aion.spring.Hmac;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Collection;
@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +23,6 @@ public record Person(String key, String hash, int length, List<String> fields) {
 
     /** Characters of an ID. */
     public static final int LONGEST = 256;
-
-    private static final String HMAC = "HmacSHA256";
 
     public Person {
         fields = List.copyOf(fields);
@@ -71,13 +68,7 @@ public record Person(String key, String hash, int length, List<String> fields) {
     }
 
     private static Mac mac(String key) {
-        try {
-            Mac mac = Mac.getInstance(HMAC);
-            mac.init(new SecretKeySpec(key.getBytes(StandardCharsets.UTF_8), HMAC));
-            return mac;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e); // every JDK has it
-        }
+        return Hmac.sha256(key.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String hash(Mac mac, String text) {

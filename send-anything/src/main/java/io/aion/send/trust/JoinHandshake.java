@@ -2,16 +2,14 @@ package io.aion.send.trust;
 
 import io.aion.send.protocol.DeviceRefused;
 import io.aion.send.trust.Invitations.Invitation;
+import io.aion.spring.Hmac;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Optional;
 import java.util.Set;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * How two devices get to know one another. TLS has proven both keys; now each proves that it knows the code, by a MAC over both keys and
@@ -22,7 +20,6 @@ import javax.crypto.spec.SecretKeySpec;
  */
 record JoinHandshake(String key, String name, TrustedDevices devices) {
 
-    private static final String HMAC = "HmacSHA256";
     private static final int MAC_BYTES = 32;
     /** Before the name of a device that asks for {@link Admissions admission}. No name begins so. */
     private static final String APPLICANT = "?";
@@ -31,14 +28,9 @@ record JoinHandshake(String key, String name, TrustedDevices devices) {
     private record Pair(String invitingKey, String joiningKey, String invitingName, String joiningName) {
 
         byte[] proof(String letters, String role) {
-            try {
-                Mac mac = Mac.getInstance(HMAC);
-                mac.init(new SecretKeySpec(letters.getBytes(StandardCharsets.US_ASCII), HMAC));
-                return mac.doFinal(String.join("\n", role, invitingKey, joiningKey, invitingName, joiningName)
-                        .getBytes(StandardCharsets.UTF_8));
-            } catch (GeneralSecurityException e) {
-                throw new IllegalStateException(e); // every JDK has it
-            }
+            String agreed = String.join("\n", role, invitingKey, joiningKey, invitingName, joiningName);
+            return Hmac.sha256(letters.getBytes(StandardCharsets.US_ASCII))
+                    .doFinal(agreed.getBytes(StandardCharsets.UTF_8));
         }
 
         boolean proves(byte[] proof, String letters, String role) {

@@ -1,0 +1,22 @@
+package io.aion.spring;
+
+import java.security.GeneralSecurityException;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/** Keyed hashes. */
+public final class Hmac {
+
+    private Hmac() {}
+
+    /** HMAC-SHA-256 with this key, for one thread. */
+    public static Mac sha256(byte[] key) {
+        try {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(key, mac.getAlgorithm()));
+            return mac;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e); // every JDK has it
+        }
+    }
+}
