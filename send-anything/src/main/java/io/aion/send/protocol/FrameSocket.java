@@ -66,7 +66,12 @@ public final class FrameSocket implements AutoCloseable {
     /** Sends one frame; blocks while the other side takes nothing. */
     public void send(Frame frame) throws IOException {
         byte[] bytes = FrameCodec.write(frame);
-        send(bytes, bytes.length);
+        writing.lock();
+        try {
+            out.write(bytes);
+        } finally {
+            writing.unlock();
+        }
     }
 
     /**
@@ -82,15 +87,6 @@ public final class FrameSocket implements AutoCloseable {
                 out.write(chunk.frame(), from, part);
                 from += part;
             }
-        } finally {
-            writing.unlock();
-        }
-    }
-
-    private void send(byte[] bytes, int length) throws IOException {
-        writing.lock();
-        try {
-            out.write(bytes, 0, length);
         } finally {
             writing.unlock();
         }
