@@ -4,6 +4,7 @@ import de.bwaldvogel.mongo.bson.Document;
 import de.bwaldvogel.mongo.wire.bson.BsonDecoder;
 import de.bwaldvogel.mongo.wire.bson.BsonEncoder;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -20,9 +21,7 @@ final class Bson {
     static byte[] encode(Document document) {
         ByteBuf buffer = Unpooled.buffer(USUAL_BYTES);
         BsonEncoder.encodeDocument(document, buffer);
-        byte[] bson = new byte[buffer.readableBytes()];
-        buffer.readBytes(bson);
-        return bson;
+        return ByteBufUtil.getBytes(buffer);
     }
 
     /** Throws H2's exception for a damaged file unless these bytes have the frame of BSON. H2 has no checksum over them. */

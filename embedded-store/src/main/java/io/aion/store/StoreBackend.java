@@ -61,11 +61,9 @@ final class StoreBackend extends AbstractMongoBackend {
             }
             return new Document("held", true).append("ok", 1.0);
         }
-        Object limit = query.get("maxTimeMS");
-        Deadline.start(
-                limit instanceof Number millis && millis.longValue() > 0
-                        ? TimeUnit.MILLISECONDS.toNanos(millis.longValue())
-                        : 0);
+        if (query.get("maxTimeMS") instanceof Number millis) {
+            Deadline.start(TimeUnit.MILLISECONDS.toNanos(millis.longValue()));
+        }
         try {
             if (WRITES.contains(command.toLowerCase(Locale.ROOT))) {
                 return file.write(
