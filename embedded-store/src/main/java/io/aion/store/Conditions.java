@@ -4,6 +4,7 @@ import de.bwaldvogel.mongo.bson.BsonRegularExpression;
 import de.bwaldvogel.mongo.bson.Document;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,15 +60,15 @@ final class Conditions {
 
     private void readField(String field, @Nullable Object value) {
         if (!(value instanceof Document document) || document.keySet().stream().noneMatch(key -> key.startsWith("$"))) {
-            equal(field, List.of(new Box(value)));
+            equal(field, Collections.singletonList(value));
             return;
         }
         document.forEach((operator, operand) -> {
             switch (operator) {
-                case "$eq" -> equal(field, List.of(new Box(operand)));
+                case "$eq" -> equal(field, Collections.singletonList(operand));
                 case "$in" -> {
                     if (operand instanceof Collection<?> values) {
-                        equal(field, values.stream().map(Box::new).toList());
+                        equal(field, values);
                     }
                 }
                 case "$gt", "$gte" -> bound(low, field, operand);
@@ -77,20 +78,14 @@ final class Conditions {
         });
     }
 
-    /** A value that may be null, which lists of the JDK don't take. */
-    private record Box(@Nullable Object value) {}
-
-    private void equal(String field, List<Box> values) {
-        List<@Nullable Object> usable = new ArrayList<>();
-        for (Box box : values) {
-            Object value = box.value();
+    private void equal(String field, Collection<?> values) {
+        for (Object value : values) {
             // An array equals a field as a whole or as an element: entries know elements only.
             if (value instanceof Collection<?> || BsonRegularExpression.isRegularExpression(value)) {
                 return;
             }
-            usable.add(value);
         }
-        oneOf.putIfAbsent(field, usable);
+        oneOf.putIfAbsent(field, new ArrayList<>(values));
     }
 
     private static void bound(Map<String, Object> bounds, String field, @Nullable Object value) {

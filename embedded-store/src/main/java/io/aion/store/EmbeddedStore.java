@@ -2,8 +2,8 @@ package io.aion.store;
 
 import de.bwaldvogel.mongo.MongoServer;
 import java.net.InetSocketAddress;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,16 +19,14 @@ public final class EmbeddedStore implements AutoCloseable {
     private final StoreFile file;
     private final MongoServer server;
     private final int port;
-    private final CountDownLatch over;
-    private final AtomicReference<Throwable> failure;
+    /** Completes with the first failure of the data file, or with null at the close. */
+    private final CompletableFuture<@Nullable Throwable> over;
 
-    private EmbeddedStore(
-            StoreFile file, MongoServer server, int port, CountDownLatch over, AtomicReference<Throwable> failure) {
+    private EmbeddedStore(StoreFile file, MongoServer server, int port, CompletableFuture<@Nullable Throwable> over) {
         this.file = file;
         this.server = server;
         this.port = port;
         this.over = over;
-        this.failure = failure;
     }
 
     /**
@@ -58,12 +56,8 @@ public final class EmbeddedStore implements AutoCloseable {
     }
 
     private static EmbeddedStore start(StoreOptions options, boolean readAll) {
-        CountDownLatch over = new CountDownLatch(1);
-        AtomicReference<Throwable> failure = new AtomicReference<>();
-        StoreFile file = StoreFile.open(options, problem -> {
-            failure.compareAndSet(null, problem);
-            over.countDown();
-        });
+        CompletableFuture<@Nullable Throwable> over = new CompletableFuture<>();
+        StoreFile file = StoreFile.open(options, over::complete);
         MongoServer server;
         try {
             if (readAll) {
@@ -86,7 +80,7 @@ public final class EmbeddedStore implements AutoCloseable {
                             + "); choose another --port, or 0 for a free one",
                     e);
         }
-        return new EmbeddedStore(file, server, server.getLocalAddress().getPort(), over, failure);
+        return new EmbeddedStore(file, server, server.getLocalAddress().getPort(), over);
     }
 
     /** Throws if a page of documents or of an index can't be read. */
@@ -117,15 +111,14 @@ public final class EmbeddedStore implements AutoCloseable {
 
     /** Waits until the data file fails or the store is closed; the failure, or {@code null} after a close. */
     @Nullable
-    Throwable awaitFailure() throws InterruptedException {
-        over.await();
-        return failure.get();
+    Throwable awaitFailure() throws InterruptedException, ExecutionException {
+        return over.get();
     }
 
     @Override
     public void close() {
         server.shutdownNow();
         file.close();
-        over.countDown();
+        over.complete(null);
     }
 }

@@ -10,7 +10,6 @@ import de.bwaldvogel.mongo.backend.QueryResult;
 import de.bwaldvogel.mongo.bson.Document;
 import de.bwaldvogel.mongo.exception.MongoServerError;
 import de.bwaldvogel.mongo.oplog.Oplog;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -18,7 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.Spliterators;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.h2.mvstore.MVMap;
@@ -86,16 +85,11 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
         boolean natural = orderBy != null && orderBy.containsKey("$natural");
         Access access = Access.plan(usable, query, natural ? null : orderBy);
         boolean sorted = natural || (access != null && access.ordered());
+        AtomicLong bytes = new AtomicLong();
         Stream<Document> matches = matches(query, access, isNaturalDescending(orderBy))
-                .peek(new Consumer<>() {
-                    private long bytes;
-
-                    @Override
-                    public void accept(Found found) {
-                        bytes += found.bytes();
-                        if (bytes > MOST_RESULT_BYTES) {
-                            throw tooLarge();
-                        }
+                .peek(found -> {
+                    if (bytes.addAndGet(found.bytes()) > MOST_RESULT_BYTES) {
+                        throw tooLarge();
                     }
                 })
                 .map(Found::document);
@@ -239,9 +233,7 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
         super.addIndex(index);
         StoreIndex added = (StoreIndex) index;
         added.markComplete();
-        List<StoreIndex> longer = new ArrayList<>(usable);
-        longer.add(added);
-        usable = List.copyOf(longer);
+        usable = Stream.concat(usable.stream(), Stream.of(added)).toList();
     }
 
     @Override

@@ -8,7 +8,6 @@ import de.bwaldvogel.mongo.backend.CursorRegistry;
 import de.bwaldvogel.mongo.backend.Index;
 import de.bwaldvogel.mongo.backend.IndexKey;
 import de.bwaldvogel.mongo.oplog.Oplog;
-import java.util.ArrayList;
 import java.util.List;
 
 /** One database: gives its collections and indexes their maps in the file. */
@@ -71,13 +70,11 @@ final class StoreDatabase extends AbstractSynchronizedMongoDatabase<Long> {
     @Override
     public void drop(Oplog oplog) {
         super.drop(oplog);
-        List<String> own = new ArrayList<>();
         for (String name : file.mapNames()) {
             if (name.startsWith(DOCUMENTS + databaseName + ".") || name.startsWith(INDEX + databaseName + ".")) {
-                own.add(name);
+                file.remove(name);
             }
         }
-        own.forEach(file::remove);
     }
 
     @Override
