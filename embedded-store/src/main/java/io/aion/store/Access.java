@@ -7,6 +7,9 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Spliterators;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,25 +93,14 @@ record Access(StoreIndex index, List<Range> ranges, boolean ordered, boolean bac
         return new Access(index, ranges, direction != Direction.NONE, direction == Direction.BACKWARDS);
     }
 
-    /** Positions of the candidates; may repeat where {@link StoreIndex#hasSeveralPerDocument()}. */
-    Iterator<Long> positions() {
-        Iterator<Range> left = ranges.iterator();
-        return new Iterator<>() {
-            private Iterator<Long> current = List.<Long>of().iterator();
+    /** Positions of the candidates; each once, also where {@link StoreIndex#hasSeveralPerDocument()}. */
+    Stream<Long> positions() {
+        Stream<Long> all = ranges.stream().flatMap(range -> stream(index.positions(range, backwards)));
+        return index.hasSeveralPerDocument() ? all.distinct() : all;
+    }
 
-            @Override
-            public boolean hasNext() {
-                while (!current.hasNext() && left.hasNext()) {
-                    current = index.positions(left.next(), backwards);
-                }
-                return current.hasNext();
-            }
-
-            @Override
-            public Long next() {
-                return current.next();
-            }
-        };
+    static Stream<Long> stream(Iterator<Long> positions) {
+        return StreamSupport.stream(Spliterators.spliteratorUnknownSize(positions, 0), false);
     }
 
     private enum Direction {

@@ -11,15 +11,10 @@ import de.bwaldvogel.mongo.bson.Document;
 import de.bwaldvogel.mongo.exception.MongoServerError;
 import de.bwaldvogel.mongo.oplog.Oplog;
 import java.util.Arrays;
-import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.Spliterators;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.h2.mvstore.MVMap;
 import org.jspecify.annotations.Nullable;
 
@@ -111,21 +106,16 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
     }
 
     private Stream<Found> candidates(@Nullable Access access, boolean backwards) {
-        Iterator<Long> positions;
+        Stream<Long> positions;
         if (access != null) {
             positions = access.positions();
         } else if (backwards) {
-            positions = documents.cursor(documents.lastKey(), null, true);
+            positions = Access.stream(documents.cursor(documents.lastKey(), null, true));
         } else {
-            positions = documents.keyIterator(null);
-        }
-        Stream<Long> stream = StreamSupport.stream(Spliterators.spliteratorUnknownSize(positions, 0), false);
-        if (access != null && access.index().hasSeveralPerDocument()) {
-            Set<Long> seen = new HashSet<>();
-            stream = stream.filter(seen::add);
+            positions = Access.stream(documents.keyIterator(null));
         }
         long[] read = {0};
-        return stream.<Found>mapMulti((position, out) -> {
+        return positions.<Found>mapMulti((position, out) -> {
             if (++read[0] % CANDIDATES_PER_LOOK_AT_THE_CLOCK == 0) {
                 Deadline.check();
             }
