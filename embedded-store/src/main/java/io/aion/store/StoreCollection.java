@@ -10,17 +10,11 @@ import de.bwaldvogel.mongo.backend.QueryResult;
 import de.bwaldvogel.mongo.bson.Document;
 import de.bwaldvogel.mongo.exception.MongoServerError;
 import de.bwaldvogel.mongo.oplog.Oplog;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.Spliterators;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.h2.mvstore.MVMap;
 import org.jspecify.annotations.Nullable;
 
@@ -86,16 +80,11 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
         boolean natural = orderBy != null && orderBy.containsKey("$natural");
         Access access = Access.plan(usable, query, natural ? null : orderBy);
         boolean sorted = natural || (access != null && access.ordered());
+        AtomicLong bytes = new AtomicLong();
         Stream<Document> matches = matches(query, access, isNaturalDescending(orderBy))
-                .peek(new Consumer<>() {
-                    private long bytes;
-
-                    @Override
-                    public void accept(Found found) {
-                        bytes += found.bytes();
-                        if (bytes > MOST_RESULT_BYTES) {
-                            throw tooLarge();
-                        }
+                .peek(found -> {
+                    if (bytes.addAndGet(found.bytes()) > MOST_RESULT_BYTES) {
+                        throw tooLarge();
                     }
                 })
                 .map(Found::document);
@@ -117,21 +106,16 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
     }
 
     private Stream<Found> candidates(@Nullable Access access, boolean backwards) {
-        Iterator<Long> positions;
+        Stream<Long> positions;
         if (access != null) {
             positions = access.positions();
         } else if (backwards) {
-            positions = documents.cursor(documents.lastKey(), null, true);
+            positions = Access.stream(documents.cursor(documents.lastKey(), null, true));
         } else {
-            positions = documents.keyIterator(null);
-        }
-        Stream<Long> stream = StreamSupport.stream(Spliterators.spliteratorUnknownSize(positions, 0), false);
-        if (access != null && access.index().hasSeveralPerDocument()) {
-            Set<Long> seen = new HashSet<>();
-            stream = stream.filter(seen::add);
+            positions = Access.stream(documents.keyIterator(null));
         }
         long[] read = {0};
-        return stream.<Found>mapMulti((position, out) -> {
+        return positions.<Found>mapMulti((position, out) -> {
             if (++read[0] % CANDIDATES_PER_LOOK_AT_THE_CLOCK == 0) {
                 Deadline.check();
             }
@@ -239,9 +223,7 @@ final class StoreCollection extends AbstractMongoCollection<Long> {
         super.addIndex(index);
         StoreIndex added = (StoreIndex) index;
         added.markComplete();
-        List<StoreIndex> longer = new ArrayList<>(usable);
-        longer.add(added);
-        usable = List.copyOf(longer);
+        usable = Stream.concat(usable.stream(), Stream.of(added)).toList();
     }
 
     @Override

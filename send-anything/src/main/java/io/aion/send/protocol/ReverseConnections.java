@@ -1,5 +1,6 @@
 package io.aion.send.protocol;
 
+import io.aion.threads.Monitors;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -62,17 +64,8 @@ public final class ReverseConnections {
     private final int limit;
     private final Clock clock;
     private final Map<String, ConnectedDevice> present = new HashMap<>();
-    private final Map<String, Instant> left = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Instant> eldest) {
-            return size() > REMEMBERED;
-        }
-    };
-    /** Those that wait to be taken. */
-    private int kept;
-    /** With those that are taken. */
+    private final SequencedMap<String, Instant> left = new LinkedHashMap<>();
+    /** Those that wait to be taken, and those that are taken. */
     private int all;
 
     /** @param limit most connections of all devices that wait to be taken */
@@ -126,6 +119,9 @@ public final class ReverseConnections {
                 }
                 there = null;
             }
+            int kept = present.values().stream()
+                    .mapToInt(one -> one.reverse.size())
+                    .sum();
             if (kept >= limit) {
                 throw new ProtocolViolation(limit + " devices keep connections open for kanban already;"
                         + " aion.send-anything.device.max-connections there allows more");
@@ -137,11 +133,9 @@ public final class ReverseConnections {
             }
             there.sockets.add(reverse.socket());
             there.reverse.addFirst(reverse);
-            kept++;
             all++;
             if (there.reverse.size() > OF_ONE) {
                 oldest = there.reverse.removeLast();
-                kept--;
             }
             notifyAll();
         }
@@ -163,11 +157,7 @@ public final class ReverseConnections {
 
     private synchronized boolean remove(String device, ReverseConnection reverse) {
         ConnectedDevice there = present.get(device);
-        boolean removed = there != null && there.reverse.remove(reverse);
-        if (removed) {
-            kept--;
-        }
-        return removed;
+        return there != null && there.reverse.remove(reverse);
     }
 
     private synchronized void ended(String device, ReverseConnection reverse) {
@@ -176,8 +166,10 @@ public final class ReverseConnections {
         ConnectedDevice there = present.get(device);
         if (there != null && there.isGone()) {
             present.remove(device);
-            left.remove(device);
-            left.put(device, clock.instant());
+            left.putLast(device, clock.instant());
+            if (left.size() > REMEMBERED) {
+                left.pollFirstEntry();
+            }
         }
     }
 
@@ -193,7 +185,6 @@ public final class ReverseConnections {
             ConnectedDevice there = present.get(device);
             if (there != null && there.processId != connection.processId()) {
                 others = List.copyOf(there.reverse);
-                kept -= others.size();
                 there.reverse.clear();
                 there = null;
             }
@@ -226,12 +217,7 @@ public final class ReverseConnections {
      * @param over ends it early, once {@link #wake} is called
      */
     public synchronized void await(String device, Duration atMost, BooleanSupplier over) throws InterruptedException {
-        long end = System.nanoTime() + atMost.toNanos();
-        for (long remaining = atMost.toNanos();
-                remaining > 0 && !has(device) && !over.getAsBoolean();
-                remaining = end - System.nanoTime()) {
-            TimeUnit.NANOSECONDS.timedWait(this, remaining);
-        }
+        Monitors.await(this, atMost, () -> has(device) || over.getAsBoolean());
     }
 
     /** Wakes all threads in {@link #await}. */
@@ -278,11 +264,7 @@ public final class ReverseConnections {
     /** The newest: it is the least likely to be dead. */
     private synchronized @Nullable ReverseConnection next(String device) {
         ConnectedDevice there = present.get(device);
-        ReverseConnection reverse = there == null ? null : there.reverse.pollFirst();
-        if (reverse != null) {
-            kept--;
-        }
-        return reverse;
+        return there == null ? null : there.reverse.pollFirst();
     }
 
     /** Since when a device is away that has to connect by itself, for a person. */
