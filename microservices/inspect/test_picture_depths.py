@@ -39,7 +39,7 @@ def tiff(values, dtype, deflated):
     return head + b"".join(struct.pack(f"{order}HHIH2x", tag, 3, 1, value) for tag, value in tags.items()) + bytes(4) + data
 
 
-@pytest.mark.parametrize("factor", [1, 4, 1023 / 255, 16, 4095 / 255, 64, 16383 / 255, 256, 257])
+@pytest.mark.parametrize("factor", [1, 4, 1023 / 255, 16, 4095 / 255, 256, 257])
 def test_whole_numbers_of_8_to_16_bits_give_the_same_picture(factor):
     greys, colours = (np.rint(values * factor).astype(np.uint16) for values in (GREYS, COLOURS))
     tiffs = saved(greys), saved(greys.astype(">u2")), saved(greys, compression="tiff_lzw"), saved(greys.astype(np.int32))
@@ -51,7 +51,7 @@ def test_whole_numbers_of_8_to_16_bits_give_the_same_picture(factor):
         assert np.array_equal(picture(data), COLOURS)
 
 
-@pytest.mark.parametrize("white", [1, 255, 4095, 16383, 65535])
+@pytest.mark.parametrize("white", [1, 255, 4095, 65535])
 def test_floats_give_the_same_picture_also_with_a_highlight_beyond_white(white):
     floats, expected = (GREYS * white / 255).astype(np.float32), GREYS.copy()
     floats[0, :2], expected[0, :2] = (1.1 * white, -0.01 * white), (255, 0)
@@ -60,23 +60,10 @@ def test_floats_give_the_same_picture_also_with_a_highlight_beyond_white(white):
         assert np.array_equal(picture(data).getchannel(0), expected)
 
 
-def test_the_noise_of_a_camera_with_14_bits_changes_nothing():
-    greys = np.tile(GREYS, (4, 4))
-    noisy = greys * 64 + np.random.default_rng(0).integers(64, size=greys.shape)
-    assert np.array_equal(picture(saved(noisy.astype(np.uint16), "PNG")).getchannel(0), greys)
-
-
 def test_a_dim_picture_stays_dim():
     dim = GREYS // 8
     for data in saved((dim * 257).astype(np.uint16), "PNG"), netpbm(dim * 16, 4095), saved((dim / 255).astype(np.float32)):
         assert np.array_equal(picture(data).getchannel(0), dim)
-
-
-def test_a_dim_picture_that_was_stretched_to_16_bits_is_not_taken_for_14():
-    ramp = np.arange(GREYS.size).reshape(GREYS.shape)
-    of_12_bits = ramp + 512
-    assert np.array_equal(picture(saved((of_12_bits * 16).astype(np.uint16), "PNG")).getchannel(0), of_12_bits // 16)
-    assert np.array_equal(picture(netpbm(ramp, 1023)).getchannel(0), ramp // 4)
 
 
 @pytest.mark.parametrize("odd", [np.nan, np.inf, -1000, 1e6])

@@ -15,10 +15,8 @@ from readymade.retry import one_line
 MAX_FILE = 256 * 2**20  # bytes, as for a payload
 PICTURES = ("JPEG", "PNG", "BMP", "TIFF", "WEBP", "GIF", "PPM")
 MAX_ASPECT = 200  # Preprocessors enlarge the shorter side to hundreds of pixels, which would take gigabytes.
-DEPTHS = 8, 10, 12, 14, 16  # Cameras put 10, 12 or 14 bits into a file of 16, and the file does not say so.
-# A dim picture of 16 bits fits into 14 too. The least difference between its values tells them apart: 1 from a camera of 14 bits and 64 after a
-# conversion from 8, but 4, 16 or 257 if 14, 12 or 8 bits were stretched to 16.
-STEPS_OF_14_BITS = 1, 64
+# Cameras put 10 or 12 bits into a file of 16, and the file does not say so. With 14 here, each dim picture of 16 bits would be misread.
+DEPTHS = 8, 10, 12, 16
 OVERSHOOT = 0.25  # of the range; a correction of the lighting leaves floats a little beyond black and white
 MAX_UNIT_FLOAT = 8  # floats up to this are 0 to 1 with highlights; as 0 to 255 they would be black
 
@@ -60,13 +58,11 @@ def read(file: Path) -> bytes:
 def picture(data: bytes) -> Image.Image:
     """Upright, in RGB of 8 bits. Raises GiveUp."""
     try:
-        file = _opened(data)
-        stretched = any(tile.codec_name == "ppm" for tile in file.tile)  # The file names its white, and Pillow scales that to 16 bits.
-        found = ImageOps.exif_transpose(file)
+        found = ImageOps.exif_transpose(_opened(data))
         if max(found.size) > MAX_ASPECT * min(found.size):
             raise aion.GiveUp(f"its picture of {found.width} x {found.height} pixels is too narrow for a model")
         if found.mode.startswith(("I", "F")):  # Pillow would clip the values instead of scaling them.
-            found = _in_8_bits(np.asarray(found), (16,) if stretched else DEPTHS)
+            found = _in_8_bits(np.asarray(found))
         elif low := _low_bytes(data):
             whole = np.asarray(found).astype(np.uint16) << 8 | np.asarray(low)
             scaled = _in_8_bits(whole[..., :3])
@@ -105,15 +101,13 @@ def _low_bytes(data: bytes) -> Image.Image | None:
     return ImageOps.exif_transpose(file) if tiles else None
 
 
-def _in_8_bits(values: np.ndarray, depths: tuple[int, ...] = DEPTHS) -> Image.Image:
+def _in_8_bits(values: np.ndarray) -> Image.Image:
     """Takes the smallest usual range that holds the values. To stretch each picture to its own extremes would hide a wrong shade."""
     least, most, floats = float(values.min()), float(values.max()), values.dtype.kind == "f"
     scale = 255 if floats and most <= MAX_UNIT_FLOAT else 1
     reach = most / (1 + OVERSHOOT) if floats else most
-    bits = next((bits for bits in depths if reach < 2**bits), None)
+    bits = next((bits for bits in DEPTHS if reach < 2**bits), None)
     if bits is None or least * scale < -OVERSHOOT * 2**bits:
         raise aion.GiveUp(f"its picture has values from {least:g} to {most:g}; save it with values from 0 to 1, 255 or 65535")
     whole = np.rint(values * scale).astype(np.int32) if floats else values
-    if bits == 14 and min(np.diff(np.flatnonzero(np.bincount(whole.clip(0).ravel()))), default=0) not in STEPS_OF_14_BITS:
-        bits = 16
     return Image.fromarray((whole >> (bits - 8)).clip(0, 255).astype(np.uint8))
