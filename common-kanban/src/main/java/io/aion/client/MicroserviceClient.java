@@ -170,7 +170,7 @@ public final class MicroserviceClient implements AutoCloseable {
         if (receiver != null) {
             throw new IllegalStateException("this client receives already; one queue has one handler");
         }
-        receiver = new KanbanReceiver(
+        receiver = KanbanReceiver.open(
                 receiving, outputs, environment.queue(), settings, logged(handler), payloads, clock, gatherReceipts());
     }
 

@@ -1,6 +1,5 @@
 package io.aion.kanban;
 
-import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +24,7 @@ final class JsonPaths {
 
     /** As {@link KanbanCodec#withPaths}. */
     static byte[] replace(byte[] json, String dataPath, List<String> fileList, Map<String, ?> metadata) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        Bytes bytes = new Bytes();
         try (JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), json);
                 JsonGenerator out = FACTORY.createGenerator(ObjectWriteContext.empty(), bytes, JsonEncoding.UTF8)) {
             in.nextToken();
@@ -48,7 +47,7 @@ final class JsonPaths {
             }
             out.writeEndObject();
         }
-        return bytes.toByteArray();
+        return bytes.toArray();
     }
 
     /** Copies an object in which some members, which it has, get another value. */

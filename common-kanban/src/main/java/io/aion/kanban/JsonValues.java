@@ -1,6 +1,5 @@
 package io.aion.kanban;
 
-import java.io.ByteArrayOutputStream;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,11 +30,11 @@ public final class JsonValues {
     public static byte[] write(String name, @Nullable Object value, KanbanLimits limits) {
         Object frozen =
                 Kanban.of(Collections.singletonMap(name, value)).metadata().get(name);
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        Bytes bytes = new Bytes();
         try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), bytes, JsonEncoding.UTF8)) {
             KanbanJsonWriter.value(out, name, frozen, limits);
         }
-        return bytes.toByteArray();
+        return bytes.toArray();
     }
 
     /** Whether a value has only texts, numbers, booleans, nulls, and lists and maps that were not made from records. */

@@ -1,6 +1,5 @@
 package io.aion.kanban;
 
-import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -32,12 +31,12 @@ final class KanbanJsonWriter {
 
     static byte[] write(Kanban kanban, KanbanLimits limits) {
         limits.checkFiles(kanban.fileList().size());
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        Bytes bytes = new Bytes();
         try (JsonGenerator out = FACTORY.createGenerator(ObjectWriteContext.empty(), bytes, JsonEncoding.UTF8)) {
             new KanbanJsonWriter(out, limits).kanban(kanban);
         }
         limits.checkBytes(bytes.size());
-        return bytes.toByteArray();
+        return bytes.toArray();
     }
 
     /** Writes one value of a kanban's metadata. */

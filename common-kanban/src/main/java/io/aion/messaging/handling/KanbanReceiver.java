@@ -12,6 +12,7 @@ import io.aion.messaging.message.Micros;
 import io.aion.messaging.message.Receipt;
 import io.aion.messaging.receiving.KanbanReader;
 import io.aion.messaging.receiving.QueueDelivery;
+import io.aion.messaging.sending.KanbanSender;
 import io.aion.messaging.sending.OutputSender;
 import io.aion.threads.Threads;
 import io.aion.topology.Names;
@@ -68,15 +69,7 @@ public final class KanbanReceiver implements AutoCloseable {
     private final AtomicBoolean watchingClock = new AtomicBoolean();
     private volatile boolean interrupted;
 
-    /**
-     * Starts to handle kanban. Returns at once, also while RabbitMQ or the queue is missing.
-     *
-     * @param connection to receive on
-     * @param sender for outputs, on another connection; it should wait for exchanges
-     * @param payloads of this instance; the caller closes them after this receiver
-     * @param gather how long a receipt waits for more kanban, for an instance with a short cycle
-     */
-    public KanbanReceiver(
+    private KanbanReceiver(
             BrokerConnection connection,
             OutputSender sender,
             String queue,
@@ -100,6 +93,38 @@ public final class KanbanReceiver implements AutoCloseable {
         reader = KanbanReader.open(connection, null, queue, settings.reader(), this::received, clock);
         watchClock();
         opened.complete(null);
+    }
+
+    /**
+     * Starts to handle kanban. Returns at once, also while RabbitMQ or the queue is missing.
+     *
+     * @param connection to receive on
+     * @param sender for outputs, on another connection; it should wait for exchanges
+     * @param payloads of this instance; the caller closes them after this receiver
+     */
+    public static KanbanReceiver open(
+            BrokerConnection connection,
+            KanbanSender sender,
+            String queue,
+            ReceiverSettings settings,
+            Handler handler,
+            Payloads payloads,
+            Clock clock) {
+        return open(
+                connection, OutputSender.persistent(sender), queue, settings, handler, payloads, clock, Duration.ZERO);
+    }
+
+    /** The same for an instance with a short cycle, whose receipts wait so long for more kanban. */
+    public static KanbanReceiver open(
+            BrokerConnection connection,
+            OutputSender sender,
+            String queue,
+            ReceiverSettings settings,
+            Handler handler,
+            Payloads payloads,
+            Clock clock,
+            Duration gather) {
+        return new KanbanReceiver(connection, sender, queue, settings, handler, payloads, clock, gather);
     }
 
     /** Its reader's counters. */

@@ -18,7 +18,6 @@ import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.message.Target;
 import io.aion.messaging.receiving.KanbanReader;
 import io.aion.messaging.sending.KanbanSender;
-import io.aion.messaging.sending.OutputSender;
 import io.aion.testing.OnRabbitMq;
 import io.aion.topology.Names;
 import java.time.Duration;
@@ -80,9 +79,9 @@ class FullQueueTest {
         scene.fill(queue, 0, 100);
         try (BrokerConnection receiving = BrokerConnection.open(scene.address, "test receive");
                 KanbanSender sender = KanbanSender.open(scene.address, SenderSettings.DEFAULT, CLOCK);
-                KanbanReceiver receiver = new KanbanReceiver(
+                KanbanReceiver receiver = KanbanReceiver.open(
                         receiving,
-                        OutputSender.persistent(sender),
+                        sender,
                         queue,
                         ReceiverSettings.of("b", 1),
                         work -> {
@@ -92,8 +91,7 @@ class FullQueueTest {
                             work.finish(work.kanban());
                         },
                         ServiceScene.NO_PAYLOADS,
-                        CLOCK,
-                        Duration.ZERO)) {
+                        CLOCK)) {
             soon().until(() -> receiver.stats().handled() == 98);
             // On a new connection it comes again, alone at first.
             scene.host.closeConnections();

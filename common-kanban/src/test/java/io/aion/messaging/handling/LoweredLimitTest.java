@@ -14,13 +14,11 @@ import io.aion.messaging.SenderSettings;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.message.DeadHeaders;
 import io.aion.messaging.sending.KanbanSender;
-import io.aion.messaging.sending.OutputSender;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestBroker;
 import io.aion.topology.Names;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -92,9 +90,9 @@ class LoweredLimitTest {
 
     private static KanbanReceiver receiver(BrokerConnection receiving, KanbanSender sender, String queue, Path folder) {
         ReceiverSettings settings = ReceiverSettings.of("b", 1);
-        return new KanbanReceiver(
+        return KanbanReceiver.open(
                 receiving,
-                OutputSender.persistent(sender),
+                sender,
                 queue,
                 settings.withReader(settings.reader().withFolder(folder)),
                 work -> {
@@ -105,8 +103,7 @@ class LoweredLimitTest {
                     work.finish(i == 20 ? LARGE : work.kanban());
                 },
                 ServiceScene.NO_PAYLOADS,
-                CLOCK,
-                Duration.ZERO);
+                CLOCK);
     }
 
     private static GetResponse one(Map<String, GetResponse> dead, String id) {

@@ -12,10 +12,8 @@ import io.aion.messaging.SenderSettings;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.messaging.message.Receipt;
 import io.aion.messaging.sending.KanbanSender;
-import io.aion.messaging.sending.OutputSender;
 import java.time.Clock;
 import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -95,15 +93,8 @@ class ReceiptSenderTest extends ServiceScene {
     private KanbanReceiver receiver(BrokerConnection receiving, KanbanSender sender, Handler handler)
             throws InterruptedException {
         scene.fill(queue, 0, ALL);
-        return new KanbanReceiver(
-                receiving,
-                OutputSender.persistent(sender),
-                queue,
-                ReceiverSettings.of("b", 1),
-                handler,
-                ServiceScene.NO_PAYLOADS,
-                CLOCK,
-                Duration.ZERO);
+        return KanbanReceiver.open(
+                receiving, sender, queue, ReceiverSettings.of("b", 1), handler, ServiceScene.NO_PAYLOADS, CLOCK);
     }
 
     /** The kanban that the receipts tell of. */

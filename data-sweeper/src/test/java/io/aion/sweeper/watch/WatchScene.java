@@ -22,7 +22,6 @@ import io.aion.messaging.handling.KanbanReceiver;
 import io.aion.messaging.message.LogBatch;
 import io.aion.messaging.message.Target;
 import io.aion.messaging.sending.KanbanSender;
-import io.aion.messaging.sending.OutputSender;
 import io.aion.sweeper.waiting.Delays;
 import io.aion.sweeper.waiting.PathHash;
 import io.aion.testing.OnRabbitMq;
@@ -158,9 +157,9 @@ abstract class WatchScene {
     KanbanReceiver receive(BrokerConnection receiving, String service) {
         Payloads none = new Payloads(
                 service + "_1", Path.of("/nowhere"), Cache.at(CacheSettings.NONE), CacheSettings.NONE, CLOCK);
-        return new KanbanReceiver(
+        return KanbanReceiver.open(
                 receiving,
-                OutputSender.persistent(sender),
+                sender,
                 Names.beforeQueue(service, 1),
                 ReceiverSettings.of(service, 1),
                 work -> {
@@ -169,8 +168,7 @@ abstract class WatchScene {
                     }
                 },
                 none,
-                CLOCK,
-                Duration.ZERO);
+                CLOCK);
     }
 
     /** As the gateway for gRPC does: nothing in the log says that a kanban was handled. */
