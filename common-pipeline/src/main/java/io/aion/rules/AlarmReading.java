@@ -41,7 +41,7 @@ final class AlarmReading {
         }
         long time = advance(own, group, now);
         try {
-            judge(new Scope(own, input.sender(), settings.context.zone(), input.budget()), time);
+            judge(new Scope(own, input.sender(), settings.context.zone(), new Budget()), time);
         } catch (Refusal e) {
             // Nobody knows now whether the trouble is over, so the wait before clearing begins anew.
             if (alarm.clearing == null) {
@@ -67,7 +67,7 @@ final class AlarmReading {
         // Each sender has a clock of its own. If the tag is ahead of that, it has another sender or the clock was set
         // back.
         boolean behind = machine.time() + SourceClock.MAX_OVERTAKEN < alarm.latest;
-        boolean otherWay = alarm.isOtherWay(input.sender()) && alarm.latest <= input.arrived();
+        boolean otherWay = !input.sender().equals(alarm.latestSender) && alarm.latest <= input.arrived();
         if (alarm.phase != Phase.NORMAL && (machine.overtaken() || (behind && otherWay))) {
             return Step.NONE;
         }

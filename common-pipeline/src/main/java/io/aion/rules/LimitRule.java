@@ -29,6 +29,9 @@ final class LimitRule extends AlarmRule {
     private static final String TAG = "tag";
     private static final String VALUE = "value";
 
+    /** A raised alarm notes the time of its tag's latest value so often, in ms. Another sender's older one then can't clear it. */
+    private static final long NOTE_TIME_EVERY = 10_000;
+
     /** Of the tags that wait, are raised or are shelved. The rest of the state is for each machine's clock and {@link #LEFT_OUT}. */
     static final int MAX_TAGS = RuleState.MAX_ENTRIES - 1_000;
 
@@ -121,7 +124,8 @@ final class LimitRule extends AlarmRule {
     private static boolean changes(
             Map<String, @Nullable Object> entry, Limit limit, @Nullable Object value, String raised, long time) {
         if (!AlarmEntry.is(entry, Phase.PENDING)) {
-            return value != null && !limit.side(value, raised).equals(raised);
+            boolean due = !raised.equals(Limit.OK) && time - NOTE_TIME_EVERY >= Metadata.whole(entry, "latest", time);
+            return value != null && (due || !limit.side(value, raised).equals(raised));
         }
         return time >= Metadata.whole(entry, "deadline")
                 || (value != null

@@ -130,6 +130,16 @@ class LimitRuleTest {
     }
 
     @Test
+    void aValueOfAnotherSenderOrOfNoneThatIsOlderThanTheLatestClearsNothing() {
+        RuleBench bench = bench(",heat,,80").live(0, "{heat: 90}").live(600_000, "{heat: 91}");
+
+        bench.send(RuleBench.kanban("{heat: 20}"), "window", 300_000);
+        bench.send(RuleBench.kanban("{heat: 20}"), "", 300_000);
+
+        assertThat(bench.takeKeys()).containsExactly("raised 0");
+    }
+
+    @Test
     void allTagsFollowAClockThatIsSetBack() {
         RuleBench bench = bench(",heat,,80\n,bar,,9").live(0, "{heat: 90, bar: 10}");
         bench.take();

@@ -1,6 +1,5 @@
 package io.aion.log;
 
-
 import io.aion.threads.Monitors;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,6 +1,5 @@
 package io.aion.messaging.connection;
 
-
 import com.rabbitmq.client.Connection;
 import io.aion.threads.Monitors;
 import java.time.Duration;
