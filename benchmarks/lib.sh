@@ -21,6 +21,7 @@ limit_of() {
     first | store | sweep | breaks | inspection | detector | plant) echo 1800 ;;
     offline | hangs | power-cuts | inspection-line) echo 3600 ;;
     pods | away | wear | memory) echo 4800 ;;
+    plant-outage) echo $((1200 + ${AION_BENCH_READINGS:-300000} / 100)) ;;
   esac
 }
 

@@ -30,8 +30,9 @@ PATIENCE = 300  # seconds for a start
 class Plant:
     """The PLCs of one contestant, and what it has made of them."""
 
-    def __init__(self, name: str, plcs: int) -> None:
+    def __init__(self, name: str, plcs: int, alarm_every: int = ALARM_EVERY) -> None:
         self.name = name
+        self.alarm_every = alarm_every
         self.table = name.lower().replace("-", "_")
         self.readings = [0] * plcs
         self.alarming = False
@@ -43,7 +44,7 @@ class Plant:
         count = self.readings[plc] = self.readings[plc] + 1
         values = [count, *range(301, 400)]
         values[10::10] = [400 + (count * 7 + plc * 13 + register) % 200 for register in range(9)]
-        if self.alarming and plc < ALARMING and (count + plc) % ALARM_EVERY == 0:
+        if self.alarming and plc < ALARMING and (count + plc) % self.alarm_every == 0:
             values[10] = 999
             self.exceeded[plc].append(time.monotonic())
         return values
