@@ -19,8 +19,6 @@ import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -102,7 +100,7 @@ class StaticTopicsTest {
             Subscription subscription = late.subscribe("t", StaticStore.BEGINNING);
             FutureTask<List<Integer>> read = new FutureTask<>(() -> read(subscription, 1));
             Thread reader = Thread.ofPlatform().start(read);
-            await().atMost(WAIT).until(() -> LockSupport.getBlocker(reader) instanceof Condition);
+            await().atMost(WAIT).until(() -> reader.getState() == Thread.State.TIMED_WAITING);
             store.add("t", kanban(7));
             late.start();
             assertThat(read.get()).containsExactly(7);
