@@ -68,9 +68,10 @@ def kind_for(value: object) -> Kind:
 def fitted(value: object, column: Column) -> object:
     """The value in a form that the column keeps as it is, or that the database refuses by itself. Raises Misfit."""
     kind = column.kind
-    if type(value) is float and kind is Kind.DOUBLE and column.scale is None:  # most values of a plant, so spare them the checks
+    # Nearly all cells of a plant are one of these three, so spare them the checks.
+    if value is None or (type(value) is str and kind is Kind.TEXT and value.isascii()):
         return value
-    if value is None or (isinstance(value, bool) and kind is not Kind.TEXT):
+    if (type(value) is float and kind is Kind.DOUBLE and column.scale is None) or (isinstance(value, bool) and kind is not Kind.TEXT):
         return value
     if kind not in (Kind.TEXT, Kind.OTHER) and kind_for(value) is Kind.UNTYPED:
         return None
