@@ -52,7 +52,7 @@ the_spring_guide_runs_as_a_pod() {
   quietly "$project/clients/java/guide/run" --images "$work" docker://eclipse-temurin:25-jre
   for service in on-17 orders; do
     quietly "$cluster/load" -n "$(nodes_of_pods)" "$work/$service.tar"
-    sed -i "/^microservices:/a\  $service: {tag: \"1\", always: yes, resources: {limits: {memory: 512Mi}}}" "$work/git/services.yml"
+    sed -i "/^microservices:/a\  $service: {tag: \"1\", startup: yes, always: yes, resources: {limits: {memory: 512Mi}}}" "$work/git/services.yml"
     quietly k apply -k "$work/git"
     soon is_deployed "$service-001"
     soon all_run
