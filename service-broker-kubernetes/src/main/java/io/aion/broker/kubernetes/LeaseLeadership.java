@@ -176,7 +176,11 @@ public final class LeaseLeadership implements Leadership {
         String told = "";
         while (term() == term && !closed) {
             try {
-                label.take();
+                synchronized (label) {
+                    if (!closed) {
+                        label.take();
+                    }
+                }
                 labelled = term;
                 return;
             } catch (RuntimeException e) {
@@ -206,10 +210,13 @@ public final class LeaseLeadership implements Leadership {
             closed = true;
             tenure = tenure.ended();
         }
-        CompletableFuture<?> last = standing;
-        if (last != null) {
-            last.cancel(true);
+        // An interrupt does not take a request back. A late one for the label would take it from the next leader.
+        synchronized (label) {
+            CompletableFuture<?> last = standing;
+            if (last != null) {
+                last.cancel(true);
+            }
+            threads.shutdownNow();
         }
-        threads.shutdownNow();
     }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executors;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -51,6 +52,9 @@ public final class FakeLeases {
         private final HttpServer server;
         private volatile boolean refuses;
 
+        /** Whoever holds it delays the patches of pods. */
+        final ReentrantLock patches = new ReentrantLock();
+
         public Way() throws IOException {
             server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
             server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
@@ -75,6 +79,8 @@ public final class FakeLeases {
             } else if (path.contains("/leases")) {
                 lease(exchange, body);
             } else if (path.contains("/pods/")) {
+                patches.lock();
+                patches.unlock();
                 label(exchange, path, body);
             } else if (path.endsWith("/pods")
                     && exchange.getRequestURI().getQuery() != null

@@ -43,6 +43,21 @@ class LeaseLeadershipTest {
         assertThat(second.term()).isEqualTo(1);
     }
 
+    /** Or its late request would take the label from the next one. */
+    @Test
+    void whoLeavesKeepsTheLeaseUntilItsRequestForTheLabelHasEnded() throws Exception {
+        FakeLeases.Way way = way();
+        way.patches.lock();
+        LeaseLeadership first = broker("first", way, Duration.ofHours(1));
+        await().until(way.patches::hasQueuedThreads);
+        Thread leaving = Thread.ofPlatform().start(first::close);
+        await().until(() -> leaving.getState() == Thread.State.BLOCKED || !leaving.isAlive());
+        assertThat(leases.holder()).isEqualTo("first");
+        way.patches.unlock();
+        leaving.join();
+        assertThat(leases.holder()).isEmpty();
+    }
+
     @Test
     void whoCanNotRenewStopsBeforeAnotherBeginsAndComesBack() throws Exception {
         FakeLeases.Way way = way();
@@ -118,10 +133,10 @@ class LeaseLeadershipTest {
                         "lease",
                         name,
                         duration,
-                        Duration.ofSeconds(4),
+                        duration.multipliedBy(2).dividedBy(3),
                         Duration.ofMillis(100),
                         Duration.ofMillis(50),
-                        Duration.ofSeconds(1)),
+                        duration.dividedBy(3)),
                 Clock.systemUTC());
         open.push(leadership);
         leadership.start(() -> {});
