@@ -1,5 +1,8 @@
 """Carries the steps out. A person tries again while the device does not answer, and so do these."""
 
+import os
+import shutil
+import tempfile
 import threading
 import time
 from functools import partial
@@ -100,6 +103,16 @@ class Operations:
             self._apply(rollback=False)
         time.sleep(seconds / 2)
         send_signal(pids, "CONT")
+
+    def fill_disk(self, seconds: int) -> None:
+        """Leaves 500 MB, which is half of what RabbitMQ asks for."""
+        disk = next(folder for folder in self.device.home.parents if folder.is_mount())
+        if not disk.name.startswith("aion-endurance."):
+            print("left out: only root gets a disk of its own to fill")
+            return
+        with tempfile.TemporaryFile(dir=disk) as ballast:
+            os.posix_fallocate(ballast.fileno(), 0, shutil.disk_usage(disk).free - 500_000_000)
+            time.sleep(seconds)
 
     def write_cache(self) -> None:
         until("the cache takes a value", lambda: self.device.redis("SET", "endurance", "1", "EX", "600"))

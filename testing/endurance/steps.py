@@ -26,11 +26,11 @@ def steps_of(seed: int, seconds: int, parts: Sequence[str]) -> list[Step]:
     dice = random.Random(seed)
     lanes = {"people": changes(dice), "device": failures(dice, parts), "plant": outages(dice), "load": bursts(dice), "care": care(dice)}
     # A further lane comes last, so that each seed keeps its other steps.
-    lanes |= {"extras": extras(dice), "shapes": shapes(dice), "queues": fills(dice)}
+    lanes |= {"extras": extras(dice), "shapes": shapes(dice), "queues": fills(dice), "disk": full_disks(dice)}
     steps = []
     for lane, draws in lanes.items():
-        # A short run has no time for a full queue.
-        at = dice.randint(1, 20) + (45 if lane == "queues" else 0)
+        # A short run has no time for a full queue or disk.
+        at = dice.randint(1, 20) + {"queues": 45, "disk": 100}.get(lane, 0)
         while at < seconds:
             length, operation, arguments = next(draws)
             steps.append(Step(at, lane, operation, arguments))
@@ -92,6 +92,12 @@ def fills(dice: random.Random) -> Draws:
     while True:
         seconds = dice.choice([20, 100])
         yield seconds + dice.randint(120, 300), "fill", [seconds]
+
+
+def full_disks(dice: random.Random) -> Draws:
+    while True:
+        seconds = dice.choice([20, 110])
+        yield seconds + dice.randint(120, 300), "fill_disk", [seconds]
 
 
 def care(dice: random.Random) -> Draws:
