@@ -3,7 +3,7 @@
 import contextlib
 import itertools
 import time
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 import aion
@@ -65,9 +65,9 @@ class Table:
         if not rows:
             return
         try:
-            if self._database.connect() or time.monotonic() - self._read_at > LAYOUT_AGE or not all(map(self._suits, rows.values())):
+            if self._database.connect() or time.monotonic() - self._read_at > LAYOUT_AGE or not (fitted := self._in_known_layout(rows)):
                 self._read_layout([{**one.shared, **self._tag_sample} for one in rows.values()])
-            fitted = batch.prepared(lambda work: self._fitted(work, rows[work]))
+                fitted = batch.prepared(lambda work: self._fitted(work, rows[work]))
             for together in [fitted] if self._layout.atomic else [[one] for one in fitted]:
                 self._commit(batch, dict(together))
         except DatabaseError as error:
@@ -89,26 +89,21 @@ class Table:
         # The database has the best words for a column that it lacks.
         self._columns = own | {name: self._layout.column(name) or Column(name) for name in (*self._templates, *self._tag_sample)}
 
-    def _suits(self, rows: _Rows) -> bool:
-        """Whether the layout that it knows takes the rows. Only that of the moment may send a kanban to `dead`."""
+    def _in_known_layout(self, rows: Mapping[aion.Work, _Rows]) -> list[tuple[aion.Work, list[Row]]]:
+        """Empty unless that takes all rows. Only the layout of the moment may send a kanban to `dead`."""
         try:
-            return all(
-                columns.fitted(value, self._columns[name]) is None or self._columns[name].kind is not Kind.UNTYPED or not self._database.retype
-                for row in (rows.shared, *rows.each)
-                for name, value in row.items()
-            )
-        except Misfit:
-            return False
+            fitted = [(work, self._fitted(work, own)) for work, own in rows.items()]
+        except aion.GiveUp:
+            return []
+        untyped = [name for name, column in self._columns.items() if column.kind is Kind.UNTYPED and self._database.retype]
+        return [] if any(row[name] is not None for name in untyped for _, own in fitted for row in own) else fitted
 
     def _fitted(self, work: aion.Work, rows: _Rows) -> list[Row]:
         """With their cells in the order of the columns."""
-
-        def fit(cells: Row) -> dict[str, object]:
-            return {name: columns.fitted(cells[name], column) for name, column in self._columns.items() if name in cells}
-
+        cells, known = {ID: work.id, TIME: template.flow_start(work), **rows.shared}, self._columns
         try:
-            shared = fit({ID: work.id, TIME: template.flow_start(work), **rows.shared})
-            return [shared | fit(cells) for cells in rows.each]
+            shared = {name: columns.fitted(cells[name], column) for name, column in known.items() if name in cells}
+            return [shared | {name: columns.fitted(value, known[name]) for name, value in own.items()} for own in rows.each]
         except Misfit as misfit:
             raise self._refusal(misfit) from None
 
