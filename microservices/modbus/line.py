@@ -59,7 +59,8 @@ class Line:
         wait = min(self._timeout, max(spare, SHORTEST_WAIT, 2 * max(self._answer_times.values(), default=0)))
         # An RTU answer does not say which addresses it is for. So the same kind of request must wait until the overdue answer can't come any more.
         kind = (unit, pdu[0], answer_size)
-        time.sleep(max(self._overdue.pop(kind, 0) - time.monotonic(), 0))
+        if kind in self._overdue:
+            time.sleep(max(self._overdue.pop(kind) - time.monotonic(), 0))
         silent, asked = self._unanswered
         if self._neighbours_listen:
             time.sleep(max(asked + LISTENING - time.monotonic(), 0))

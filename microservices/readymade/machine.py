@@ -1,6 +1,7 @@
 """What the ready-mades for machines share. machine_reader.py has the cycle, and machine_writer.py the rules for writing."""
 
 import functools
+import math
 import time
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -17,6 +18,7 @@ from readymade.service import Service
 from readymade.tags import TagList
 from readymade.values import writables
 
+TOGETHER = 64  # links at most that are read at the same moment; hundreds of threads would spend the cycle in handing Python's lock around
 WRITE_PAUSE = 2.0  # seconds at most between two attempts to write; a longer pause would outlast `maxAge`
 
 
@@ -51,14 +53,15 @@ def link_to(name: str, subject: str, read: Mapping[str, str], settings: MachineS
 def run_machines(service: Service, settings: MachineSettings, links: Sequence[Link]) -> None:
     """Runs until the process is asked to stop. Each link is read on a thread of its own, so none waits for another."""
     every = settings["every"] / 1000
-    beat = Beat(time.monotonic(), every, min(GATHER, every / 10) if len(links) > 1 else 0)
+    began, groups = time.monotonic(), math.ceil(len(links) / TOGETHER)
 
-    def read(link: Link) -> None:
+    def read(number: int, link: Link) -> None:
+        beat = Beat(began + number % groups * every / groups, every, min(GATHER, every / groups / 10) if len(links) > 1 else 0)
         units = {unit: _reporting(settings, unit) for unit in link.units if unit.read}
         MachineReader(service, link.connection, units, beat).run()
         link.finally_read()
 
-    sources = [functools.partial(read, link) for link in links if any(unit.read for unit in link.units)]
+    sources = [functools.partial(read, number, link) for number, link in enumerate(links) if any(unit.read for unit in link.units)]
     if "machines" in settings:
         units = [unit for link in links for unit in link.units]
         log.addFilter(SentenceLimit(units))
