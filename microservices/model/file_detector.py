@@ -29,7 +29,7 @@ class FileDetector:
             raise Unusable(f"can't be opened: {one_line(error)}; take a detector that is exported to ONNX") from None
 
     def __call__(self, picture: Image.Image) -> dict[str, Any]:
-        found = self._detector.find(*picture.size, lambda *size: np.asarray(picture.resize(size, Image.Resampling.BILINEAR)))
+        found = self._detector.find(*picture.size, lambda *size: np.asarray(picture.resize(size, Image.Resampling.BILINEAR, reducing_gap=1)))
         rows, _ = best_rows(found, self._least)
         corners, labels = np.clip(found.corners, 0, 1), self._detector.labels
         return {

@@ -58,7 +58,8 @@ def read(file: Path) -> bytes:
 def picture(data: bytes) -> Image.Image:
     """Upright, in RGB of 8 bits. Raises GiveUp."""
     try:
-        found = ImageOps.exif_transpose(_opened(data))
+        found: Image.Image = _opened(data)
+        ImageOps.exif_transpose(found, in_place=True)
         if max(found.size) > MAX_ASPECT * min(found.size):
             raise aion.GiveUp(f"its picture of {found.width} x {found.height} pixels is too narrow for a model")
         if found.mode.startswith(("I", "F")):  # Pillow would clip the values instead of scaling them.
@@ -71,7 +72,7 @@ def picture(data: bytes) -> Image.Image:
             found = scaled
         if found.has_transparency_data:  # Transparent pixels are mostly black, like the text on them.
             found = Image.alpha_composite(Image.new("RGBA", found.size, "white"), found.convert("RGBA"))
-        return found.convert("RGB")
+        return found if found.mode == "RGB" else found.convert("RGB")
     except Image.UnidentifiedImageError:
         raise aion.GiveUp(f"its input is not a picture in {', '.join(PICTURES)}, or has floats in colour") from None
     except (OSError, ValueError, SyntaxError, Image.DecompressionBombError) as error:
