@@ -36,6 +36,7 @@ class LimitFilesTest extends HostedRules {
             try (Running host = new Running(wires, TestRedis.get())) {
                 host.follow(FILE);
                 host.awaitAlarms("beyond", HEAT, BAR);
+                host.awaitTrouble("beyond FAILED");
                 assertThat(host.host.troubles(List.of()).all().toString()).contains("limits.csv:2: error");
 
                 save("bar,5");
