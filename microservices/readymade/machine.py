@@ -18,7 +18,7 @@ from readymade.service import Service
 from readymade.tags import TagList
 from readymade.values import writables
 
-TOGETHER = 64  # links at most that are read at the same moment; hundreds of threads would spend the cycle in handing Python's lock around
+TOGETHER = 64  # links at most in a group, whose readings go to RabbitMQ at once
 WRITE_PAUSE = 2.0  # seconds at most between two attempts to write; a longer pause would outlast `maxAge`
 
 
@@ -56,7 +56,9 @@ def run_machines(service: Service, settings: MachineSettings, links: Sequence[Li
     began, groups = time.monotonic(), math.ceil(len(links) / TOGETHER)
 
     def read(number: int, link: Link) -> None:
-        beat = Beat(began + number % groups * every / groups, every, min(GATHER, every / groups / 10) if len(links) > 1 else 0)
+        # Group after group, and link after link: threads that wake together spend their time in handing Python's lock around.
+        (place, group), linger = divmod(number, groups), min(GATHER, every / groups / 10) if len(links) > 1 else 0
+        beat = Beat(began + group * every / groups + place * linger / TOGETHER, every, linger)
         units = {unit: _reporting(settings, unit) for unit in link.units if unit.read}
         MachineReader(service, link.connection, units, beat).run()
         link.finally_read()

@@ -43,7 +43,7 @@ class _Turn:
 
 
 class Beat(NamedTuple):
-    """The cycle that a group of machines keeps, also after an outage. Their readings then share the syncs of RabbitMQ's disk."""
+    """The cycle that a connection keeps, also after an outage. The readings of its neighbours then share the syncs of RabbitMQ's disk."""
 
     began: float
     every: float
