@@ -31,6 +31,8 @@ final class PageServices implements PublishedPorts {
     /** Somebody may have deleted one, or freed a port. */
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(30);
 
+    private static final Duration ENDS_WITHIN = Duration.ofSeconds(10);
+
     /** Forbidden, as by a quota, and invalid, as for a node port that is taken. */
     private static final Set<Integer> REFUSALS = Set.of(403, 422);
 
@@ -166,8 +168,14 @@ final class PageServices implements PublishedPorts {
         resource.fieldManager(Cluster.MANAGER).forceConflicts().serverSideApply();
     }
 
+    /** Waits for its thread, which would otherwise fail in the client that is closed next. */
     @Override
     public void close() {
         thread.interrupt();
+        try {
+            boolean _ = thread.join(ENDS_WITHIN);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

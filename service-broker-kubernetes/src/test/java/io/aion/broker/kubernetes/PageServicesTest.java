@@ -8,6 +8,9 @@ import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -20,13 +23,33 @@ class PageServicesTest {
         public void onChange(Consumer<ServicesFile> listener) {}
     }
 
+    private final Desired file = new Fixed(
+            ServicesParser.parse(FILE.getBytes(StandardCharsets.UTF_8), "")
+                    .file()
+                    .orElseThrow(),
+            true);
+
+    @Test
+    void aLookThatHasBegunEndsBeforeTheClientIsClosed() throws IOException {
+        CompletableFuture<Thread> looking = new CompletableFuture<>();
+        BooleanSupplier actsOnceClosed = () -> {
+            looking.complete(Thread.currentThread());
+            while (!Thread.currentThread().isInterrupted()) {
+                LockSupport.park();
+            }
+            return true;
+        };
+        try (FakeKubernetes kubernetes = new FakeKubernetes();
+                KubernetesAccess access = kubernetes.access()) {
+            PageServices pages = PageServices.start(access.client(), new Entrances("prj", "n"), file, actsOnceClosed);
+            Thread thread = looking.join();
+            pages.close();
+            assertThat(thread.isAlive()).isFalse();
+        }
+    }
+
     @Test
     void aRefusalIsTroubleUntilKubernetesTakesThePageAndAnOutageChangesNothing() throws IOException {
-        Desired file = new Fixed(
-                ServicesParser.parse(FILE.getBytes(StandardCharsets.UTF_8), "")
-                        .file()
-                        .orElseThrow(),
-                true);
         try (FakeKubernetes kubernetes = new FakeKubernetes();
                 KubernetesAccess access = kubernetes.access();
                 PageServices pages = PageServices.start(access.client(), new Entrances("prj", "n"), file, () -> true)) {
