@@ -13,6 +13,8 @@ import aion
 
 from readymade.retry import Backoff, TryLater
 
+BURST_GAP = 0.01  # seconds at most between two kanban that count as having come together
+
 Prepared = TypeVar("Prepared")
 
 
@@ -55,8 +57,31 @@ class Batch:
         return Batch(dict(outcomes[:middle])), Batch(dict(outcomes[middle:]))
 
     def _fail(self, error: Exception) -> None:
-        for work in self:
-            self._outcomes.pop(work).set_exception(error)
+        """The first kanban. Several must not share an error: its traceback would grow with each, and the client reads it for each."""
+        self._outcomes.pop(next(iter(self._outcomes))).set_exception(error)
+
+
+class _WakeUps:
+    """Wakes the handlers that another thread settles within `gap` seconds at once. They then share a receipt and an acknowledgement."""
+
+    def __init__(self, gap: float) -> None:
+        self._gap = gap
+        self._due: list[asyncio.Future[None]] = []
+        self._lock = threading.Lock()
+
+    def add(self, settled: asyncio.Future[None]) -> None:
+        with self._lock, suppress(RuntimeError):  # the event loop has ended
+            self._due.append(settled)
+            if len(self._due) == 1:
+                loop = settled.get_loop()
+                loop.call_soon_threadsafe(loop.call_later, self._gap, self._wake)
+
+    def _wake(self) -> None:
+        with self._lock:
+            due, self._due = self._due, []
+        for settled in due:
+            if not settled.cancelled():
+                settled.set_result(None)
 
 
 class Batches:
@@ -72,29 +97,42 @@ class Batches:
         self._stopping = stopping
         self._backoff = Backoff("the delivery", stopping)
         self._waiting: queue.SimpleQueue[tuple[aion.Work, Future[None]]] = queue.SimpleQueue()
+        self._full = threading.Event()
+        self._wake_ups = _WakeUps(min(linger, BURST_GAP))
         threading.Thread(target=self._run, name="batches", daemon=True).start()
 
     async def handle(self, work: aion.Work) -> None:
         """The handler for AION's client. Returns when the kanban is delivered."""
         outcome: Future[None] = Future()
-        outcome.set_running_or_notify_cancel()  # so the end of the client can't cancel it under the thread
         self._waiting.put((work, outcome))
-        await asyncio.wrap_future(outcome)
+        if self._waiting.qsize() >= self._size - 1:
+            self._full.set()
+        settled = asyncio.get_running_loop().create_future()
+        outcome.add_done_callback(lambda _: self._wake_ups.add(settled))
+        await settled
+        outcome.result()
 
     def _run(self) -> None:
         while True:
             taken = [self._waiting.get()]
+            # After a crash, RabbitMQ hands out one at a time.
+            if self._linger and not taken[0][0].repeated:
+                self._await_burst()
             taken += [self._waiting.get() for _ in range(min(self._waiting.qsize(), self._size - 1))]
-            until = time.monotonic() + self._linger
-            # A single one does not wait: after a crash, RabbitMQ hands out one at a time.
-            with suppress(queue.Empty):
-                while 1 < len(taken) < self._size:
-                    taken.append(self._waiting.get(timeout=max(0, until - time.monotonic())))
             self._settle(Batch(dict(taken)))
+
+    def _await_burst(self) -> None:
+        """Sleeps through it: to wake for each kanban would cost more than its row."""
+        if self._waiting.empty():
+            time.sleep(BURST_GAP)
+        self._full.clear()
+        if 0 < self._waiting.qsize() < self._size - 1:
+            self._full.wait(self._linger)
 
     def _settle(self, batch: Batch) -> None:
         if self._stopping.is_set():
-            batch._fail(TryLater("the process stops"))  # the client gives them back to the queue
+            while batch:
+                batch._fail(TryLater("the process stops"))  # the client gives them back to the queue
             return
         try:
             self._backoff.until_done(lambda: self._attempt(batch))
@@ -102,7 +140,7 @@ class Batches:
             if len(batch) > 1:
                 for half in batch._halves():
                     self._settle(half)
-            else:
+            elif batch:
                 batch._fail(error)
         else:
             for work in batch:

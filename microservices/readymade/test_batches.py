@@ -4,6 +4,7 @@ import asyncio
 import itertools
 import threading
 import time
+import traceback
 
 import aion
 from aion.testing import hand_over
@@ -94,3 +95,29 @@ def test_after_a_cut_only_those_come_again_that_are_not_settled():
 
     assert outcomes(window, 8) == ["", "", "no topic", "", "", "", "", ""]
     assert published == [0, 1, 3, 4, 5, 6, 7]
+
+
+def test_at_a_stop_the_traceback_does_not_grow_from_kanban_to_kanban():
+    """The client reads it for each, which took longer than a stop may."""
+    depths, stopping = [], threading.Event()
+
+    def away(_):
+        stopping.wait()
+        raise TryLater("away")
+
+    async def handle(work):
+        try:
+            await batches.handle(work)
+        except TryLater as failure:
+            depths.append(len(traceback.extract_tb(failure.__traceback__)))
+
+    async def run():
+        handlers = [asyncio.create_task(hand_over(handle)) for _ in range(500)]
+        await asyncio.sleep(0)
+        stopping.set()
+        await asyncio.gather(*handlers)
+
+    batches = Batches(away, 250, stopping)
+    asyncio.run(run())
+    assert len(depths) == 500
+    assert max(depths) < 20
