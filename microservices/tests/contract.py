@@ -8,6 +8,7 @@
 One that begins flows with messages from outside joins SourceContract in the same way. The machines have machine_contract.py.
 """
 
+import itertools
 import json
 from collections.abc import Callable
 from typing import NamedTuple
@@ -98,6 +99,19 @@ class Contract:
         assert_delivered(counterpart, sent)
         device.logs("works again")
         assert len(set(warnings(device))) == 1 and device.count("dead") == 0
+
+    def test_restarts_during_an_outage_keep_the_order(self, device, counterpart):
+        sent = put_all(device, map(reading, range(10)))
+        with device.channel.connection.channel() as earlier_process:
+            assert len(list(itertools.islice(earlier_process.consume("before.a.001"), len(sent)))) == len(sent)
+        with counterpart.proxy.refusing():
+            for _ in range(2):
+                until(lambda: device.count("before.a.001") == len(sent), "all kanban back in their queue")
+                device.start(counterpart.name, counterpart.settings)
+                until(lambda: device.count("before.a.001") == 0, "that it takes all which came back")
+                device.kill()
+        device.start(counterpart.name, counterpart.settings)
+        assert_delivered(counterpart, sent)
 
     def test_values_stay_what_they_were_and_a_bad_kanban_goes_to_dead_alone(self, device, counterpart):
         readings, halved = odd_readings(), reading(99, HALF_EMOJI)

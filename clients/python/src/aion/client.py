@@ -106,6 +106,8 @@ class Client:
 
         ``aionctl explain`` and the web page show its first 200 characters. It is dropped while RabbitMQ is slow or away.
         """
+        if self._receiver is not None:
+            self._receiver.outage(bool(reason))
         Progress(self.here, self._sender).teller(Trail(id=OUTAGE, flow=OUTAGE))(0, reason[:MAX_PROGRESS_TEXT])
 
     def _written(self, kanban: Kanban, payloads: Mapping[str, Given] | None) -> Output:

@@ -60,6 +60,8 @@ class Receiver:
         self._subscription = Subscription(here, at_once, self._freeing, self._on_message)
         self._receipts = Receipts(here, outputs.sender, self._subscription.together)
         self._handled: Delivery | None = None
+        self._in_outage = False
+        self._redelivered: Tag | None = None
         self._last = 0.0
         self._tasks: set[asyncio.Task[None]] = set()
         self._wire = Wire(here.url, f"{here.instance} receive", self)
@@ -102,6 +104,16 @@ class Receiver:
         if self._subscription.reading and not self._subscription.raised and not self._stopping.is_set():
             self._keep(asyncio.create_task(self._subscription.raise_prefetch([], ())))
 
+    def outage(self, lasts: bool) -> None:
+        """Notes whether the handler waits for its counterpart."""
+        self._in_outage = lasts
+        self._keep_order()
+
+    def _keep_order(self) -> None:
+        """Takes all redelivered kanban for a long wait. At the next restart, RabbitMQ would put a single one behind the others."""
+        if self._in_outage and not self._subscription.raised and self._redelivered and self._window.holds(self._redelivered):
+            self.make_way()
+
     async def _until(self, idle: float | None) -> None:
         loop = asyncio.get_running_loop()
         self._last = loop.time()
@@ -143,11 +155,12 @@ class Receiver:
         await self._subscription.open(channel)
         self._last = asyncio.get_running_loop().time()
         self._wire.proven()
+        self._keep_order()
         await self._make_way()
 
     def lost(self, channel: Channel) -> None:
         """Of Wire's User."""
-        self._subscription.channel = None
+        self._subscription.channel = self._redelivered = None
         # They come again; what is in the handler goes on, and is known then.
         for delivery in self._next:
             self._window.release(delivery, delivery.trail.id)
@@ -169,6 +182,9 @@ class Receiver:
         elif arrival is Arrival.NEW:
             self._next.append(delivery)
             self._wake.set()
+        if delivery.repeated:
+            self._redelivered = tag
+            self._keep_order()
 
     # The handler.
 

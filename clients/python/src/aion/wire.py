@@ -61,6 +61,7 @@ class Channel:
         self.refusal = ""
         """Why RabbitMQ does not take a message as it is, where it closed the channel over that."""
         self._published = 0
+        self._consumers = 0
         channel.add_on_close_callback(self._closed)
         channel.add_on_cancel_callback(self._cancelled)
 
@@ -85,8 +86,11 @@ class Channel:
             on_message(deliver, properties, body)
 
         await self._call(lambda done: self._channel.basic_qos(prefetch_count=prefetch, callback=done))
-        answer: Any = await self._call(lambda done: self._channel.basic_consume(queue, message, callback=done), begun)
-        return str(answer.method.consumer_tag)
+        # RabbitMQ 3.10 puts back what a channel's consumers hold in the order of their tags, and pika's are random.
+        self._consumers += 1
+        tag = f"aion-{self._consumers}"
+        await self._call(lambda done: self._channel.basic_consume(queue, message, consumer_tag=tag, callback=done), begun)
+        return tag
 
     async def cancel(self, tag: str) -> None:
         """Ends a consumer; what it was given stays unacknowledged."""
