@@ -2,30 +2,44 @@
 
 import asyncio
 import contextlib
+import gzip
 import shutil
+import signal
 import subprocess
 import sys
 import threading
 import time
+import uuid
+from collections.abc import Callable, Iterator
 from pathlib import Path
+from typing import NamedTuple
 
 import pg8000.native
+from aion_run import AionRun
 from disk_cost import processes
 from files import DATABASE, TAGS
-from row import PATIENCE, Plant, hear_aion, serve
+from row import ALARMS, PATIENCE, Plant, connect, hear_aion, serve
 
-AIONCTL = Path(__file__).parents[2] / "scripts/aionctl"
+THREE_DAYS = 13_000_000  # readings
+FRESH = 2  # seconds from a reading to its alarm
+AT_ONCE = 20  # copies that share a sync
+SPILL = "spill.before.history.001"
 LIVE, RAISED = "deadband: 0", "deadband: 0, every: 100ms"
 # The first tag counts the readings of its PLC, in 16 bits.
 OUT_OF_STEP = """SELECT count(*) FROM (SELECT value - lag(value) OVER (PARTITION BY plc ORDER BY arrival) AS step FROM aion WHERE tag = :tag) AS steps
 WHERE step NOT IN (1, -65535)"""
 
 
+class Size(NamedTuple):
+    memory: float  # MiB
+    disk: float  # MB
+
+
 class Run:
     """An AION that runs, with its PLCs and its database."""
 
-    def __init__(self, work: Path, first_port: int, plcs: int) -> None:
-        self.disk, self.port = work / "aion", first_port + DATABASE
+    def __init__(self, aion: AionRun, work: Path, first_port: int, plcs: int) -> None:
+        self.aion, self.disk, self.port = aion, work / "aion", first_port + DATABASE
         self.plant = Plant("AION", plcs, alarm_every=100)
         threading.Thread(target=asyncio.run, args=(serve([self.plant], first_port),), daemon=True).start()
         threading.Thread(target=hear_aion, args=(self.plant, work), daemon=True).start()
@@ -39,13 +53,46 @@ class Run:
     def stored(self) -> int:
         return self.query("SELECT count(*) FROM aion WHERE tag = :tag", tag=TAGS[0])
 
-    def change(self, old: str, new: str) -> None:
-        file = self.disk / "services.yml"
-        file.write_text(file.read_text().replace(old, new))
-        subprocess.run(["env", f"STATE={self.disk}/state", AIONCTL, "apply", "-f", file], stdout=sys.stderr, check=True)
+    def size(self) -> Size:
+        size = Size(sum(usage.mebibytes for usage in processes(self.disk).values()), shutil.disk_usage(self.disk).used / 1e6)
+        print(f"  {sum(self.plant.readings)} readings, {size.memory:.0f} MiB, {size.disk:.0f} MB", file=sys.stderr)
+        return size
 
-    def mebibytes(self) -> float:
-        return sum(usage.mebibytes for usage in processes(self.disk).values())
+    def kills(self) -> str:
+        return "; ".join(f"{self.seconds_to_alarm(kill):.0f} s" for kill in (self.aion.kill_rabbitmq, self.aion.kill_all_in_one))
+
+    def seconds_to_alarm(self, kill: Callable[[], None]) -> float:
+        began = time.monotonic()
+        kill()
+        self.plant.alarming = True
+        with connect(self.disk.parent) as connection:
+            for _, alarm, _ in connection.channel().consume(ALARMS, auto_ack=True, inactivity_timeout=PATIENCE):
+                if not alarm:
+                    raise SystemExit(f"no alarm came for {PATIENCE} s after a kill")
+                # The id of its flow begins with the time of the reading.
+                if time.time() - (uuid.UUID(alarm.correlation_id).int >> 80) / 1000 < FRESH:
+                    break
+        self.plant.alarming = False
+        return time.monotonic() - began
+
+    def pad_spill(self, readings: int) -> Iterator[Size]:
+        """With copies of its oldest pack. Reading the PLCs so often would take seven hours."""
+        with connect(self.disk.parent) as connection:
+            with connection.channel() as lent:
+                _, properties, pack = lent.basic_get(SPILL)
+            assert pack, "the outage was too short for a spill"
+            channel = connection.channel()
+            channel.tx_select()
+            for number in range(0, readings // int.from_bytes(gzip.decompress(pack)[:4]), AT_ONCE):
+                for _ in range(AT_ONCE):
+                    channel.basic_publish("", SPILL, pack, properties)
+                channel.tx_commit()
+                if number % 5_000 == 0:
+                    yield self.size()
+
+    def packs(self) -> int:
+        with connect(self.disk.parent) as connection:
+            return int(connection.channel().queue_declare(SPILL, passive=True).method.message_count or 0)
 
     def until_stored(self, readings: int) -> None:
         stored, moved = 0, time.monotonic()
@@ -61,35 +108,47 @@ def main(run: Run, readings: int, pg_ctl: list[str]) -> None:
     plant = run.plant
     run.until_stored(1)
     run.query("ALTER TABLE aion ADD arrival BIGSERIAL")
-    run.change(LIVE, RAISED)
+    run.aion.change(LIVE, RAISED)
     run.until_stored(sum(plant.readings) + 15_000)  # for the compilers
-    memory, used, first, began = run.mebibytes(), shutil.disk_usage(run.disk).used, sum(plant.readings), time.monotonic()
+    sizes, first, began = [run.size()], sum(plant.readings), time.monotonic()
 
     subprocess.run([*pg_ctl, "stop"], cwd="/", stdout=sys.stderr, check=True)
-    plant.alarming, most_memory, most_used = True, memory, used
-    while sum(plant.readings) < first + readings:
-        before = sum(plant.readings)
+    plant.alarming = True
+    while (before := sum(plant.readings)) < first + readings:
         time.sleep(10)
-        most_memory, most_used = max(most_memory, run.mebibytes()), max(most_used, shutil.disk_usage(run.disk).used)
-        print(f"  {before - first} readings, {run.mebibytes():.0f} MiB, {(shutil.disk_usage(run.disk).used - used) / 1e6:.0f} MB", file=sys.stderr)
+        sizes.append(run.size())
         if sum(plant.readings) == before:
             raise SystemExit(f"the PLCs are not read any more, after {before - first} readings")
-    plant.alarming, last, away = False, sum(plant.readings), time.monotonic() - began
-    run.change(RAISED, LIVE)
+    plant.alarming = False
+    print(f"| {before - first} readings, {(before - first) / (time.monotonic() - began):.0f} a second, while the database is away | |\n|---|---|")
+    time.sleep(FRESH)
+    print(f"| {len(plant.delays)} alarms, to raised: median; p99; slowest | {'; '.join(f'{plant.percentile(p):.0f}' for p in (0.5, 0.99, 1))} ms |")
+    print(f"| most memory and disk, more than before | {growth(sizes)} |")
+    print(f"| from a kill of RabbitMQ, and of all-in-one, to a fresh alarm | {run.kills()} |")
+    last = sum(plant.readings)
+    time.sleep(5)  # until those are packed
+    run.aion.change(RAISED, LIVE)
+
+    sizes += run.pad_spill(THREE_DAYS - readings)
+    packs = run.packs()
+    print(f"| with the {packs} packs of three days: from each kill to a fresh alarm | {run.kills()} |")
+    print(f"| packs fewer after the kills | {max(0, packs - run.packs())} |")
+    print(f"| most memory and disk, more than before the outage | {growth([*sizes, run.size()])} |")
 
     subprocess.run([*pg_ctl, "start"], cwd="/", stdout=sys.stderr, check=True)
     run.until_stored(run.stored() + 1)
     stored, began = run.stored(), time.monotonic()
     run.until_stored(last)
-    rate = (run.stored() - stored) / (time.monotonic() - began)
+    print(f"| readings stored a second afterwards, up to the copies | {(run.stored() - stored) / (time.monotonic() - began):.0f} |")
+    print(f"| of those missing, repeated or out of order | {run.query(OUT_OF_STEP, tag=TAGS[0])} |")
 
-    print(f"| {last - first} readings, {(last - first) / away:.0f} a second, while the database is away | |\n|---|---|")
-    print(f"| {len(plant.delays)} alarms, to raised: median; p99; slowest | {'; '.join(f'{plant.percentile(p):.0f}' for p in (0.5, 0.99, 1))} ms |")
-    print(f"| most disk, more than before | {(most_used - used) / 1e6:.0f} MB |")
-    print(f"| most memory, more than before | {most_memory - memory:.0f} MiB |")
-    print(f"| readings stored a second afterwards | {rate:.0f} |")
-    print(f"| readings missing, repeated or out of order | {run.query(OUT_OF_STEP, tag=TAGS[0])} |")
+
+def growth(sizes: list[Size]) -> str:
+    memory, disk = (max(column) - column[0] for column in zip(*sizes, strict=True))
+    return f"{memory:.0f} MiB; {disk:.0f} MB"
 
 
 if __name__ == "__main__":
-    main(Run(Path(sys.argv[1]), int(sys.argv[2]), int(sys.argv[3])), int(sys.argv[4]), sys.argv[5:])
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # so that AION ends too
+    with contextlib.closing(AionRun(Path(sys.argv[1], "aion"), int(sys.argv[2]))) as started:
+        main(Run(started, Path(sys.argv[1]), int(sys.argv[2]), int(sys.argv[3])), int(sys.argv[4]), sys.argv[5:])

@@ -1,4 +1,4 @@
-"""row.py WORK FIRST_PORT PLCS NODE_RED SECONDS: plays the PLCs for an AION that runs, and for a Node-RED that it starts. Prints a row for each."""
+"""row.py WORK FIRST_PORT PLCS NODE_RED SECONDS: plays the PLCs for an AION and a Node-RED that it starts. Prints a row for each."""
 
 import asyncio
 import contextlib
@@ -13,18 +13,21 @@ import sys
 import threading
 import time
 from collections import deque
-from concurrent.futures import ThreadPoolExecutor
+from multiprocessing.pool import ThreadPool
 from pathlib import Path
 
 import modbus_server
 import pg8000.native
 import pika
+import pika.exceptions
+from aion_run import AionRun
 from disk_cost import measure
 from files import DATABASE, FIRST_PLC, RAISED, TAGS
 
 WITH_NODE_RED = 100  # PLCs at most; two cores can't carry both at ten times the plant
 ALARMING, ALARM_EVERY, ALARM_SECONDS = 50, 5, 20  # so many PLCs exceed a limit at each fifth reading: 200 alarms
 PATIENCE = 300  # seconds for a start
+ALARMS = "before.staff.001"
 
 
 class Plant:
@@ -65,11 +68,16 @@ async def serve(plants: list[Plant], first_port: int) -> None:
     await asyncio.Event().wait()
 
 
-def hear_aion(plant: Plant, work: Path) -> None:
+def connect(work: Path) -> pika.BlockingConnection:
     settings = dict(line.split("=", 1) for line in (work / "aion/state/aion.properties").read_text().splitlines() if "=" in line)
-    channel = pika.BlockingConnection(pika.URLParameters(settings["aion.rabbitmq.url"])).channel()
-    for _, _, body in channel.consume("before.staff.001", auto_ack=True):
-        plant.raised(int(json.loads(body or "")["metadata"]["machine"]["name"]))
+    return pika.BlockingConnection(pika.URLParameters(settings["aion.rabbitmq.url"]))
+
+
+def hear_aion(plant: Plant, work: Path) -> None:
+    """Until RabbitMQ ends."""
+    with contextlib.suppress(pika.exceptions.AMQPConnectionError):
+        for _, _, body in connect(work).channel().consume(ALARMS, auto_ack=True):
+            plant.raised(int(json.loads(body or "")["metadata"]["machine"]["name"]))
 
 
 def hear_node_red(plant: Plant, port: int) -> None:
@@ -95,8 +103,8 @@ def run(plants: list[Plant], work: Path, database: pg8000.native.Connection, sec
         time.sleep(1)
     time.sleep(min(seconds / 2, 30))  # for the compilers
     before, began = [list(plant.readings) for plant in plants], time.monotonic()
-    with ThreadPoolExecutor() as pool:
-        costs = list(pool.map(lambda plant: measure(work / plant.name.lower(), seconds), plants))
+    with ThreadPool(len(plants)) as pool:  # unlike an executor, it does not hold up SIGTERM
+        costs = pool.map(lambda plant: measure(work / plant.name.lower(), seconds), plants)
     after, took = [list(plant.readings) for plant in plants], time.monotonic() - began
     for alarming, pause in ((True, ALARM_SECONDS), (False, 5)):
         for plant in plants:
@@ -123,6 +131,7 @@ def main(work: Path, first_port: int, plcs: int, node_red: Path, seconds: int) -
 
 
 if __name__ == "__main__":
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # so that Node-RED ends too
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # so that both end too
     resource.setrlimit(resource.RLIMIT_NOFILE, (4096, 4096))  # each PLC takes two
-    main(Path(sys.argv[1]), int(sys.argv[2]), int(sys.argv[3]), Path(sys.argv[4]), int(sys.argv[5]))
+    with contextlib.closing(AionRun(Path(sys.argv[1], "aion"), int(sys.argv[2]))):
+        main(Path(sys.argv[1]), int(sys.argv[2]), int(sys.argv[3]), Path(sys.argv[4]), int(sys.argv[5]))

@@ -1,0 +1,45 @@
+"""AION under scripts/run, for a benchmark that kills parts of it."""
+
+import os
+import signal
+import subprocess
+import sys
+from pathlib import Path
+
+SCRIPTS = Path(__file__).parents[2] / "scripts"
+
+
+class AionRun:
+    """It has its services.yml and its state in one folder. Each method returns when AION runs again."""
+
+    def __init__(self, folder: Path, first_port: int) -> None:
+        self._file, self._state = folder / "services.yml", folder / "state"
+        self._options = ["--state", str(self._state), "--ports", str(first_port), "--provider", "packages"]
+        self._start()
+
+    def change(self, old: str, new: str) -> None:
+        self._file.write_text(self._file.read_text().replace(old, new))
+        subprocess.run(["env", f"STATE={self._state}", SCRIPTS / "aionctl", "apply", "-f", self._file], stdout=sys.stderr, check=True)
+
+    def kill_rabbitmq(self) -> None:
+        self._kill("beam")
+        subprocess.run([SCRIPTS / "servers", "up", *self._options], stdout=subprocess.DEVNULL, check=True)
+
+    def kill_all_in_one(self) -> None:
+        self._kill("all-in-one")
+        self._script.kill()
+        self._script.communicate()
+        self._start()
+
+    def close(self) -> None:
+        self._script.communicate()
+
+    def _start(self) -> None:
+        # `cat` ends with its input, and AION then ends too.
+        command = [str(SCRIPTS / "run"), *self._options, "--services", str(self._file), "--", "sh", "-c", "echo ready; exec cat"]
+        self._script = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+        if not (self._script.stdout and self._script.stdout.readline()):
+            raise SystemExit("AION does not start")
+
+    def _kill(self, name: str) -> None:
+        os.kill(int((self._state / f"run/{name}.pid").read_text().split()[0]), signal.SIGKILL)
