@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -34,6 +35,12 @@ public final class KanbanMover {
     /** As many as are on their way at once; a megabyte each at the most. */
     private static final int BATCH = 64;
 
+    /**
+     * The most that a quorum queue hands to a consumer, and so all that the last reader has given back. The queue puts what a move gives
+     * back behind those of them that it has not taken.
+     */
+    private static final int PREFETCH = 2_000;
+
     private static final Duration LOOK = Duration.ofMillis(20);
     /** A kanban that waits and is not handed out: somebody else has it, or is the queue's single active consumer. */
     private static final int LOOKS = 50;
@@ -48,7 +55,7 @@ public final class KanbanMover {
      * A mover on these connections.
      *
      * @param confirm longest wait for RabbitMQ's confirms
-     * @param turn longest time for one queue; what is left then is left for the next turn
+     * @param turn time for one queue, unless its first 2,000 kanban take longer; the rest is left for the next turn
      */
     public KanbanMover(ConnectionFactory connections, Duration confirm, Duration turn) {
         this.connections = connections;
@@ -140,15 +147,17 @@ public final class KanbanMover {
         AtomicReference<@Nullable Return> returned = new AtomicReference<>();
         channel.confirmSelect();
         channel.addReturnListener(returned::set);
-        channel.basicQos(BATCH);
+        channel.basicQos(PREFETCH);
         Taker taker = new Taker(channel, taken);
         String consumer = channel.basicConsume(from, false, taker);
+        int first = taker.await(Math.min(waiting, PREFETCH));
         long end = System.nanoTime() + turn.toNanos();
         int count = 0;
         int looks = 0;
         boolean bypassed = false;
-        while (System.nanoTime() < end + (bypassed ? turn.toNanos() : 0)) {
-            List<Delivery> batch = taken.next(LOOK);
+        // Otherwise each turn would receive the same large kanban again, and have no time left to move them.
+        while (count < first || System.nanoTime() < end + (bypassed ? turn.toNanos() : 0)) {
+            List<Delivery> batch = taken.next(LOOK, BATCH);
             if (batch.isEmpty()) {
                 OptionalInt left = QueueDepths.left(channel, from);
                 boolean empty = left.isPresent() && left.getAsInt() == 0 && taken.isEmpty();
@@ -202,7 +211,7 @@ public final class KanbanMover {
         boolean _ = taker.cancelled.await(confirm.toMillis(), TimeUnit.MILLISECONDS);
         int moved = count;
         while (!taker.taken.isEmpty()) {
-            List<Delivery> batch = taker.taken.next(Duration.ZERO);
+            List<Delivery> batch = taker.taken.next(Duration.ZERO, BATCH);
             if (!publish(channel, batch, to, returned).isEmpty()) {
                 break;
             }
@@ -216,15 +225,26 @@ public final class KanbanMover {
     private static final class Taker extends DefaultConsumer {
         private final TakenMessages taken;
         private final CountDownLatch cancelled = new CountDownLatch(1);
+        private final Semaphore arrivals = new Semaphore(0);
 
         private Taker(Channel channel, TakenMessages taken) {
             super(channel);
             this.taken = taken;
         }
 
+        /** Returns how many of them have come before a pause of a second. A confirm would wait behind them, and could time out. */
+        private int await(int kanban) throws InterruptedException {
+            int came = 0;
+            while (came < kanban && arrivals.tryAcquire(1, TimeUnit.SECONDS)) {
+                came++;
+            }
+            return came;
+        }
+
         @Override
         public void handleDelivery(String tag, Envelope envelope, AMQP.BasicProperties properties, byte[] body) {
             taken.add(new Delivery(envelope, properties, body));
+            arrivals.release();
         }
 
         @Override

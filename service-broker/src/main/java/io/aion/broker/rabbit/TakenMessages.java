@@ -30,6 +30,11 @@ final class TakenMessages {
 
     /** The next ones, in order; empty if none came within the wait. */
     List<Delivery> next(Duration wait) throws InterruptedException {
+        return next(wait, Integer.MAX_VALUE);
+    }
+
+    /** The same, with at most so many. */
+    List<Delivery> next(Duration wait, int most) throws InterruptedException {
         List<Delivery> batch = new ArrayList<>();
         long bytes = 0;
         Taken next = waiting.poll(wait.toMillis(), TimeUnit.MILLISECONDS);
@@ -37,7 +42,7 @@ final class TakenMessages {
             byte[] body = next.body().take();
             batch.add(new Delivery(next.envelope(), next.properties(), body));
             bytes += body.length;
-            next = bytes < BATCH_BYTES ? waiting.poll() : null;
+            next = bytes < BATCH_BYTES && batch.size() < most ? waiting.poll() : null;
         }
         return batch;
     }

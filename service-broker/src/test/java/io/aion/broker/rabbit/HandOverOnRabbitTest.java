@@ -177,6 +177,30 @@ class HandOverOnRabbitTest {
         assertThat(host.countMessages("from")).isZero();
     }
 
+    @Test
+    void whatAReaderHasGivenBackKeepsItsOrderOverAMoveThatFails() throws Exception {
+        int held = 512;
+        channel.queueDeclare("from", true, false, false, Map.of("x-queue-type", "quorum", "x-delivery-limit", 99));
+        channel.queueDeclare("to", true, false, false, Map.of("x-queue-type", "quorum"));
+        for (int i = 0; i < held; i++) {
+            channel.basicPublish("", "from", properties(i), body(i));
+        }
+        channel.waitForConfirmsOrDie(20_000);
+        try (Channel reader = connection.createChannel()) {
+            AtomicInteger received = new AtomicInteger();
+            reader.basicConsume("from", false, (_, _) -> received.incrementAndGet(), _ -> {});
+            soon(() -> received.get() == held);
+        }
+        try (UnhurriedMover unhurried = new UnhurriedMover(host)) {
+            for (String target : List.of("nowhere", "to")) {
+                soon(() -> channel.messageCount("from") == held);
+                KanbanMover.Moved moved = unhurried.get().move("from", new KanbanMover.ToQueue(target), false);
+                assertThat(moved.count()).isEqualTo(target.equals("to") ? held : 0);
+            }
+        }
+        assertThat(drain("to", held)).hasSize(held).isSorted();
+    }
+
     private void apply(TopologyOwner owner, ServicesFile file) {
         owner.desire(file);
         soon(() -> owner.status().inPlace());
