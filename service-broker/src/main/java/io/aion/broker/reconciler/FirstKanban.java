@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -34,10 +35,13 @@ final class FirstKanban {
 
     /**
      * Kanban that came back stand in front of the others, and one that comes back once more stands behind them (tried on 4.3).
-     * So a look takes all that its receiver may have given back, which then go back together and in order:
-     * twice the prefetch of AION's own receivers.
+     * So a look takes all that its receiver may have given back, which then go back together and in order. It takes so many at a
+     * time, because each one counts as redelivered afterwards.
      */
-    private static final int GIVEN_BACK = 64;
+    private static final int STEP = 64;
+
+    /** A quorum queue hands a receiver at most 2,000. */
+    private static final int STEPS = 32;
 
     private static final int CONFIRM_MILLIS = 5_000;
     private static final String DELIVERIES = "x-delivery-count";
@@ -45,6 +49,9 @@ final class FirstKanban {
     private final Channel channel;
     private final Action.Examine question;
     private final Clock clock;
+    private final BlockingQueue<Delivery> first = new ArrayBlockingQueue<>(1);
+    /** Whether the last kanban of each step was redelivered. */
+    private final BlockingQueue<Boolean> stepEnds = new LinkedBlockingQueue<>();
 
     FirstKanban(Channel channel, Action.Examine question, Clock clock) {
         this.channel = channel;
@@ -53,17 +60,8 @@ final class FirstKanban {
     }
 
     Examined look() throws IOException, InterruptedException, TimeoutException {
-        BlockingQueue<Delivery> first = new ArrayBlockingQueue<>(1);
-        channel.basicQos(GIVEN_BACK);
-        channel.basicConsume(
-                question.queue(),
-                false,
-                (tag, delivery) -> {
-                    if (delivery.getEnvelope().getDeliveryTag() == 1) {
-                        first.add(delivery);
-                    }
-                },
-                tag -> {});
+        channel.basicQos(STEP);
+        String consumer = take(0);
         Delivery delivery = first.poll(DELIVERY_MILLIS, TimeUnit.MILLISECONDS);
         if (delivery == null) {
             OptionalInt left = QueueDepths.left(channel, question.queue());
@@ -74,6 +72,10 @@ final class FirstKanban {
                     ? new Examined.Empty(question.runId())
                     : new Examined.Unanswered(question.runId(), "someone else reads " + question.queue());
         }
+        for (int step = 1; step < STEPS && mayHaveMoreGivenBack(); step++) {
+            channel.basicCancel(consumer);
+            consumer = take(step);
+        }
         Head head = head(delivery);
         boolean park = question.parkIf().filter(head.id()::equals).isPresent()
                 && (head.deliveries() < 0 || head.deliveries() > question.moreThan());
@@ -82,6 +84,26 @@ final class FirstKanban {
         }
         park(delivery);
         return new Examined.Parked(question.runId(), head);
+    }
+
+    /** RabbitMQ 3.10 puts back what the consumers of a channel hold in the order of their tags. */
+    private String take(int step) throws IOException {
+        return channel.basicConsume(
+                question.queue(), false, "look-" + (100 + step), (_, one) -> received(one), _ -> {});
+    }
+
+    private void received(Delivery delivery) {
+        long number = delivery.getEnvelope().getDeliveryTag();
+        if (number == 1) {
+            first.add(delivery);
+        } else if (number % STEP == 0) {
+            stepEnds.add(delivery.getEnvelope().isRedeliver());
+        }
+    }
+
+    private boolean mayHaveMoreGivenBack() throws IOException, InterruptedException {
+        return QueueDepths.left(channel, question.queue()).orElse(0) > 0
+                && Boolean.TRUE.equals(stepEnds.poll(DELIVERY_MILLIS, TimeUnit.MILLISECONDS));
     }
 
     /** Into {@code dead}, confirmed, and only then out of its queue. */
