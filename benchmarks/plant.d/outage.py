@@ -42,7 +42,6 @@ class Run:
         self.aion, self.disk, self.port = aion, work / "aion", first_port + DATABASE
         self.plant = Plant("AION", plcs, alarm_every=100)
         threading.Thread(target=asyncio.run, args=(serve([self.plant], first_port),), daemon=True).start()
-        threading.Thread(target=hear_aion, args=(self.plant, work), daemon=True).start()
 
     def query(self, statement: str, **values: str) -> int:
         """The first value of the answer; 0 while AION has not created its table."""
@@ -110,6 +109,7 @@ def main(run: Run, readings: int, pg_ctl: list[str]) -> None:
     run.query("ALTER TABLE aion ADD arrival BIGSERIAL")
     run.aion.change(LIVE, RAISED)
     run.until_stored(sum(plant.readings) + 15_000)  # for the compilers
+    threading.Thread(target=hear_aion, args=(plant, run.disk.parent), daemon=True).start()
     sizes, first, began = [run.size()], sum(plant.readings), time.monotonic()
 
     subprocess.run([*pg_ctl, "stop"], cwd="/", stdout=sys.stderr, check=True)

@@ -74,7 +74,7 @@ def connect(work: Path) -> pika.BlockingConnection:
 
 
 def hear_aion(plant: Plant, work: Path) -> None:
-    """Until RabbitMQ ends."""
+    """Until RabbitMQ ends. The queue must exist, which it may not yet when AION has just started."""
     with contextlib.suppress(pika.exceptions.AMQPConnectionError):
         for _, _, body in connect(work).channel().consume(ALARMS, auto_ack=True):
             plant.raised(int(json.loads(body or "")["metadata"]["machine"]["name"]))
@@ -102,6 +102,7 @@ def run(plants: list[Plant], work: Path, database: pg8000.native.Connection, sec
             raise SystemExit(f"not each PLC has a row after {PATIENCE} s; Node-RED has said: {(work / 'node-red.log').read_text()[-2000:]}")
         time.sleep(1)
     time.sleep(min(seconds / 2, 30))  # for the compilers
+    threading.Thread(target=hear_aion, args=(plants[0], work), daemon=True).start()
     before, began = [list(plant.readings) for plant in plants], time.monotonic()
     with ThreadPool(len(plants)) as pool:  # unlike an executor, it does not hold up SIGTERM
         costs = pool.map(lambda plant: measure(work / plant.name.lower(), seconds), plants)
@@ -120,7 +121,6 @@ def main(work: Path, first_port: int, plcs: int, node_red: Path, seconds: int) -
     database = pg8000.native.Connection("postgres", host="127.0.0.1", port=first_port + DATABASE)
     database.run("CREATE TABLE node_red (time TIMESTAMPTZ, plc TEXT, tag TEXT, value DOUBLE PRECISION)")
     threading.Thread(target=asyncio.run, args=(serve(plants, first_port),), daemon=True).start()
-    threading.Thread(target=hear_aion, args=(plants[0], work), daemon=True).start()
     with contextlib.ExitStack() as stack:
         log = stack.enter_context(open(work / "node-red.log", "w"))
         for plant in plants[1:]:
