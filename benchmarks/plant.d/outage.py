@@ -69,7 +69,7 @@ class Run:
                 if not alarm:
                     raise SystemExit(f"no alarm came for {PATIENCE} s after a kill")
                 # The id of its flow begins with the time of the reading.
-                if time.time() - (uuid.UUID(alarm.correlation_id).int >> 80) / 1000 < FRESH:
+                if time.time() - (uuid.UUID(str(alarm.correlation_id)).int >> 80) / 1000 < FRESH:
                     break
         self.plant.alarming = False
         return time.monotonic() - began
