@@ -200,8 +200,10 @@ class Steps:
             path.parent.mkdir(parents=True, exist_ok=True)
             path.write_text(step["write"])
             return
-        wanted = None if step.get("gone") else self.fill_in(step["is"])
-        self.until(lambda: path.read_text() if path.exists() else None, wanted, f"the file {path}")
+        if step.get("gone"):
+            self.until(path.exists, False, f"that the file {path} exists")
+            return
+        self.until(lambda: path.read_text() if path.exists() else None, self.fill_in(step["is"]), f"the file {path}")
 
     def files(self, step):
         """Waits until a folder has these files, by their names."""
