@@ -36,8 +36,8 @@ public final class KanbanMover {
     private static final int BATCH = 64;
 
     /**
-     * The most that a quorum queue hands to a consumer, and so all that the last reader has given back. The queue puts what a move gives
-     * back behind those of them that it has not taken.
+     * A quorum queue puts returned kanban behind those that were returned earlier. So a move must take all that the last reader returned,
+     * and no reader gets more than this.
      */
     private static final int PREFETCH = 2_000;
 
@@ -55,7 +55,7 @@ public final class KanbanMover {
      * A mover on these connections.
      *
      * @param confirm longest wait for RabbitMQ's confirms
-     * @param turn time for one queue, unless its first 2,000 kanban take longer; the rest is left for the next turn
+     * @param turn time for one queue after its first 2,000 kanban; the rest is left for the next turn
      */
     public KanbanMover(ConnectionFactory connections, Duration confirm, Duration turn) {
         this.connections = connections;
@@ -155,7 +155,7 @@ public final class KanbanMover {
         int count = 0;
         int looks = 0;
         boolean bypassed = false;
-        // Otherwise each turn would receive the same large kanban again, and have no time left to move them.
+        // It moves all of the first prefetch, so that the next turn need not receive those kanban again.
         while (count < first || System.nanoTime() < end + (bypassed ? turn.toNanos() : 0)) {
             List<Delivery> batch = taken.next(LOOK, BATCH);
             if (batch.isEmpty()) {
@@ -184,6 +184,10 @@ public final class KanbanMover {
                 return new Moved(count, from + " was not moved: " + trouble);
             }
             channel.basicAck(batch.getLast().getEnvelope().getDeliveryTag(), true);
+            if (count < first) {
+                // The turn begins behind these, so that time is left for what comes while the bypass opens.
+                end = System.nanoTime() + turn.toNanos();
+            }
             count += batch.size();
             // Under a sender that never pauses no look finds the queue empty: to have caught up with it is enough.
             if (!bypassed
