@@ -139,6 +139,9 @@ rabbitmq_package_start() {
   # The write-ahead log gets its whole length at once. Most syncs then write one block, and nothing into the file system's journal.
   # On a full disk, the start needs that room itself.
   [ "$(free_megabytes)" -lt 1500 ] || RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS+=" -ra wal_pre_allocate true"
+  # When that log is full, each queue copies its entries since its last snapshot, also those of kanban that are done. With RabbitMQ's
+  # 8,192 entries between snapshots, that is nearly all of them. A queue keeps the value with which it was declared.
+  RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS+=" -rabbit quorum_snapshot_interval 1024"
   # Erlang fills its table of processes at the start. A device needs a few thousand, not RabbitMQ's million.
   export RABBITMQ_MAX_NUMBER_OF_PROCESSES=131072
   # RabbitMQ binds each of Erlang's schedulers to a core. On a shared device, a kanban then waits for that core while another is free.
