@@ -3,6 +3,7 @@
 import base64
 import contextlib
 import ctypes
+import gzip
 import json
 import os
 import secrets
@@ -260,8 +261,11 @@ class Device:
 
     def handled(self, id):
         """Waits until it has delivered this kanban, and so all before it."""
-        while id.encode() not in self._next("receipts")[2]:
-            pass
+        body = b""
+        while id.encode() not in body:
+            _, properties, body = self._next("receipts")
+            if properties.content_type.endswith("+gzip"):
+                body = gzip.decompress(body)
 
     def count(self, queue):
         return self.channel.queue_declare(queue, passive=True).method.message_count

@@ -3,7 +3,11 @@
 from __future__ import annotations
 
 import asyncio
+import socket
 
+import pytest
+
+from aion import Client, Kanban
 from aion.sender import Message, Sender, Trail
 from aion.unconfirmed import IN_FLIGHT
 from conftest import PATIENCE, Rabbit
@@ -29,6 +33,24 @@ def test_many_sends_at_once_keep_the_line_full_and_their_order(rabbit: Rabbit) -
     asyncio.run(asyncio.wait_for(main(), PATIENCE))
     assert set(lengths[: count - 2 * IN_FLIGHT]) == {IN_FLIGHT}
     assert [message[2] for message in (rabbit.take() for _ in range(count)) if message] == list(range(count))
+
+
+def test_flows_that_begin_together_go_in_one_write(rabbit: Rabbit, monkeypatch: pytest.MonkeyPatch) -> None:
+    writes, send = [], socket.socket.send
+
+    def counted(connection: socket.socket, data: bytes) -> int:
+        writes.append(bytes(data).count(b"reading"))
+        return send(connection, data)
+
+    async def main() -> None:
+        async with Client(rabbit.here()) as client:
+            await client.send(Kanban(metadata={"reading": 0}))
+            monkeypatch.setattr(socket.socket, "send", counted)
+            await asyncio.gather(*(client.send(Kanban(metadata={"reading": number})) for number in range(1, 51)))
+
+    asyncio.run(asyncio.wait_for(main(), PATIENCE))
+    assert writes[0] == 50
+    assert [message[2]["metadata"]["reading"] for message in (rabbit.take() for _ in range(51)) if message] == list(range(51))
 
 
 def test_a_send_that_is_cancelled_when_its_turn_has_come_holds_up_no_other(rabbit: Rabbit) -> None:

@@ -249,7 +249,8 @@ class _Values:
                     raise BadKanban(f"a metadata key is a {type(name).__name__}; keys are texts")
                 if len(name) > MAX_NAME:
                     raise BadKanban(f"a metadata key is longer than {MAX_NAME} characters")
-                self.check(inner, depth + 1, name)
+                if type(inner) not in NUMBERS or not -USUAL < inner < USUAL:
+                    self.check(inner, depth + 1, name)
         else:
             raise BadKanban(f"metadata '{key[:100]}' is a {type(value).__name__}; metadata holds texts, numbers, "
                             "truth values, None, and lists and dicts of them")

@@ -55,6 +55,8 @@ class OutputSender:
     async def send(self, key: str, body: bytes, trail: Trail, hurry: bool = False) -> Sent:
         """Waits while RabbitMQ is slow. With ``hurry``, its batch waits for no further kanban."""
         if self._batches is None or not self._in_memory.covers(key):
+            if not trail.parents:  # after a handler's output, the next handler may keep the event loop for long
+                self.sender.cork()
             message = await self.sender.send(Message(self._exchange, key, body, trail))
             return Sent(message.confirmed, message.confirmed)
         await self._batches.room()

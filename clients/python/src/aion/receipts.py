@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import gzip
 import json
 import logging
 import threading
@@ -11,6 +12,7 @@ from contextlib import AbstractContextManager
 
 from aion.codec import Refused
 from aion.environment import Environment
+from aion.outputs import PACKED_BYTES
 from aion.sender import Message, NotConfirmed, Sender, Trail
 
 MOST = 2_000  # kanban in one receipt, the limit for those who read it; a receiver holds less
@@ -25,7 +27,8 @@ log = logging.getLogger("aion")
 class Receipts:
     """Tells the log what was handled. One receipt is on its way at a time; what is done meanwhile shares the next."""
 
-    def __init__(self, here: Environment, sender: Sender, together: Callable[[], AbstractContextManager[None]]) -> None:
+    def __init__(self, here: Environment, sender: Sender, together: Callable[[], AbstractContextManager[None]], packs: bool) -> None:
+        self._packs = packs and not here.trial
         self._here = here
         self._sender = sender
         self._together = together
@@ -42,7 +45,10 @@ class Receipts:
         while self._waiting:
             some, self._waiting = self._waiting[:MOST], self._waiting[MOST:]
             body = json.dumps([_entry(trail) for trail, _ in some], separators=(",", ":")).encode()
-            trail = Trail(service=self._here.service, number=self._here.number, content_type=RECEIPT)
+            content_type = RECEIPT
+            if self._packs and len(body) in PACKED_BYTES:
+                body, content_type = gzip.compress(body, compresslevel=1), f"{RECEIPT}+gzip"
+            trail = Trail(service=self._here.service, number=self._here.number, content_type=content_type)
             key = f"kanban.receipt.{self._here.number}"
             try:
                 await (await self._sender.send(Message(self._here.exchange, key, body, trail))).confirmed

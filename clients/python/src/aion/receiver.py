@@ -58,7 +58,7 @@ class Receiver:
         self._parking = Parking(here, now, self._stopping)
         self._parked = 0
         self._subscription = Subscription(here, at_once, self._freeing, self._on_message)
-        self._receipts = Receipts(here, outputs.sender, self._subscription.together)
+        self._receipts = Receipts(here, outputs.sender, self._subscription.together, packs=at_once > 1)
         self._handled: Delivery | None = None
         self._in_outage = False
         self._redelivered: Tag | None = None
@@ -200,7 +200,8 @@ class Receiver:
                 await self._publish(self._next.popleft(), (), self._now(), self._now())
             elif self._at_once > 1 and not self._next[0].repeated:  # the prefetch limits how many there are
                 self._keep(asyncio.create_task(self._handle(self._next.popleft())))
-                await asyncio.sleep(0)  # its call begins before that of the next one
+                if not self._next or self._next[0].repeated or self._here.trial:
+                    await asyncio.sleep(0)  # tasks begin in order, but the next one may be handled without a task
             else:
                 await self._handle_marked(self._next.popleft())
 

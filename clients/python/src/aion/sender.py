@@ -92,7 +92,7 @@ class Sender:
         self._wire = Wire(url, name, self)
         self._task: asyncio.Task[None] | None = None
         self._channel: Channel | None = None
-        self._timer: asyncio.TimerHandle | None = None
+        self._timer: asyncio.Handle | None = None
         self._waiting: OrderedDict[asyncio.Future[None], Message] = OrderedDict()
         self._closing = False
         self._empty = asyncio.Event()
@@ -113,6 +113,10 @@ class Sender:
         finally:
             self._waiting.pop(turn, None)
         return message
+
+    def cork(self) -> None:
+        """What is sent in this turn of the event loop reaches RabbitMQ at once, and so shares a sync of its disk."""
+        self._timer = self._timer or asyncio.get_running_loop().call_soon(self._uncork)
 
     def offer(self, message: Message) -> bool:
         """The same for what may be left out: only if it can go at once."""
@@ -182,10 +186,15 @@ class Sender:
                 return  # told by lost(), too
             self._unconfirmed.sent(entry, sequence)
 
-    def _after_pause(self) -> None:
+    def _uncork(self) -> None:
         self._timer = None
+        if self._channel is not None:
+            with self._channel.corked():
+                self._pump()
+
+    def _after_pause(self) -> None:
         self._unconfirmed.paused()
-        self._pump()
+        self._uncork()
 
     def _answered(self, sequence: int, multiple: bool, confirmed: bool) -> None:
         fast = self._unconfirmed.full_speed
@@ -207,6 +216,7 @@ class Sender:
             if not turn.done():
                 # Here and not by whoever waits: that may be cancelled, or come after one that has not waited.
                 self._unconfirmed.add(message)
+                self.cork()
                 turn.set_result(None)
         if not len(self._unconfirmed):
             self._empty.set()

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from enum import Enum, auto
 from typing import Generic, TypeVar
 
-IN_FLIGHT = 32  # unconfirmed at most: more makes one sender no faster, and more comes twice after a lost connection
+IN_FLIGHT = 64  # unconfirmed at most: a burst of this size shares the syncs of the disk, and more would come twice after a lost connection
 WIDEN_AFTER = 100  # confirms in a row after which a queue counts as having room again
 FIRST_PAUSE = 0.05  # seconds; a queue that is full for a moment only is hardly noticed
 LONGEST_PAUSE = 5.0  # seconds; a queue that is full for hours is not asked more often

@@ -6,8 +6,8 @@ import asyncio
 import logging
 import socket
 import ssl
-from collections.abc import Awaitable, Callable, Sequence
-from contextlib import suppress
+from collections.abc import Awaitable, Callable, Iterator, Sequence
+from contextlib import AbstractContextManager, contextmanager, suppress
 from typing import Any, Protocol, TypeVar
 
 from pika.adapters import asyncio_connection
@@ -60,6 +60,7 @@ class Channel:
         """Done with the reason when it is gone."""
         self.refusal = ""
         """Why RabbitMQ does not take a message as it is, where it closed the channel over that."""
+        self.corked: Callable[[], AbstractContextManager[None]] = channel.connection.corked
         self._published = 0
         self._consumers = 0
         channel.add_on_close_callback(self._closed)
@@ -163,8 +164,24 @@ def services(loop: asyncio.AbstractEventLoop) -> Any:
 class _Connection(AsyncioConnection):
     """Writes the frames of a message in one piece: pika alone makes three calls of the system of each, and as many packets."""
 
+    _corked: list[bytes] | None = None
+
+    @contextmanager
+    def corked(self) -> Iterator[None]:
+        """All messages of the block go in one piece. It must not await."""
+        self._corked = []
+        try:
+            yield
+        finally:
+            frames, self._corked = self._corked, None
+            if frames:
+                self._output_marshaled_frames(frames)
+
     def _output_marshaled_frames(self, marshaled_frames: Sequence[bytes]) -> None:
-        super()._output_marshaled_frames([b"".join(marshaled_frames)])
+        if self._corked is None:
+            super()._output_marshaled_frames([b"".join(marshaled_frames)])
+        else:
+            self._corked += marshaled_frames
 
 
 class User(Protocol):
