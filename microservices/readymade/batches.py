@@ -1,11 +1,11 @@
 """Several kanban under way: those that wait go to the counterpart together, and each has its own outcome."""
 
 import asyncio
+import functools
 import queue
 import threading
 import time
 from collections.abc import Callable, Iterator, Mapping
-from concurrent.futures import Future
 from contextlib import suppress
 from typing import TypeVar
 
@@ -16,6 +16,8 @@ from readymade.retry import Backoff, TryLater
 BURST_GAP = 0.01  # seconds at most between two kanban that count as having come together
 
 Prepared = TypeVar("Prepared")
+Settle = Callable[[Exception | None], None]
+"""Tells a kanban's handler that it is delivered, or why not."""
 
 
 class Batch:
@@ -25,7 +27,7 @@ class Batch:
     aion.GiveUp, the rest comes again in two halves, until the bad kanban is alone.
     """
 
-    def __init__(self, outcomes: Mapping[aion.Work, Future[None]]) -> None:
+    def __init__(self, outcomes: Mapping[aion.Work, Settle]) -> None:
         self._outcomes = dict(outcomes)
 
     def __iter__(self) -> Iterator[aion.Work]:
@@ -36,11 +38,11 @@ class Batch:
 
     def delivered(self, work: aion.Work) -> None:
         """The counterpart has this kanban."""
-        self._outcomes.pop(work).set_result(None)
+        self._outcomes.pop(work)(None)
 
     def give_up(self, work: aion.Work, reason: str) -> None:
         """Sends this kanban to `dead`."""
-        self._outcomes.pop(work).set_exception(aion.GiveUp(reason))
+        self._outcomes.pop(work)(aion.GiveUp(reason))
 
     def prepared(self, prepare: Callable[[aion.Work], Prepared]) -> list[tuple[aion.Work, Prepared]]:
         """Each kanban with its result. Gives up those for which `prepare` raises aion.GiveUp."""
@@ -58,7 +60,7 @@ class Batch:
 
     def _fail(self, error: Exception) -> None:
         """The first kanban. Several must not share an error: its traceback would grow with each, and the client reads it for each."""
-        self._outcomes.pop(next(iter(self._outcomes))).set_exception(error)
+        self._outcomes.pop(next(iter(self._outcomes)))(error)
 
 
 class _WakeUps:
@@ -66,12 +68,12 @@ class _WakeUps:
 
     def __init__(self, gap: float) -> None:
         self._gap = gap
-        self._due: list[asyncio.Future[None]] = []
+        self._due: list[tuple[asyncio.Future[Exception | None], Exception | None]] = []
         self._lock = threading.Lock()
 
-    def add(self, settled: asyncio.Future[None]) -> None:
+    def add(self, settled: asyncio.Future[Exception | None], error: Exception | None) -> None:
         with self._lock, suppress(RuntimeError):  # the event loop has ended
-            self._due.append(settled)
+            self._due.append((settled, error))
             if len(self._due) == 1:
                 loop = settled.get_loop()
                 loop.call_soon_threadsafe(loop.call_later, self._gap, self._wake)
@@ -79,9 +81,9 @@ class _WakeUps:
     def _wake(self) -> None:
         with self._lock:
             due, self._due = self._due, []
-        for settled in due:
+        for settled, error in due:
             if not settled.cancelled():
-                settled.set_result(None)
+                settled.set_result(error)
 
 
 class Batches:
@@ -96,21 +98,19 @@ class Batches:
         self._size = size
         self._stopping = stopping
         self._backoff = Backoff("the delivery", stopping)
-        self._waiting: queue.SimpleQueue[tuple[aion.Work, Future[None]]] = queue.SimpleQueue()
+        self._waiting: queue.SimpleQueue[tuple[aion.Work, Settle]] = queue.SimpleQueue()
         self._full = threading.Event()
         self._wake_ups = _WakeUps(min(linger, BURST_GAP))
         threading.Thread(target=self._run, name="batches", daemon=True).start()
 
     async def handle(self, work: aion.Work) -> None:
         """The handler for AION's client. Returns when the kanban is delivered."""
-        outcome: Future[None] = Future()
-        self._waiting.put((work, outcome))
+        settled = asyncio.get_running_loop().create_future()
+        self._waiting.put((work, functools.partial(self._wake_ups.add, settled)))
         if self._waiting.qsize() >= self._size - 1:
             self._full.set()
-        settled = asyncio.get_running_loop().create_future()
-        outcome.add_done_callback(lambda _: self._wake_ups.add(settled))
-        await settled
-        outcome.result()
+        if error := await settled:
+            raise error
 
     def _run(self) -> None:
         while True:

@@ -2,6 +2,7 @@
 
 import functools
 import math
+import sys
 import time
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -19,6 +20,7 @@ from readymade.tags import TagList
 from readymade.values import writables
 
 TOGETHER = 64  # links at most in a group, whose readings go to RabbitMQ at once
+SWITCH_INTERVAL = 0.05  # seconds. Each thread that waits for Python's lock wakes so often, and hundreds may wait
 WRITE_PAUSE = 2.0  # seconds at most between two attempts to write; a longer pause would outlast `maxAge`
 
 
@@ -57,7 +59,7 @@ def run_machines(service: Service, settings: MachineSettings, links: Sequence[Li
 
     def read(number: int, link: Link) -> None:
         # Group after group, and link after link: threads that wake together spend their time in handing Python's lock around.
-        (place, group), linger = divmod(number, groups), min(GATHER, every / groups / 10) if len(links) > 1 else 0
+        (place, group), linger = divmod(number, groups), min(GATHER, every / 10, every / groups * 0.75) if len(links) > 1 else 0
         beat = Beat(began + group * every / groups + place * linger / TOGETHER, every, linger)
         units = {unit: _reporting(settings, unit) for unit in link.units if unit.read}
         MachineReader(service, link.connection, units, beat).run()
@@ -66,6 +68,7 @@ def run_machines(service: Service, settings: MachineSettings, links: Sequence[Li
     sources = [functools.partial(read, number, link) for number, link in enumerate(links) if any(unit.read for unit in link.units)]
     if "machines" in settings:
         units = [unit for link in links for unit in link.units]
+        sys.setswitchinterval(SWITCH_INTERVAL)
         log.addFilter(SentenceLimit(units))
         service.outage = lambda: outage_of(units)
         writers = {unit: MachineWriter(link.connection, [unit], settings["maxAge"]) for link in links for unit in link.units if unit.write}

@@ -4,6 +4,7 @@ import math
 import os
 import time
 from collections.abc import Mapping
+from concurrent.futures import Future
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from typing import NamedTuple
@@ -75,16 +76,19 @@ class MachineReader:
         ]
         self._unsent: dict[_Turn, list[tuple[aion.Kanban, str]]] = {}
         self._send_at = 0.0
+        self._unconfirmed: list[tuple[_Turn, Future[str]]] = []
 
     def run(self) -> None:
         """Returns when the process is asked to stop."""
         self._all_due_in(0)
         while not self._service.stopping.wait(min(min(turn.unit.due for turn in self._turns) - time.monotonic(), LONGEST_SLEEP)):
+            self._await_confirms()  # only now, which spares the thread a wake-up
             if turn := self._next_turn():
                 self._take(turn)
             if not self._may_gather():
                 self._send()
         self._send()
+        self._await_confirms()
 
     def _next_turn(self) -> _Turn | None:
         now = time.monotonic()
@@ -154,6 +158,7 @@ class MachineReader:
         # AION sets it where `nextService` has the entry. Elsewhere the kanban would go to the targets of `default`.
         if not before and "AION_SEND_OFFLINE" in os.environ:
             self._send()
+            self._await_confirms()
             turn.reporting.restart()
             nothing = Reading(dict.fromkeys(turn.unit.read), datetime.now(UTC)).metadata({"offline": reason, **_named(turn.unit)})
             self._service.begin(replace(incoming.first_kanban(self._service.here, nothing), connection_key="offline")).result()
@@ -172,12 +177,15 @@ class MachineReader:
             self._unsent.setdefault(turn, []).append((incoming.first_kanban(self._service.here, metadata), ids.first_id(turn.asked_at)))
 
     def _send(self) -> None:
-        """Returns when RabbitMQ has confirmed all readings."""
         unsent = [(turn, flow) for turn, flows in self._unsent.items() for flow in flows]
         self._unsent = {}
-        if not unsent:
-            return
-        for (turn, _), confirm in zip(unsent, self._service.begin_together([flow for _, flow in unsent], self._beat.linger), strict=True):
+        if unsent:
+            confirms = self._service.begin_together([flow for _, flow in unsent], self._beat.linger)
+            self._unconfirmed += zip((turn for turn, _ in unsent), confirms, strict=True)
+
+    def _await_confirms(self) -> None:
+        unconfirmed, self._unconfirmed = self._unconfirmed, []
+        for turn, confirm in unconfirmed:
             try:
                 confirm.result()
                 turn.too_large.succeeded()

@@ -1,7 +1,6 @@
 """Writes the rows of a batch in one transaction."""
 
 import contextlib
-import itertools
 import time
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
@@ -46,6 +45,7 @@ class Table:
         self._columns: dict[str, Column] = {}
         """Those that it writes, by their names in the settings."""
         self._read_at = 0.0
+        self._parameter_lists: dict[int, list[str]] = {}
 
     def announce(self) -> None:
         """Lets queries find the table before its first row. A fault that lasts is told with that row."""
@@ -132,11 +132,17 @@ class Table:
             # PostgreSQL changes a row only once in a statement.
             rows = list({tuple(row[name] for name in self._key): row for row in rows}.values())
         with database.transaction():
-            for some in _portions(rows):
-                parameters = map(database.parameter, itertools.count(1))
-                lists = ", ".join(f"({', '.join(itertools.islice(parameters, len(names)))})" for _ in some)
+            for values in _portions([value for row in rows for value in row.values()], len(names)):
+                lists = self._parameters(len(values) // len(names), len(names))
                 statement = f"INSERT INTO {database.identifier(*self._layout.path)} ({', '.join(names)}) VALUES {lists} {replacing}"
-                database.run(statement, [value for row in some for value in row.values()])
+                database.run(statement, values)
+
+    def _parameters(self, rows: int, width: int) -> str:
+        """Such as `($1, $2), ($3, $4)`."""
+        lists = self._parameter_lists.setdefault(width, [])
+        for row in range(len(lists), rows):
+            lists.append(f"({', '.join(self._database.parameter(row * width + n + 1) for n in range(width))})")
+        return ", ".join(lists[:rows])
 
     def _stored_before(self, works: list[aion.Work]) -> list[aion.Work]:
         """Those that have a row from an earlier attempt, whose answer was lost."""
@@ -158,15 +164,11 @@ class Table:
         return aion.GiveUp(f"{self._database.name} refuses its row for '{self._name}': {cause}")
 
 
-def _portions(rows: Sequence[Row]) -> Iterator[list[Row]]:
-    """The rows for each statement."""
-    some: list[Row] = []
-    characters = 0
-    for row in rows:
-        size = sum(len(value) for value in row.values() if isinstance(value, str))
-        if some and (characters + size > MAX_CHARACTERS or (len(some) + 1) * len(row) > MAX_PARAMETERS):
-            yield some
-            some, characters = [], 0
-        some.append(row)
-        characters += size
-    yield some
+def _portions(values: list[object], width: int) -> Iterator[list[object]]:
+    """The values for each statement, in whole rows of this width."""
+    half = len(values) // width // 2 * width
+    if half and (len(values) > MAX_PARAMETERS or sum(len(value) for value in values if type(value) is str) > MAX_CHARACTERS):
+        yield from _portions(values[:half], width)
+        yield from _portions(values[half:], width)
+    else:
+        yield values

@@ -2,13 +2,13 @@
 
 import contextlib
 import csv
+import functools
 import json
 import os
 import secrets
 import shutil
 import sqlite3
 import time
-from concurrent.futures import Future
 from datetime import UTC, datetime
 from decimal import Decimal
 from types import SimpleNamespace
@@ -184,14 +184,14 @@ def opened(database, tmp_path):
 
 def write(table, *metadata):
     """Writes one batch. Returns for each kanban the reason if it is given up."""
-    outcomes = {}
+    works, outcomes = [], {}
     for one in metadata:
-        hand(lambda work: outcomes.__setitem__(work, Future()), one)
+        hand(works.append, one)
     try:
-        table.write(Batch(outcomes))
+        table.write(Batch({work: functools.partial(outcomes.__setitem__, work) for work in works}))
     except aion.GiveUp as refusal:
         return [str(refusal)] * len(metadata)
-    return [str(outcome.exception(0) or "") for outcome in outcomes.values()]
+    return [str(outcomes[work] or "") for work in works]
 
 
 def test_long_numbers_keep_their_digits_and_nan_decides_no_type(database, opened):
@@ -216,6 +216,13 @@ def test_each_tag_gets_a_row_and_keeps_its_value(database, opened):
     numbers = {("p1", tag, value, None) for tag, value in {"on": 1, "On": 0.1, "gone": None, "n": 7}.items()}
     texts = {("p1", tag, None, text) for tag, text in {"at": time, "id": str(2**53 + 1), "code": "007", "zones": "[1,2]"}.items()}
     assert set(database.run("SELECT plc, tag, value, text FROM $TABLE")) == numbers | texts
+
+
+def test_more_rows_than_one_statement_takes_all_arrive(database, opened):
+    tags = {f"t{number}": number for number in range(11_001)}
+    table = opened(perTag=True, columns={"plc": "{plc}"})
+    assert write(table, {"plc": "p1", **tags}) == write(table, {"plc": "p1", "last": -1}) == [""]
+    assert dict(database.run("SELECT tag, value FROM $TABLE")) == tags | {"last": -1}
 
 
 def test_with_a_key_each_tag_keeps_its_latest_row(database, opened):
