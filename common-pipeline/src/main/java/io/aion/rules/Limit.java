@@ -66,7 +66,7 @@ public record Limit(
     @Nullable
     Object valueIn(Map<String, @Nullable Object> metadata) {
         Object value = metadata.get(field);
-        if (value != null) {
+        if (value != null || (field.equals(tag) && tag.indexOf('[') < 0)) {
             return value;
         }
         int end = 0;

@@ -27,6 +27,9 @@ public record Limits(Map<String, Map<String, Limit>> byMachine, boolean complete
 
     Collection<Limit> of(String machine) {
         Map<String, Limit> own = rows(machine);
+        if (rows("").isEmpty()) {
+            return own.values();
+        }
         Stream<Limit> shared = rows("").values().stream().filter(row -> !own.containsKey(row.tag()));
         return own.isEmpty()
                 ? rows("").values()

@@ -49,6 +49,11 @@ public final class Spool {
          */
         byte[] bytes();
 
+        /** The number of its bytes. Reads no file. */
+        default int size() {
+            return bytes().length;
+        }
+
         /** Frees its room. Nobody reads it any more. */
         default void release() {}
 
@@ -155,6 +160,11 @@ public final class Spool {
             this.length = length;
             start = file.size;
             file.bodies++;
+        }
+
+        @Override
+        public int size() {
+            return length;
         }
 
         @Override

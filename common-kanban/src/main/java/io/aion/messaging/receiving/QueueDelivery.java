@@ -69,6 +69,11 @@ public final class QueueDelivery implements Delivery {
         return slot.local;
     }
 
+    /** The length of {@link #body()}, which may have to read a file. */
+    public int size() {
+        return slot.body.size();
+    }
+
     /** Sets what {@link #handled()} runs first. */
     public void whenHandled(Runnable step) {
         beforeAck = step;

@@ -248,7 +248,7 @@ final class GroupRun implements AutoCloseable {
             commit();
             delivery.handled();
         } else if (stores || newOutputs() == 0) {
-            held.add(delivery::handled, delivery.body().length);
+            held.add(delivery::handled, delivery.size());
         } else {
             sendUnstored(member, delivery);
         }
@@ -268,7 +268,7 @@ final class GroupRun implements AutoCloseable {
             member.journal.forget(delivery.trail().id());
             delivery.park("its output was refused: " + reason);
         };
-        held.add(() -> confirms.settle(confirmed, delivery::handled, giveUp), delivery.body().length);
+        held.add(() -> confirms.settle(confirmed, delivery::handled, giveUp), delivery.size());
         commitWithin(COMMIT_SOON);
     }
 

@@ -123,7 +123,7 @@ final class RuleInbox implements AutoCloseable {
 
     private void add(QueueDelivery delivery) {
         try {
-            int bytes = Math.clamp(delivery.body().length, MIN_BYTES, DECODED_BYTES);
+            int bytes = Math.clamp(delivery.size(), MIN_BYTES, DECODED_BYTES);
             if (!closed && !room.tryAcquire(bytes)) {
                 room.acquire(bytes);
                 expectMore();
