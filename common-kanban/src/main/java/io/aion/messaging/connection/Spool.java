@@ -5,6 +5,9 @@ import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +29,9 @@ public final class Spool {
 
     private final long heapLimit;
     private final Path folder;
+    /** Fair, so that one queue's backlog does not keep another queue waiting. */
+    private final Lock decoding = new ReentrantLock(true);
+
     private long heapBytes;
     private @Nullable SpoolFile newest;
     private boolean warned;
@@ -52,6 +58,11 @@ public final class Spool {
         /** The number of its bytes. Reads no file. */
         default int size() {
             return bytes().length;
+        }
+
+        /** What the decoder makes of its bytes. Bodies in files take turns, because decoding needs several times their size. */
+        default <T> T decode(Function<byte[], T> decoder) {
+            return decoder.apply(bytes());
         }
 
         /** Frees its room. Nobody reads it any more. */
@@ -165,6 +176,16 @@ public final class Spool {
         @Override
         public int size() {
             return length;
+        }
+
+        @Override
+        public <T> T decode(Function<byte[], T> decoder) {
+            decoding.lock();
+            try {
+                return decoder.apply(bytes());
+            } finally {
+                decoding.unlock();
+            }
         }
 
         @Override

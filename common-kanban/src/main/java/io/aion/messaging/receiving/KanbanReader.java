@@ -58,6 +58,15 @@ public final class KanbanReader implements AutoCloseable {
     private final AtomicBoolean closing = new AtomicBoolean();
     private final ChannelRecovery recovery;
 
+    /**
+     * A consumer that lets kanban wait. A large one would be collected meanwhile, and decoded twice. So the reader leaves that to
+     * {@link Delivery#kanban()}, which then throws {@link BadKanban} for an unreadable body. Such a kanban never counts as foreign.
+     */
+    public interface Deferring extends Consumer<QueueDelivery> {
+        /** In bytes. */
+        int LARGE = 64 << 10;
+    }
+
     private KanbanReader(
             BrokerConnection connection,
             boolean owns,
@@ -208,22 +217,24 @@ public final class KanbanReader implements AutoCloseable {
 
     private void receive(QueueSubscription from, Envelope envelope, AMQP.BasicProperties properties, Spool.Body body) {
         String fault = "";
-        KanbanCodec.Decoded decoded;
+        KanbanCodec.Decoded decoded = null;
         try {
-            decoded = decode(properties, body.bytes());
+            if (!(consumer instanceof Deferring) || body.size() < Deferring.LARGE) {
+                decoded = body.decode(bytes -> decode(properties, bytes));
+            }
         } catch (BadKanban e) {
             fault = e.reason();
             decoded = new KanbanCodec.Decoded(Kanban.empty(), true);
         }
         DeliveryTag tag = from.tag(envelope);
         Trail trail = TrailHeaders.read(properties, clock);
-        WindowSlot slot =
-                new WindowSlot(TrailHeaders.id(properties), tag, envelope.isRedeliver(), decoded.foreign(), body);
+        WindowSlot slot = new WindowSlot(
+                TrailHeaders.id(properties), tag, envelope.isRedeliver(), decoded != null && decoded.foreign(), body);
         QueueDelivery delivery = new QueueDelivery(
                 window,
                 parking,
                 slot,
-                addressedHere(decoded.kanban()),
+                decoded == null ? null : addressedHere(decoded.kanban()),
                 bytes -> addressedHere(decode(properties, bytes).kanban()),
                 trail,
                 instance.number(),

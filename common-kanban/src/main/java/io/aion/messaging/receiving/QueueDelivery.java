@@ -29,7 +29,7 @@ public final class QueueDelivery implements Delivery {
             ReceiveWindow window,
             Parking parking,
             WindowSlot slot,
-            Kanban kanban,
+            @Nullable Kanban kanban,
             Function<byte[], Kanban> decoder,
             Trail trail,
             int number,
@@ -88,7 +88,7 @@ public final class QueueDelivery implements Delivery {
     public Kanban kanban() {
         Kanban kanban = decoded.get();
         if (kanban == null) {
-            kanban = decoder.apply(body());
+            kanban = slot.body.decode(decoder);
             decoded = new WeakReference<>(kanban);
         }
         return kanban;

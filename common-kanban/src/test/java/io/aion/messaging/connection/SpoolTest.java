@@ -1,12 +1,14 @@
 package io.aion.messaging.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,22 @@ class SpoolTest {
         second.abandon();
         second.release();
         assertThat(second.bytes()).hasSize(MIB).endsWith(1);
+    }
+
+    @Test
+    void bodiesInFilesAreDecodedOneAtATime(@TempDir Path folder) throws Exception {
+        Spool spool = new Spool(1, folder);
+        spool.keep(body(0));
+        FutureTask<Byte> second = new FutureTask<>(() -> spool.keep(body(2)).decode(bytes -> bytes[0]));
+
+        boolean overlapped = spool.keep(body(1)).decode(first -> {
+            Thread other = Thread.ofPlatform().start(second);
+            await().until(() -> second.isDone() || other.getState() == Thread.State.WAITING);
+            return second.isDone();
+        });
+
+        assertThat(overlapped).isFalse();
+        assertThat(second.get()).isEqualTo((byte) 2);
     }
 
     @Test

@@ -37,7 +37,9 @@ final class OutgoingConnection implements AutoCloseable {
     private final AtomicLong sequence = new AtomicLong();
     private volatile boolean ended;
 
-    private record UnansweredKanban(Delivery delivery, QueueWindow window, int bytes) {}
+    /** With what it needs of the kanban, which may have to be decoded again after a wait. */
+    private record UnansweredKanban(
+            Delivery delivery, QueueWindow window, int bytes, String key, boolean hasFiles, boolean hasDataPath) {}
 
     /** One queue, and what of it is on its way. */
     private static final class QueueWindow {
@@ -81,8 +83,7 @@ final class OutgoingConnection implements AutoCloseable {
                 case Frame.Taken answer -> {
                     UnansweredKanban sent = answered(answer.sequence());
                     if (sent != null) {
-                        Kanban withFiles =
-                                hasFiles(sent.delivery()) ? sent.delivery().kanban() : null;
+                        Kanban withFiles = sent.hasFiles() ? sent.delivery().kanban() : null;
                         sent.delivery().handled();
                         if (withFiles != null) {
                             files.free(sent.window().queue, withFiles);
@@ -116,19 +117,23 @@ final class OutgoingConnection implements AutoCloseable {
     }
 
     private void send(QueueWindow window, Delivery delivery) {
+        String key = delivery.kanban().routingConnectionKey();
+        boolean hasFiles = hasFiles(delivery);
+        boolean hasDataPath = !delivery.kanban().dataPath().isEmpty();
+        int size = delivery.body().length;
         LockSupport.parkNanos(
                 window.pacer.delay(delivery.trail().sent(), Micros.now(context.clock()), System.nanoTime()));
-        context.traffic().kanban(delivery.body().length);
-        int bytes = Math.min(delivery.body().length, context.settings().windowBytes());
+        context.traffic().kanban(size);
+        int bytes = Math.min(size, context.settings().windowBytes());
         window.freeBytes.acquireUninterruptibly(bytes);
         long number = sequence.incrementAndGet();
-        unanswered.put(number, new UnansweredKanban(delivery, window, bytes));
+        unanswered.put(number, new UnansweredKanban(delivery, window, bytes, key, hasFiles, hasDataPath));
         if (ended) {
             giveBack(number);
             return;
         }
         CompletableFuture<String> stored =
-                hasFiles(delivery) ? files.send(window.queue, delivery) : CompletableFuture.completedFuture("");
+                hasFiles ? files.send(window.queue, delivery) : CompletableFuture.completedFuture("");
         if (stored.isDone() && window.last.isDone()) {
             send(number, stored);
         } else {
@@ -151,7 +156,7 @@ final class OutgoingConnection implements AutoCloseable {
         switch (stored.isCompletedExceptionally() ? stored.exceptionNow() : null) {
             case null -> {
                 try {
-                    socket.send(message(number, sent.window().queue, sent.delivery(), stored.join()));
+                    socket.send(message(number, sent, stored.join()));
                 } catch (IOException e) {
                     // The thread in answers() notices that, and gives back the unanswered kanban.
                     socket.close();
@@ -166,7 +171,9 @@ final class OutgoingConnection implements AutoCloseable {
         }
     }
 
-    private Frame.KanbanMessage message(long number, Peer.DeviceQueue queue, Delivery delivery, String filesOf) {
+    private Frame.KanbanMessage message(long number, UnansweredKanban sent, String filesOf) {
+        Peer.DeviceQueue queue = sent.window().queue;
+        Delivery delivery = sent.delivery();
         Trail trail = delivery.trail();
         boolean byKey = queue.service().isEmpty();
         // One without an id gets the one that it is read with, so that log and trace there have the same.
@@ -178,11 +185,12 @@ final class OutgoingConnection implements AutoCloseable {
                         .correlationId(trail.flow())
                         .build();
         Map<String, @Nullable Object> packed = MessageProperties.pack(properties);
-        long receivers = InstanceRoutes.of(context.file().get())
-                .targets(trail.service(), delivery.kanban().routingConnectionKey(), Math.max(1, trail.number()))
-                .stream()
-                .filter(target -> target.service().equals(queue.service()))
-                .count();
+        long receivers =
+                InstanceRoutes.of(context.file().get())
+                        .targets(trail.service(), sent.key(), Math.max(1, trail.number()))
+                        .stream()
+                        .filter(target -> target.service().equals(queue.service()))
+                        .count();
         if (receivers > 1) {
             MessageProperties.markAsCopy(packed);
         }
@@ -192,11 +200,10 @@ final class OutgoingConnection implements AutoCloseable {
                 byKey ? trail.service() : queue.service(),
                 byKey ? trail.number() : queue.number(),
                 byKey,
-                delivery.kanban().routingConnectionKey(),
+                sent.key(),
                 packed,
                 delivery.body(),
-                !delivery.foreign()
-                        && (!filesOf.isEmpty() || !delivery.kanban().dataPath().isEmpty()),
+                !delivery.foreign() && (!filesOf.isEmpty() || sent.hasDataPath()),
                 filesOf);
     }
 

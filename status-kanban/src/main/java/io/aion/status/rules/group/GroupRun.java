@@ -1,6 +1,8 @@
 package io.aion.status.rules.group;
 
 import io.aion.catalog.Trait;
+import io.aion.kanban.BadKanban;
+import io.aion.kanban.Kanban;
 import io.aion.kanban.Trail;
 import io.aion.messaging.receiving.QueueDelivery;
 import io.aion.status.rules.journal.RuleJournal;
@@ -227,8 +229,15 @@ final class GroupRun implements AutoCloseable {
 
     private void handle(GroupMember member, QueueDelivery delivery) throws InterruptedException {
         Trail trail = delivery.trail();
-        Optional<String> refusal = member.rule.receive(
-                delivery.kanban(), trail, trail.time(context.clock()).toEpochMilli());
+        Kanban kanban;
+        try {
+            kanban = delivery.kanban();
+        } catch (BadKanban e) {
+            confirms.park(member, delivery, e.reason());
+            return;
+        }
+        Optional<String> refusal =
+                member.rule.receive(kanban, trail, trail.time(context.clock()).toEpochMilli());
         if (refusal.isPresent()) {
             confirms.park(member, delivery, refusal.get());
             return;

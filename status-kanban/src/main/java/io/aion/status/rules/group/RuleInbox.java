@@ -20,7 +20,7 @@ final class RuleInbox implements AutoCloseable {
     /** Enough for 100 kanban a second to wait for Redis's disk. Each takes memory until it is acknowledged. */
     static final int PREFETCH = 512;
 
-    /** Of the kanban that it decodes ahead; a larger one comes alone. The others of the prefetch stay in the spool. */
+    /** Of the kanban that it takes ahead; a larger one comes alone. The others of the prefetch stay in the spool. */
     private static final int DECODED_BYTES = 4 << 20;
     /** Each counts at least so many bytes, so 64 fit. */
     private static final int MIN_BYTES = DECODED_BYTES / 64;
@@ -51,8 +51,9 @@ final class RuleInbox implements AutoCloseable {
                 .withMaxPrefetch(PREFETCH)
                 .withFirstPrefetch(PREFETCH)
                 .withStopWait(Duration.ZERO);
+        KanbanReader.Deferring consumer = this::add;
         reader = KanbanReader.open(
-                context.connections().receiving, null, definition.queue(), settings, this::add, context.clock());
+                context.connections().receiving, null, definition.queue(), settings, consumer, context.clock());
     }
 
     /** When its first kanban was sent, in microseconds; {@link Long#MAX_VALUE} if it has none. */
