@@ -3,8 +3,13 @@ package io.aion.status.rules;
 import static io.aion.testing.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.GetResponse;
 import io.aion.kanban.Kanban;
+import io.aion.kanban.KanbanCodec;
 import io.aion.kanban.Trail;
+import io.aion.messaging.message.TrailHeaders;
 import io.aion.status.gateway.Wires;
 import io.aion.testing.OnRabbitMq;
 import io.aion.testing.TestRedis;
@@ -12,8 +17,10 @@ import io.aion.topology.Names;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -48,6 +55,26 @@ class OddKanbanTest extends HostedRules {
                     .satisfiesExactly(
                             first -> assertThat(first.headers()).contains("before.each.001", "more than 10000 kanban"),
                             second -> assertThat(second.headers()).contains("before.each.001", "4 MiB"));
+        }
+    }
+
+    @Test
+    void aLargeBodyThatIsCutOffIsParkedAndTheNextLargeOneRaisesItsAlarm() throws Exception {
+        try (Wires wires = new Wires("high");
+                Running host = new Running(wires, TestRedis.get())) {
+            String raised = wires.tap("high", "raised.1");
+            Map<String, Object> reading = Map.of("bar", 200, "samples", "x".repeat(100_000));
+            byte[] cut = Arrays.copyOf(KanbanCodec.toJson(Kanban.of(reading)), 90_000);
+            wires.raw("high", TrailHeaders.write(Trail.first("cut", "test", 1, 0), KanbanCodec.JSON), cut);
+            put(wires, "high", 0, reading);
+            host.follow("  high: {readyMade: {alarm: {when: bar > 100}}}\n");
+
+            assertThat(take(wires, raised, 1)).hasSize(1);
+            try (Connection connection = wires.host().connect()) {
+                Channel channel = connection.createChannel();
+                GetResponse parked = await().until(() -> channel.basicGet(Names.DEAD, true), Objects::nonNull);
+                assertThat(parked.getProps().getHeaders().toString()).contains("not valid JSON");
+            }
         }
     }
 
