@@ -26,12 +26,17 @@ up_within() {
   if [ -e "$state/run/unreachable" ]; then
     health=startup
   elif [ "${patient:-no}" = yes ] && grep -qs '=environment$' "$state/provider"; then
-    { until_true 60 ready_or_ended && ready; } && return 0
+    ready_within 60 && return 0
     health=startup
   fi
-  until_true "$1" ready_or_ended && ready
+  ready_within "$1"
 }
-ready_or_ended() { ready || ! running "$state/run/all-in-one.pid"; }
+# It does not ask again after a yes: a service that connects anew is not ready for a moment.
+ready_within() {
+  local was_ready=no
+  until_true "$1" ready_or_ended && [ "$was_ready" = yes ]
+}
+ready_or_ended() { { ready && was_ready=yes; } || ! running "$state/run/all-in-one.pid"; }
 # shellcheck disable=SC2154 # of the caller
 ready() { http_get "$actuator" "/actuator/health/$health" >/dev/null 2>&1; }
 

@@ -178,3 +178,14 @@ T
   refused sh -c "${quiet_install//\/usr\/sbin/$own}" sh absent
   same "$output" "E: Unable to locate package absent"
 }
+
+test_aion_is_up_although_it_is_not_ready_a_moment_later() {
+  # shellcheck source=/dev/null
+  . "$here/lib/programs.sh"
+  # shellcheck disable=SC2034 # by up_within
+  state=$own actuator=0
+  # shellcheck disable=SC2317,SC2329 # by up_within. Only its first call succeeds
+  http_get() { mkdir "$own/asked"; }
+  up_within 1 || bad "AION is not taken for up"
+  ! up_within 1 || bad "an AION that has ended is taken for up"
+}
