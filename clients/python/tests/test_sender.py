@@ -6,7 +6,6 @@ import asyncio
 import socket
 
 import pytest
-
 from aion import Client, Kanban
 from aion.sender import Message, Sender, Trail
 from aion.unconfirmed import IN_FLIGHT
