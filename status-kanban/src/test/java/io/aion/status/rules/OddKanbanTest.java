@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One kanban can't stop the rules. */
@@ -74,6 +75,31 @@ class OddKanbanTest extends HostedRules {
                 Channel channel = connection.createChannel();
                 GetResponse parked = await().until(() -> channel.basicGet(Names.DEAD, true), Objects::nonNull);
                 assertThat(parked.getProps().getHeaders().toString()).contains("not valid JSON");
+            }
+        }
+    }
+
+    /** As with several changes of the file while RabbitMQ's disk is full. */
+    @Test
+    @Tag("more")
+    void stopsWhileTheLogTakesNothingAreNotTheFaultOfAKanban() throws Exception {
+        String rules = "  high: {readyMade: {alarm: {when: bar > 100}}}\n";
+        try (Wires wires = new Wires("high");
+                Connection connection = wires.host().connect()) {
+            Channel channel = connection.createChannel();
+            channel.queueDeclare("full", true, false, false, Map.of("x-max-length", 0, "x-overflow", "reject-publish"));
+            channel.queueBind("full", Names.after("high"), Names.receiptKey(1));
+            String receipts = wires.tap("high", Names.receiptKey(1));
+            Trail reading = put(wires, "high", 0, Map.of("bar", 1));
+
+            for (int start = 1; start <= 6; start++) {
+                channel.queuePurge(receipts);
+                try (Running host = new Running(wires, TestRedis.get())) {
+                    host.follow(rules);
+                    await().until(() -> wires.ready(receipts) + wires.ready(Names.DEAD) > 0);
+                    assertThat(wires.take(Names.DEAD)).isEmpty();
+                    assertThat(take(wires, receipts, 1).getFirst().body()).contains(reading.id());
+                }
             }
         }
     }

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -219,8 +220,14 @@ final class GroupRun implements AutoCloseable {
         Instance rule = member.definition.instance();
         commit();
         if (attempts.begin(rule, delivery)) {
-            handle(member, delivery);
-            commit();
+            try {
+                handle(member, delivery);
+                commit();
+            } catch (InterruptedException | CancellationException stop) {
+                // The group was stopped while RabbitMQ took nothing, which is not this kanban's fault.
+                attempts.end(rule, delivery);
+                throw stop;
+            }
             attempts.end(rule, delivery);
         } else {
             confirms.park(member, delivery, Attempts.REASON);
