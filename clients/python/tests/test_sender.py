@@ -34,7 +34,8 @@ def test_many_sends_at_once_keep_the_line_full_and_their_order(rabbit: Rabbit) -
     assert [message[2] for message in (rabbit.take() for _ in range(count)) if message] == list(range(count))
 
 
-def test_flows_that_begin_together_go_in_one_write(rabbit: Rabbit, monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize(("size", "together"), [(10, 50), (20_000, 1)])
+def test_small_flows_that_begin_together_go_in_one_write(rabbit: Rabbit, monkeypatch: pytest.MonkeyPatch, size: int, together: int) -> None:
     writes, send = [], socket.socket.send
 
     def counted(connection: socket.socket, data: bytes) -> int:
@@ -45,10 +46,10 @@ def test_flows_that_begin_together_go_in_one_write(rabbit: Rabbit, monkeypatch: 
         async with Client(rabbit.here()) as client:
             await client.send(Kanban(metadata={"reading": 0}))
             monkeypatch.setattr(socket.socket, "send", counted)
-            await asyncio.gather(*(client.send(Kanban(metadata={"reading": number})) for number in range(1, 51)))
+            await asyncio.gather(*(client.send(Kanban(metadata={"reading": number, "text": "x" * size})) for number in range(1, 51)))
 
     asyncio.run(asyncio.wait_for(main(), PATIENCE))
-    assert writes[0] == 50
+    assert writes[0] == together
     assert [message[2]["metadata"]["reading"] for message in (rabbit.take() for _ in range(51)) if message] == list(range(51))
 
 

@@ -20,6 +20,7 @@ from aion.address import check, parameters
 FIRST_PAUSE = 0.1  # seconds; a broker that only closed a connection is there again at once
 LONGEST_PAUSE = 5.0  # seconds; what is missing for hours is not asked for more often
 REFUSALS = (406, 501, 502)  # a body over max_message_size; headers over a frame; a header that it can't read
+CORKED_BYTES = 16 << 10  # a larger message waits for no other: joining a burst of those would copy megabytes
 CLOSE_LIMIT = 5.0  # seconds for RabbitMQ to take in what was written before a close
 
 log = logging.getLogger("aion")
@@ -168,7 +169,7 @@ class _Connection(AsyncioConnection):
 
     @contextmanager
     def corked(self) -> Iterator[None]:
-        """All messages of the block go in one piece. It must not await."""
+        """The small messages of the block go in one piece. It must not await."""
         self._corked = []
         try:
             yield
@@ -182,6 +183,9 @@ class _Connection(AsyncioConnection):
             super()._output_marshaled_frames([b"".join(marshaled_frames)])
         else:
             self._corked += marshaled_frames
+            if sum(map(len, marshaled_frames)) > CORKED_BYTES:
+                frames, self._corked = self._corked, []
+                super()._output_marshaled_frames([b"".join(frames)])
 
 
 class User(Protocol):
