@@ -59,7 +59,7 @@ public final class KanbanReader implements AutoCloseable {
     private final ChannelRecovery recovery;
 
     /**
-     * A consumer that lets kanban wait. A large one would be collected meanwhile, and decoded twice. So the reader leaves that to
+     * A consumer that lets kanban wait. The garbage collector would drop a large one meanwhile. So the reader leaves its decoding to
      * {@link Delivery#kanban()}, which then throws {@link BadKanban} for an unreadable body. Such a kanban never counts as foreign.
      */
     public interface Deferring extends Consumer<QueueDelivery> {

@@ -69,7 +69,7 @@ public final class QueueDelivery implements Delivery {
         return slot.local;
     }
 
-    /** The length of {@link #body()}, which may have to read a file. */
+    /** The length of the body in bytes. Unlike {@link #body()}, it reads no file. */
     public int size() {
         return slot.body.size();
     }

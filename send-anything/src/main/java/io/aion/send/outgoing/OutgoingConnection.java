@@ -37,7 +37,7 @@ final class OutgoingConnection implements AutoCloseable {
     private final AtomicLong sequence = new AtomicLong();
     private volatile boolean ended;
 
-    /** With what it needs of the kanban, which may have to be decoded again after a wait. */
+    /** Keeps three facts of the kanban, so that nobody decodes it again after a wait. */
     private record UnansweredKanban(
             Delivery delivery, QueueWindow window, int bytes, String key, boolean hasFiles, boolean hasDataPath) {}
 
