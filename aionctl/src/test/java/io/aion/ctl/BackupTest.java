@@ -57,6 +57,21 @@ class BackupTest extends CommandTest {
     }
 
     @Test
+    void itBeginsAgainIfAnApplyDeletesARevisionMeanwhile() throws Exception {
+        Path oldest = write("config/revisions/1.yml", "microservices: {}");
+        // A pipe holds the backup up between listing the revisions and reading the oldest.
+        String pipe = oldest.resolveSibling("2.yml").toString();
+        assertThat(new ProcessBuilder("mkfifo", pipe).start().waitFor()).isZero();
+        Process apply = new ProcessBuilder("sh", "-c", "rm \"$0\" \"$1\" >\"$1\"", oldest.toString(), pipe).start();
+
+        CommandResult backup = typed(PASSPHRASE, "backup", other.toString());
+
+        apply.destroy();
+        assertThat(oldest).doesNotExist();
+        assertThat(backup.code()).as(backup.err()).isZero();
+    }
+
+    @Test
     void anotherMachineGetsFilesRowsAndStates() throws Exception {
         Path program = write("Runtime/press 2/run", "#!/bin/sh");
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-x---"));

@@ -5,6 +5,7 @@ import io.aion.services.ServicesFile;
 import io.aion.services.parser.ServicesParser;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -28,8 +29,7 @@ record AppliedFiles(DeviceFolders device) {
     /** AION goes on with the last valid file while {@code services.yml} has an error. */
     ServicesFile inEffect() throws IOException {
         for (Path text : newestFirst()) {
-            Optional<ServicesFile> file =
-                    ServicesParser.parse(Files.readAllBytes(text), "").file();
+            Optional<ServicesFile> file = ServicesParser.parse(read(text), "").file();
             if (file.isPresent()) {
                 return file.get();
             }
@@ -41,7 +41,7 @@ record AppliedFiles(DeviceFolders device) {
     Set<Path> aionArchives() throws IOException {
         List<Path> copies = new ArrayList<>();
         for (Path revision : newestFirst()) {
-            byte[] text = Files.readAllBytes(revision);
+            byte[] text = read(revision);
             Optional<String> folder = ServicesParser.parse(text, "").file().flatMap(ServicesFile::aionFolder);
             if (folder.isPresent()) {
                 DeviceFolders.entries(device.services().resolve(folder.get())).stream()
@@ -57,6 +57,15 @@ record AppliedFiles(DeviceFolders device) {
             }
         }
         return real;
+    }
+
+    /** An apply deletes the oldest revision. The backup notices that apply in the end, and begins again. */
+    private static byte[] read(Path revision) throws IOException {
+        try {
+            return Files.readAllBytes(revision);
+        } catch (NoSuchFileException _) {
+            return new byte[0];
+        }
     }
 
     /** A line of a manifest begins with a file's hash, and ends with its name. */

@@ -71,8 +71,9 @@ public final class Backup {
         // aionctl has no logger, about which the drivers' SLF4J would warn.
         System.setProperty("slf4j.internal.verbosity", "ERROR");
         AppliedFiles applied = new AppliedFiles(device);
-        List<Path> before = applied.newestFirst();
         try (ZipOutputStream zip = new ZipOutputStream(BackupFormat.encrypting(out, passphrase))) {
+            // Only now: the key has taken seconds, in which an apply does no harm.
+            List<Path> before = applied.newestFirst();
             zip.setLevel(Deflater.BEST_SPEED);
             Backup backup = new Backup(device, zip);
             backup.addAll(withLog, now);

@@ -34,7 +34,7 @@ public record BackupPod(Kubectl kubectl) {
     private static final Set<String> INHERITED =
             Set.of("nodeSelector", "affinity", "tolerations", "hostAliases", "securityContext", "imagePullSecrets");
 
-    /** It ends by itself if this aionctl is killed. */
+    /** It ends by itself if this aionctl is killed. On a busy node, its request is its share of the processor. */
     private static final String SPEC = """
             {"restartPolicy": "Never", "automountServiceAccountToken": false, "enableServiceLinks": false,
              "terminationGracePeriodSeconds": 0,
@@ -44,7 +44,7 @@ public record BackupPod(Kubectl kubectl) {
                "command": ["sleep", "6h"],
                "env": [{"name": "AION_POD_NAMESPACE", "valueFrom": {"fieldRef": {"fieldPath": "metadata.namespace"}}},
                        {"name": "AION_REDIS_URL", "valueFrom": {"secretKeyRef": {"name": "aion-redis", "key": "url"}}}],
-               "resources": {"requests": {"cpu": "20m", "memory": "96Mi"}, "limits": {"memory": "384Mi"}},
+               "resources": {"requests": {"cpu": "100m", "memory": "96Mi"}, "limits": {"memory": "384Mi"}},
                "volumeMounts": [{"name": "home", "mountPath": "/var/lib/aion"}, {"name": "tmp", "mountPath": "/var/tmp"}]}]}
             """;
 
