@@ -16,8 +16,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,6 +63,8 @@ final class SourceHold {
     private final OnceLogged complaints = new OnceLogged(SourceHold.class, "held kanban");
     private Phase phase = Phase.NONE;
     private Instant since = Instant.EPOCH;
+    /** At the beginning of the wait. While rules work theirs off, the wait begins again. */
+    private Map<String, Long> backlogs = Map.of();
 
     SourceHold(
             TopologyExecutor executor,
@@ -83,19 +85,27 @@ final class SourceHold {
             execute(plan.hold(moved.sources(), clock.now().minus(newQueuePause)));
             return hasLasted(Phase.CLOSING, FOR_AION);
         }
+        Map<String, Long> busy = plan.busy(moved.between(), file, clock.now().minus(COUNTED));
         if (!hasLasted(Phase.DRAINING, COUNTED)) {
+            backlogs = busy;
             return false;
         }
-        Set<String> busy = plan.busy(moved.between(), file, clock.now().minus(COUNTED));
-        boolean programs =
-                busy.stream().flatMap(name -> file.microservice(name).stream()).anyMatch(one -> !one.isRule());
-        if (!busy.isEmpty() && hasLasted(Phase.DRAINING, programs ? FOR_PROGRAMS : FOR_AION)) {
-            log.warn(
-                    "services.yml waits no longer for {}. Their kanban go on by the new edges, and may skip or repeat a step",
-                    busy);
-            return true;
+        boolean programs = busy.keySet().stream()
+                .flatMap(name -> file.microservice(name).stream())
+                .anyMatch(one -> !one.isRule());
+        if (busy.isEmpty() || !hasLasted(Phase.DRAINING, programs ? FOR_PROGRAMS : FOR_AION)) {
+            return busy.isEmpty();
         }
-        return busy.isEmpty();
+        if (!programs
+                && backlogs.entrySet().stream().anyMatch(was -> busy.getOrDefault(was.getKey(), 0L) < was.getValue())) {
+            backlogs = busy;
+            since = clock.now();
+            return false;
+        }
+        log.warn(
+                "services.yml waits no longer for {}. Their kanban go on by the new edges, and may skip or repeat a step",
+                busy.keySet());
+        return true;
     }
 
     /**

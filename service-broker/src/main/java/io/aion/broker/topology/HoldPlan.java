@@ -10,7 +10,9 @@ import io.aion.topology.Names;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -119,9 +121,9 @@ public final class HoldPlan {
                 .toList();
     }
 
-    /** Those of these microservices that have had a kanban since then, and the removed ones that still work. */
-    public Set<String> busy(Set<String> between, ServicesFile file, Instant since) {
-        Set<String> busy = new TreeSet<>();
+    /** Those of these microservices that have had a kanban since then, and the removed ones that still work; each with its backlog. */
+    public Map<String, Long> busy(Set<String> between, ServicesFile file, Instant since) {
+        Map<String, Long> busy = new TreeMap<>();
         observed.queues()
                 .forEach((name, queue) -> Ownership.unitOf(name)
                         .filter(_ -> queue.emptySince()
@@ -132,7 +134,7 @@ public final class HoldPlan {
                                 : unit.service())
                         .filter(service -> between.contains(service)
                                 || (file.microservice(service).isEmpty() && queue.consumers() > 0))
-                        .ifPresent(busy::add));
+                        .ifPresent(service -> busy.merge(service, Math.max(0, queue.messages()), Long::sum)));
         return busy;
     }
 

@@ -1,0 +1,60 @@
+package io.aion.broker.rabbit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aion.broker.topology.HoldPlan;
+import io.aion.broker.topology.ObservedTopology;
+import io.aion.broker.topology.ObservedTopology.ObservedQueue;
+import io.aion.broker.topology.Queue;
+import io.aion.broker.topology.QueueKind;
+import io.aion.services.ServicesFile;
+import io.aion.services.change.MovedEdges;
+import io.aion.services.parser.ServicesParser;
+import io.aion.time.SteadyClock;
+import io.aion.topology.Names;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** How long a moved edge waits for a backlog of 100 kanban. {@link MovedEdgeTest} moves one. */
+class SourceHoldTest {
+
+    private static final ServicesFile FILE =
+            ServicesParser.parse("""
+            microservices:
+              program: {startup: yes}
+              rule: {readyMade: {compute: {where: n > 0}}}
+            """.getBytes(UTF_8), "").file().orElseThrow();
+
+    @ParameterizedTest(name = "a {0} that handles {1} a minute until {2} are left: {3} min")
+    @CsvSource({"rule, 5, 0, 20", "rule, 0, 0, 3", "rule, 10, 70, 6", "rule, -5, 0, 3", "program, 5, 0, 1"})
+    void itWaitsWhileARuleGetsOn(String service, int perMinute, int left, int minutes) throws Exception {
+        AtomicLong minute = new AtomicLong();
+        SteadyClock clock = new SteadyClock(
+                Clock.systemUTC(), () -> Duration.ofMinutes(minute.get()).toNanos());
+        // Without sources to hold, it does not call RabbitMQ.
+        SourceHold hold = new SourceHold(null, null, clock, Duration.ZERO, () -> true);
+        MovedEdges moved = new MovedEdges(Set.of(), Set.of(service));
+
+        while (minute.get() < 60
+                && !hold.drain(backlog(service, Math.max(left, 100 - perMinute * minute.get())), moved, FILE)) {
+            minute.incrementAndGet();
+        }
+
+        assertThat(minute).hasValue(minutes);
+    }
+
+    private static HoldPlan backlog(String service, long kanban) {
+        Queue queue = new Queue(Names.beforeQueue(service, 1), QueueKind.ORDERED);
+        Optional<Instant> emptySince = kanban == 0 ? Optional.of(Instant.EPOCH) : Optional.empty();
+        ObservedQueue seen = new ObservedQueue(queue, kanban, 1, emptySince, Optional.empty(), Instant.EPOCH);
+        return new HoldPlan(new ObservedTopology(Map.of(), Map.of(queue.name(), seen), Set.of(), Map.of()));
+    }
+}
