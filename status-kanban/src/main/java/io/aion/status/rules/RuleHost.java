@@ -261,6 +261,9 @@ public final class RuleHost implements AutoCloseable {
                     folder -> new Payloads(folder, settings.home().root(), cache, settings.cache(), clock),
                     new Upstream(connections.queues, oldestUnfinished, leftovers::detours),
                     new RepeatedOutputs(),
+                    sender -> rules.stream()
+                            .anyMatch(rule -> rule.upstream().contains(sender)
+                                    && rule.rule().keepsState()),
                     () -> file.current(MAX_FILE_AGE) == grouped,
                     clock);
         }

@@ -24,10 +24,31 @@ class RuleStopTest extends HostedRules {
               full: {}
             """;
 
+    private enum Away {
+        NOTHING,
+        REDIS,
+        LOG
+    }
+
     @Test
     void anOutputThatAFullQueueRefusesCountsOnceAfterARuleWithoutAStateIsRenamed() throws Exception {
+        renameBeforeAFullQueue(Away.NOTHING);
+    }
+
+    @Test
+    void itAlsoCountsOnceIfRedisIsAwayAtTheRename() throws Exception {
+        renameBeforeAFullQueue(Away.REDIS);
+    }
+
+    @Test
+    void itAlsoCountsOnceIfTheLogTakesNothingAtTheRename() throws Exception {
+        renameBeforeAFullQueue(Away.LOG);
+    }
+
+    private void renameBeforeAFullQueue(Away away) throws Exception {
         try (Wires wires = new Wires("first", "second", "count");
-                Running host = new Running(wires, TestRedis.get())) {
+                TestRedis redis = TestRedis.own();
+                Running host = new Running(wires, redis)) {
             String sums = wires.tap("count", "default.1");
             wires.tap("first", Map.of("x-max-length", 0, "x-overflow", "reject-publish"));
             wires.edge("first", "count").edge("second", "count");
@@ -35,9 +56,23 @@ class RuleStopTest extends HostedRules {
             host.follow(COUNTED.formatted("first: {"));
             Trail reading = put(wires, "first", 0, Map.of("n", 1));
             take(wires, sums, 1);
+            if (away == Away.REDIS) {
+                // Until then, a kill would repeat that sum.
+                await().until(() -> !host.redis.opsForHash().hasKey(host.key("count"), "output:1"));
+                redis.kill();
+            } else if (away == Away.LOG) {
+                // The full queue refuses this receipt too.
+                String receipts = wires.tap("first", Names.receiptKey(1));
+                put(wires, "first", 0, Map.of("n", 0));
+                take(wires, receipts, 1);
+            }
 
             host.follow(COUNTED.formatted("second: {renamedFrom: first,"));
             await().until(() -> host.host.revision().startsWith("20250302T000000002Z"));
+            if (away == Away.REDIS) {
+                host.awaitTrouble("second NO_STATE", "count NO_STATE");
+                redis.restart();
+            }
             // The service broker moves what was not acknowledged.
             wires.put("second", Kanban.of(Map.of("n", 1)), reading);
             put(wires, "second", 1, Map.of("n", 10));
@@ -46,6 +81,33 @@ class RuleStopTest extends HostedRules {
             assertThat(take(wires, passed, 2))
                     .extracting(one -> one.kanban().metadata())
                     .containsExactly(Map.of("n", 1L), Map.of("n", 10L));
+        }
+    }
+
+    @Test
+    void aRuleThatLeavesItsGroupWhileRedisIsAwayDoesNotHandOnAKanbanTwice() throws Exception {
+        String apart = COUNTED.formatted("first: {");
+        try (Wires wires = new Wires("first", "count", "alone");
+                TestRedis redis = TestRedis.own();
+                Running host = new Running(wires, redis)) {
+            String sums = wires.tap("count", "default.1");
+            String others = wires.tap("alone", "default.*");
+            wires.edge("first", "count");
+            host.follow(apart.replace("{name: full}, ", ""));
+            Trail reading = put(wires, "first", 0, Map.of("n", 1));
+            take(wires, sums, 1);
+            await().until(() -> !host.redis.opsForHash().hasKey(host.key("count"), "output:1"));
+
+            redis.kill();
+            host.follow(apart + "  alone: {readyMade: {compute: {where: n > 0}}}\n");
+            put(wires, "alone", 0, Map.of("n", 1));
+            take(wires, others, 1);
+            // As if it had not been acknowledged.
+            wires.put("first", Kanban.of(Map.of("n", 1)), reading);
+            put(wires, "first", 1, Map.of("n", 10));
+            redis.restart();
+
+            assertThat(take(wires, sums, 1).getFirst().kanban().metadata()).containsEntry("sum", 11L);
         }
     }
 

@@ -7,6 +7,7 @@ import io.aion.messaging.sending.KanbanSender;
 import io.aion.spring.AionHome;
 import io.aion.status.rules.journal.RuleJournal;
 import io.aion.status.rules.plan.RuleDefinition;
+import io.aion.topology.Names.Instance;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.springframework.dao.DataAccessException;
 
 /**
@@ -23,6 +25,7 @@ import org.springframework.dao.DataAccessException;
  *
  * @param payloads opens those of an instance, by the name of its folder
  * @param upstream knows what is still on its way to a rule
+ * @param feedsState whether the kanban of an instance reach a rule with a state
  * @param upToDate whether the groups that run are those of the file in effect
  */
 public record GroupContext(
@@ -32,6 +35,7 @@ public record GroupContext(
         Function<String, Payloads> payloads,
         Upstream upstream,
         RepeatedOutputs repeated,
+        Predicate<Instance> feedsState,
         BooleanSupplier upToDate,
         Clock clock) {
 
@@ -41,13 +45,16 @@ public record GroupContext(
             .withWaitForExchange(true)
             .withCloseWait(Duration.ZERO);
 
-    /** Reads those of a group. Without a state, it does not need Redis. */
+    /**
+     * Reads those of a group. It can begin without Redis if no state depends on it. Otherwise it must know which kanban it has handled:
+     * a window does not remember those that it got inside an earlier group.
+     */
     List<RuleJournal> journals(List<RuleDefinition> rules) {
         List<Map<String, String>> stored;
         try {
             stored = rules.stream().map(store::read).toList();
         } catch (DataAccessException e) {
-            if (rules.stream().anyMatch(rule -> rule.rule().keepsState())) {
+            if (rules.stream().anyMatch(rule -> rule.rule().keepsState() || feedsState.test(rule.instance()))) {
                 throw e;
             }
             stored = Collections.nCopies(rules.size(), Map.of());

@@ -55,6 +55,7 @@ final class GroupRun implements AutoCloseable {
     /** Without a state, a kanban that comes again gives the same outputs. So its queue keeps it until these are confirmed. */
     private final boolean stores;
 
+    private final boolean feedsState;
     private final boolean inMemory;
     private final boolean hasLeaving;
     private long commitAt = Long.MAX_VALUE;
@@ -84,6 +85,7 @@ final class GroupRun implements AutoCloseable {
         }
         timers = new GroupTimers(members, context);
         stores = journals.stream().anyMatch(RuleJournal::needsStore);
+        feedsState = members.keySet().stream().anyMatch(context.feedsState());
         hasLeaving = rules.stream().anyMatch(RuleDefinition::isLeaving);
         inMemory = rules.stream().anyMatch(RuleDefinition::receivesInMemory);
     }
@@ -163,11 +165,13 @@ final class GroupRun implements AutoCloseable {
     }
 
     /**
-     * After {@link #finish}, if the file has changed. Another name or route would give the same outputs new ids, so a group without a
+     * At its end, if the file has changed. Another name or route would give the same outputs new ids, so a group without a
      * state now stores those that are unconfirmed, and the ids of its kanban.
      */
     void handOver() {
-        if (!stores) {
+        if (!stores && feedsState) {
+            context.store().handOver(journals);
+        } else if (!stores) {
             context.store().commit(journals);
         }
     }

@@ -177,7 +177,7 @@ public final class RuleGroup implements AutoCloseable {
                     }
                 }
             } catch (InterruptedException e) {
-                LOG.info("{} stops without its last commit; its kanban come again", thread.getName());
+                LOG.debug("{} stops before it has begun", thread.getName());
             } finally {
                 inboxes.forEach(RuleInbox::close);
             }
@@ -197,27 +197,12 @@ public final class RuleGroup implements AutoCloseable {
             started = true;
             run = fresh;
             failure = null;
-            long recoveredAt = Uptime.millis() + SLOW_RETRY.toMillis();
-            while (!closed) {
-                lastTurn = Uptime.millis();
-                errors = lastTurn > recoveredAt || fresh.attempts.hasGivenUp() ? 0 : errors;
-                AckBatch.run(() -> {
-                    while (tasks.poll() instanceof Runnable task) {
-                        task.run();
-                    }
-                });
-                while (calls.poll() instanceof FutureTask<?> call) {
-                    call.run();
-                    // Its commit may have failed.
-                    call.get();
-                }
-                // A kanban that has come by the new file must not be handed on by the old one.
-                long pause = context.upToDate().getAsBoolean() && !closed ? fresh.turn() : REGROUP.toMillis();
-                if (wakeUp.tryAcquire(pause, TimeUnit.MILLISECONDS)) {
-                    wakeUp.drainPermits();
-                }
+            try {
+                work(fresh, tasks);
+                fresh.finish(tasks);
+            } catch (InterruptedException e) {
+                LOG.info("{} stops without its last commit; its kanban come again", thread.getName());
             }
-            fresh.finish(tasks);
             if (replaced) {
                 fresh.handOver();
             }
@@ -227,6 +212,29 @@ public final class RuleGroup implements AutoCloseable {
             failed(Objects.requireNonNullElse(e.getCause(), e));
         }
         return started;
+    }
+
+    private void work(GroupRun current, BlockingQueue<Runnable> tasks) throws InterruptedException, ExecutionException {
+        long recoveredAt = Uptime.millis() + SLOW_RETRY.toMillis();
+        while (!closed) {
+            lastTurn = Uptime.millis();
+            errors = lastTurn > recoveredAt || current.attempts.hasGivenUp() ? 0 : errors;
+            AckBatch.run(() -> {
+                while (tasks.poll() instanceof Runnable task) {
+                    task.run();
+                }
+            });
+            while (calls.poll() instanceof FutureTask<?> call) {
+                call.run();
+                // Its commit may have failed.
+                call.get();
+            }
+            // A kanban that has come by the new file must not be handed on by the old one.
+            long pause = context.upToDate().getAsBoolean() && !closed ? current.turn() : REGROUP.toMillis();
+            if (wakeUp.tryAcquire(pause, TimeUnit.MILLISECONDS)) {
+                wakeUp.drainPermits();
+            }
+        }
     }
 
     private void failed(Throwable cause) {

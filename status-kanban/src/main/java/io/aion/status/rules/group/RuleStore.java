@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -103,6 +105,7 @@ public final class RuleStore {
 
     private final StringRedisTemplate redis;
     private final String prefix;
+    private final Queue<Map<String, Commit>> handedOver = new ConcurrentLinkedQueue<>();
 
     /** @param namespace whose rules these are; others on the same Redis don't see them */
     public RuleStore(StringRedisTemplate redis, String namespace) {
@@ -112,6 +115,7 @@ public final class RuleStore {
 
     /** The fields of an instance, also if it has had another name, or was removed for a time. */
     Map<String, String> read(RuleDefinition rule) {
+        writeHandedOver();
         Instance instance = rule.instance();
         if (!rule.isLeaving()) {
             List<String> keys = Stream.concat(Stream.of(instance.service()), rule.formerNames().stream())
@@ -124,10 +128,13 @@ public final class RuleStore {
 
     /** Stores the changes of all journals, or none. */
     void commit(Map<Instance, RuleJournal> journals) {
-        write(journals.entrySet().stream()
-                .filter(one -> one.getValue().isChanged())
-                .collect(Collectors.toMap(
-                        one -> key(one.getKey()), one -> one.getValue().commit())));
+        write(changes(journals));
+    }
+
+    /** The last commit of a group that has sent its outputs already. If Redis is away, the next {@link #read} stores it. */
+    void handOver(Map<Instance, RuleJournal> journals) {
+        handedOver.add(changes(journals));
+        writeHandedOver();
     }
 
     /** Fails if Redis has lost a commit of one of these. */
@@ -135,6 +142,24 @@ public final class RuleStore {
         write(journals.entrySet().stream()
                 .collect(Collectors.toMap(
                         one -> key(one.getKey()), one -> one.getValue().check())));
+    }
+
+    private Map<String, Commit> changes(Map<Instance, RuleJournal> journals) {
+        return journals.entrySet().stream()
+                .filter(one -> one.getValue().isChanged())
+                .collect(Collectors.toMap(
+                        one -> key(one.getKey()), one -> one.getValue().commit()));
+    }
+
+    private void writeHandedOver() {
+        for (Map<String, Commit> commits : handedOver) {
+            try {
+                write(commits);
+            } catch (OptimisticLockingFailureException _) {
+                // Another thread or an earlier try has stored it.
+            }
+            handedOver.remove(commits);
+        }
     }
 
     private void write(Map<String, Commit> commits) {
