@@ -74,6 +74,11 @@ public final class KanbanMover {
             return Optional.of(new Target(exchange(), key()));
         }
 
+        /** Asked each time that the confirms are overdue. If the move ends there, its last kanban may arrive twice. */
+        default boolean keepsWaiting() {
+            return false;
+        }
+
         /** The headers of a moved kanban; given without RabbitMQ's own. */
         default Map<String, Object> headers(Map<String, Object> headers) {
             return headers;
@@ -266,14 +271,18 @@ public final class KanbanMover {
             }
         }
         String place = to.exchange().isEmpty() ? to.key() : to.exchange() + " " + to.key();
-        try {
-            if (!channel.waitForConfirms(confirm.toMillis())) {
-                return place + " is full";
+        while (true) {
+            try {
+                if (!channel.waitForConfirms(confirm.toMillis())) {
+                    return place + " is full";
+                }
+                return returned.get() == null ? "" : place + " leads to no queue";
+            } catch (TimeoutException e) {
+                if (!to.keepsWaiting()) {
+                    return place + " did not confirm within " + confirm.toSeconds() + " s";
+                }
             }
-        } catch (TimeoutException e) {
-            return place + " did not confirm within " + confirm.toSeconds() + " s";
         }
-        return returned.get() == null ? "" : place + " leads to no queue";
     }
 
     /**

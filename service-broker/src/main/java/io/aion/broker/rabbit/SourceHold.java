@@ -112,8 +112,14 @@ final class SourceHold {
      * Ends a hold, if there is one. Returns whether there is more to do at once.
      *
      * @param rulesFollow whether the rules have adopted the file in effect
+     * @param blocked whether RabbitMQ takes no kanban now
      */
-    boolean release(HoldPlan plan, boolean routesChange, BooleanSupplier rulesFollow, ServicesFile file)
+    boolean release(
+            HoldPlan plan,
+            boolean routesChange,
+            BooleanSupplier rulesFollow,
+            BooleanSupplier blocked,
+            ServicesFile file)
             throws IOException, InterruptedException {
         if (!plan.hasQueue()) {
             forget();
@@ -127,7 +133,8 @@ final class SourceHold {
                 && !rulesFollow.getAsBoolean()) {
             return false;
         }
-        KanbanMover.Moved moved = mover.move(Names.HELD, new ToRoutes(file), false, () -> execute(plan.open()));
+        KanbanMover.Moved moved =
+                mover.move(Names.HELD, new ToRoutes(file, blocked), false, () -> execute(plan.open()));
         if (!moved.trouble().isEmpty()) {
             return moved.count() > 0;
         }
@@ -140,6 +147,11 @@ final class SourceHold {
                 ? List.of()
                 : List.of("an edge is being moved: new kanban wait in " + Names.HELD
                         + " until those under way have arrived");
+    }
+
+    /** While RabbitMQ takes no kanban, nobody can finish one. So the present wait begins anew. */
+    void pause() {
+        since = clock.now();
     }
 
     /** Its waits begin anew. */
@@ -165,7 +177,13 @@ final class SourceHold {
     }
 
     /** The routes of each kanban's source, which may have another name or scale by now. Without a source, it is unrouted. */
-    private record ToRoutes(ServicesFile file) implements KanbanMover.Destination {
+    private record ToRoutes(ServicesFile file, BooleanSupplier blocked) implements KanbanMover.Destination {
+
+        /** RabbitMQ routes them when it has room again. A repeat might take a newer route, on which it gets another id. */
+        @Override
+        public boolean keepsWaiting() {
+            return blocked.getAsBoolean();
+        }
 
         @Override
         public String exchange() {

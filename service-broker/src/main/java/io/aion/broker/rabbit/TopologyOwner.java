@@ -353,8 +353,13 @@ public final class TopologyOwner implements AutoCloseable {
         if (file.isEmpty()) {
             return false;
         }
+        if (report.hasAlarm()) {
+            hold.pause();
+            return false;
+        }
         if (moved.isEmpty() || held.holdsOthers(moved.get().sources())) {
-            return hold.release(held, routes.changesRoutes(), rulesFollow, file.get());
+            return hold.release(
+                    held, routes.changesRoutes(), rulesFollow, () -> mayAct() && report.askForAlarm(), file.get());
         }
         if (hold.drain(held, moved.get(), file.get())) {
             waiting.orElseThrow().proceed(moved.get());

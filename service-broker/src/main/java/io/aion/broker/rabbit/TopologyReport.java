@@ -5,6 +5,7 @@ import io.aion.broker.topology.Topology;
 import io.aion.broker.topology.TopologyAction.Plan;
 import io.aion.messaging.connection.BrokerConnection;
 import io.aion.spring.SpillFile;
+import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +41,24 @@ final class TopologyReport {
             log.warn("{}", now.isEmpty() ? "RabbitMQ takes kanban again" : now + "; senders wait until there is room");
         }
         alarm = now;
+    }
+
+    boolean hasAlarm() {
+        return !alarm.isEmpty();
+    }
+
+    /** For a look that waits for RabbitMQ, and so reports nothing else. */
+    boolean askForAlarm() {
+        try {
+            alarm(ServerAlarm.of(virtualHost.nodes()));
+        } catch (IOException e) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+        state.status(last -> last.withAlarm(clock.instant(), alarm));
+        return hasAlarm();
     }
 
     /** RabbitMQ answered. Returns whether things stand differently than before. */

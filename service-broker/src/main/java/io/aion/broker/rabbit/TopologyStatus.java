@@ -67,4 +67,9 @@ public record TopologyStatus(
         return new TopologyStatus(
                 at, reachable, false, draining, refused, pending, settings, settingsNotSeen, trouble, alarm);
     }
+
+    TopologyStatus withAlarm(Instant now, String why) {
+        return new TopologyStatus(
+                now, reachable, inPlace, draining, refused, pending, settings, settingsNotSeen, trouble, why);
+    }
 }

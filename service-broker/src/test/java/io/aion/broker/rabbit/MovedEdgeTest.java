@@ -10,6 +10,8 @@ import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.DesiredSettings;
 import io.aion.fleet.master.FleetStore;
 import io.aion.spring.ServicesView;
+import io.aion.testing.TestBroker;
+import io.aion.testing.TestVirtualHost;
 import io.aion.topology.Names;
 import java.io.IOException;
 import java.time.Clock;
@@ -18,7 +20,9 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -36,6 +40,7 @@ class MovedEdgeTest extends OwnedTopology {
               c: {startup: yes}
               rule: {readyMade: {compute: {where: n > 0}}}
             """;
+    private static final String MEMORY = "ok = vm_memory_monitor:set_vm_memory_high_watermark(%s)";
     private static final byte[] CHAIN = bytes(FILE.formatted("{name: b}", "{name: c}"));
     private static final byte[] DIRECT = bytes(FILE.formatted("{name: b}, {name: c}", ""));
 
@@ -75,6 +80,41 @@ class MovedEdgeTest extends OwnedTopology {
                         .isEqualTo(IntStream.range(0, sent).boxed().toList()));
         assertThat(names("queues")).doesNotContain(Names.HELD);
         assertThat(names("exchanges")).noneMatch(name -> name.startsWith(Names.HOLD_PREFIX));
+    }
+
+    @Test
+    void heldKanbanAreSentOnceIfRabbitMqStopsTakingThemForAWhile() throws Exception {
+        try (TestBroker own = TestBroker.own();
+                TestVirtualHost its = own.newVirtualHost();
+                TopologyOwner blocked = Owners.open(its, home)) {
+            owner.close();
+            connection.close();
+            owner = blocked;
+            connection = its.connect();
+            channel = connection.createChannel();
+            channel.confirmSelect();
+            try (DesiredFile file = follow()) {
+                file.apply(CHAIN);
+                await().atMost(SOON).until(() -> owner.status().inPlace());
+                startReceivers();
+                file.apply(DIRECT);
+                sendUntil(() -> asked.get() > 0);
+
+                CompletableFuture<TestBroker.Changed> alarm = new CompletableFuture<>();
+                // It asks right before it sends them, when it has looked for an alarm already.
+                owner.serve(
+                        file,
+                        () -> alarm.isDone()
+                                || alarm.complete(own.changed(
+                                        MEMORY.formatted("0.000001"), MEMORY.formatted("{absolute, \"400MB\"}"))));
+                try (TestBroker.Changed _ = alarm.get(1, TimeUnit.MINUTES)) {
+                    await().atMost(SOON).until(() -> owner.status().alarm().contains("memory"));
+                }
+                sendUntil(() -> owner.status().inPlace());
+            }
+            await().atMost(SOON).until(() -> arrived.contains(sent - 1));
+            assertThat(arrived).doesNotHaveDuplicates().hasSize(sent);
+        }
     }
 
     private DesiredFile follow() throws IOException {
