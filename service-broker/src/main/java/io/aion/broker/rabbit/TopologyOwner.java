@@ -79,6 +79,7 @@ public final class TopologyOwner implements AutoCloseable {
         this.report = new TopologyReport(state, virtualHost, parts.toString(), settings, clock);
         this.observer = new TopologyObserver(api, parts.virtualHost(), steady);
         this.connections = Connections.named(address.connections(), "topology", settings.requestTimeout());
+        connections.addConnectionListener(made -> made.getDelegate().addBlockedListener(report::blocked, () -> {}));
         this.mover = new KanbanMover(connections, settings.requestTimeout(), settings.resync());
         this.executor = new TopologyExecutor(new RabbitTemplate(connections), api, mover, parts.virtualHost());
         this.hold = new SourceHold(executor, mover, steady, settings.newQueuePause(), this::mayAct);

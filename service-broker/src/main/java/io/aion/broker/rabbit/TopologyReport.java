@@ -43,6 +43,11 @@ final class TopologyReport {
         alarm = now;
     }
 
+    /** From the connection's thread. A move may now hold the look up until RabbitMQ has room. */
+    void blocked(String reason) {
+        state.status(last -> last.withAlarm(clock.instant(), "RabbitMQ takes no kanban: it is " + reason));
+    }
+
     boolean hasAlarm() {
         return !alarm.isEmpty();
     }

@@ -108,7 +108,9 @@ class MovedEdgeTest extends OwnedTopology {
                                 || alarm.complete(own.changed(
                                         MEMORY.formatted("0.000001"), MEMORY.formatted("{absolute, \"400MB\"}"))));
                 try (TestBroker.Changed _ = alarm.get(1, TimeUnit.MINUTES)) {
-                    await().atMost(SOON).until(() -> owner.status().alarm().contains("memory"));
+                    await().atMost(SOON).until(() -> owner.status().alarm().contains("low on memory"));
+                    // It asks for these figures when the confirms are overdue.
+                    await().atMost(SOON).until(() -> owner.status().alarm().contains("its limit"));
                 }
                 sendUntil(() -> owner.status().inPlace());
             }
