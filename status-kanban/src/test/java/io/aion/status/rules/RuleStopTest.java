@@ -85,6 +85,31 @@ class RuleStopTest extends HostedRules {
     }
 
     @Test
+    void aKanbanCountsOnceIfARuleWithoutAStateIsKilledAndRenamed() throws Exception {
+        try (Wires wires = new Wires("first", "second", "count")) {
+            String sums = wires.tap("count", "default.1");
+            wires.edge("first", "count").edge("second", "count");
+            Trail reading = put(wires, "first", 0, Map.of("n", 1));
+            Map<Object, Object> beforeTheStop;
+            try (Running host = new Running(wires, TestRedis.get())) {
+                host.follow(COUNTED.formatted("first: {"));
+                take(wires, sums, 1);
+                beforeTheStop = host.redis.opsForHash().entries(host.key("first"));
+            }
+            try (Running host = new Running(wires, TestRedis.get())) {
+                // A kill stores nothing, and acknowledges nothing.
+                host.redis.delete(host.key("first"));
+                host.redis.opsForHash().putAll(host.key("first"), beforeTheStop);
+                wires.put("second", Kanban.of(Map.of("n", 1)), reading);
+                put(wires, "second", 1, Map.of("n", 10));
+                host.follow(COUNTED.formatted("second: {renamedFrom: first,"));
+
+                assertThat(take(wires, sums, 1).getFirst().kanban().metadata()).containsEntry("sum", 11L);
+            }
+        }
+    }
+
+    @Test
     void aRuleThatLeavesItsGroupWhileRedisIsAwayDoesNotHandOnAKanbanTwice() throws Exception {
         String apart = COUNTED.formatted("first: {");
         try (Wires wires = new Wires("first", "count", "alone");

@@ -91,6 +91,10 @@ final class GroupRun implements AutoCloseable {
     }
 
     void start() throws InterruptedException {
+        if (feedsState) {
+            journals.values().forEach(RuleJournal::keepName);
+            context.store().commit(journals);
+        }
         timers.passTime(Uptime.millis());
         members.sequencedValues().reversed().forEach(member -> member.rule.start());
         commit();
@@ -165,13 +169,15 @@ final class GroupRun implements AutoCloseable {
     }
 
     /**
-     * At its end, if the file has changed. Another name or route would give the same outputs new ids, so a group without a
+     * At its end. Another name or route would give the same outputs new ids, so a group without a
      * state now stores those that are unconfirmed, and the ids of its kanban.
+     *
+     * @param replaced whether the file has changed. It may also change while AION is stopped
      */
-    void handOver() {
+    void handOver(boolean replaced) {
         if (!stores && feedsState) {
             context.store().handOver(journals);
-        } else if (!stores) {
+        } else if (!stores && replaced) {
             context.store().commit(journals);
         }
     }

@@ -203,9 +203,7 @@ public final class RuleGroup implements AutoCloseable {
             } catch (InterruptedException e) {
                 LOG.info("{} stops without its last commit; its kanban come again", thread.getName());
             }
-            if (replaced) {
-                fresh.handOver();
-            }
+            fresh.handOver(replaced);
         } catch (RuntimeException | Error e) {
             failed(e);
         } catch (ExecutionException e) {

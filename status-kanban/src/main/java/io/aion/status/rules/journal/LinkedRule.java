@@ -274,7 +274,7 @@ public final class LinkedRule {
 
     private Trail continued(Trail parent, int ordinal, long entered) {
         return new Trail(
-                KanbanId.derived(parent.id(), instance.service(), instance.number(), ordinal),
+                KanbanId.derived(parent.id(), journal.name, instance.number(), ordinal),
                 parent.flow(),
                 List.of(parent.id()),
                 instance.service(),

@@ -45,6 +45,7 @@ public final class RuleJournal {
     private static final String FORM = "form";
     private static final String NOW = "now";
     private static final String SEED = "seed";
+    private static final String NAME = "name";
     private static final String HANDLED_COUNT = "handled";
     private static final String OUTPUT_COUNT = "outputs";
     private static final String ENTRY = "entry:";
@@ -54,6 +55,10 @@ public final class RuleJournal {
     final Rule rule;
     final RuleState state = new RuleState();
     final String seed;
+    /** The ids of its outputs derive from this. */
+    String name;
+
+    private final String earlierName;
     /** The ids of the most recent kanban, by their place in a ring. */
     private final Map<Long, String> ring = new HashMap<>();
 
@@ -82,6 +87,12 @@ public final class RuleJournal {
         rule = definition.rule();
         boolean sameKind = definition.kind().equals(stored.get(KIND)) && rule.keepsState();
         seed = stored.getOrDefault(SEED, newSeed);
+        name = definition.instance().service();
+        // Another microservice may have that name by now, and would make the same ids.
+        earlierName = stored.get(NAME) instanceof String was
+                        && definition.formerNames().contains(was)
+                ? was
+                : name;
         version = number(stored, VERSION);
         now = sameKind ? number(stored, NOW) : wallClock;
         handledCount = number(stored, HANDLED_COUNT);
@@ -136,6 +147,12 @@ public final class RuleJournal {
     /** Whether the rule has a state, or the store has something left that must go. */
     public boolean needsStore() {
         return needsStore;
+    }
+
+    /** A kanban that comes again after a rename gives the same ids, once a commit has stored this. Call it before the first kanban. */
+    public void keepName() {
+        name = earlierName;
+        written.put(NAME, () -> name);
     }
 
     /** Looks at the state, from any thread. The function must not keep or change it. */
