@@ -24,19 +24,15 @@ import java.util.stream.Collectors;
  *
  * @param sources where those flows begin. AION holds their new kanban back
  * @param between the microservices that must finish what they have
+ * @param senders those whose kanban take other steps afterwards. While a full queue refuses a kanban, its sender repeats it. The
+ *     receivers beside that queue recognise the repeat only if it has taken the same steps
  */
-public record MovedEdges(Set<String> sources, Set<String> between) {
+public record MovedEdges(Set<String> sources, Set<String> between, Set<String> senders) {
 
     /** Empty if the new file can take effect at once. */
     public static Optional<MovedEdges> of(ServicesFile before, ServicesFile after) {
-        Map<String, String> earlierNames = new HashMap<>();
-        after.following(before).renamed().forEach((earlier, service) -> {
-            if (before.microservices().containsKey(earlier)) {
-                earlierNames.putIfAbsent(service.name(), earlier);
-            }
-        });
         Senders old = Senders.of(before, name -> name);
-        Senders next = Senders.of(after, name -> earlierNames.getOrDefault(name, name));
+        Senders next = Senders.byEarlierNames(before, after);
         Set<String> staying = new HashSet<>(old.byTarget().keySet());
         staying.retainAll(next.byTarget().keySet());
         Predicate<String> isSource = name -> old.direct(name).isEmpty()
@@ -57,11 +53,33 @@ public record MovedEdges(Set<String> sources, Set<String> between) {
         boolean canHold = !sources.isEmpty()
                 && staying.containsAll(sources)
                 && sources.stream().noneMatch(name -> sendsInMemory(before, name));
-        return canHold ? Optional.of(new MovedEdges(sources, without(concerned, sources))) : Optional.empty();
+        return canHold ? Optional.of(new MovedEdges(sources, without(concerned, sources), sources)) : Optional.empty();
+    }
+
+    /** A microservice is put into an edge, or taken out of it. That needs no hold, and waits only for a full queue. */
+    public static Optional<MovedEdges> ofSteps(ServicesFile before, ServicesFile after) {
+        Senders old = Senders.of(before, name -> name);
+        Senders next = Senders.byEarlierNames(before, after);
+        Set<String> staying = new HashSet<>(old.byTarget().keySet());
+        staying.retainAll(next.byTarget().keySet());
+        Set<String> senders = new TreeSet<>();
+        for (String target : staying) {
+            Set<String> both = old.upTo(without(old.direct(target), next.direct(target)), staying::contains);
+            both.retainAll(next.upTo(without(next.direct(target), old.direct(target)), staying::contains));
+            senders.addAll(both);
+        }
+        return senders.isEmpty() ? Optional.empty() : Optional.of(new MovedEdges(Set.of(), Set.of(), senders));
     }
 
     /** For {@code diff} and {@code apply}. */
     public Fault warning() {
+        if (sources.isEmpty()) {
+            return Fault.warning(
+                    1,
+                    "a queue after " + String.join(", ", senders)
+                            + " is filling up, so this change waits for room in it",
+                    "it takes effect by itself, after about 3 minutes at the latest");
+        }
         return Fault.warning(
                 1,
                 "this change moves an edge, so it waits for the kanban that are in " + String.join(", ", between),
@@ -94,6 +112,16 @@ public record MovedEdges(Set<String> sources, Set<String> between) {
                 senders.computeIfAbsent(target, _ -> new HashSet<>()).add(name.apply(edge.source()));
             }
             return new Senders(senders);
+        }
+
+        static Senders byEarlierNames(ServicesFile before, ServicesFile after) {
+            Map<String, String> earlierNames = new HashMap<>();
+            after.following(before).renamed().forEach((earlier, service) -> {
+                if (before.microservices().containsKey(earlier)) {
+                    earlierNames.putIfAbsent(service.name(), earlier);
+                }
+            });
+            return of(after, name -> earlierNames.getOrDefault(name, name));
         }
 
         Set<String> direct(String target) {

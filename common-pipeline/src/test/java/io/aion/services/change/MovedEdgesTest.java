@@ -19,8 +19,9 @@ class MovedEdgesTest {
             ab bc c      | axc x/b c    | [a] [b]
             ab bc c      | abx b xc c   | [a] [b]
             ab bc c      | ax xc/b c    | at once
-            ab bc c      | ac c         | at once
-            ac c         | ab bc c      | at once
+            ab bc c      | ac c         | room after [a]
+            ac c         | ab bc c      | room after [a]
+            sa ab bc c   | sa ax xc c   | room after [a]
             ab bc c      | abc bc c     | at once
             ac b c       | a bc c       | at once
             """;
@@ -33,6 +34,8 @@ class MovedEdgesTest {
     private static void check(String before, String after, String expected) {
         assertThat(MovedEdges.of(file(before), file(after))
                         .map(moved -> moved.sources() + " " + moved.between())
+                        .or(() -> MovedEdges.ofSteps(file(before), file(after))
+                                .map(steps -> "room after " + steps.senders()))
                         .orElse("at once"))
                 .as("from %s to %s", before, after)
                 .isEqualTo(expected);

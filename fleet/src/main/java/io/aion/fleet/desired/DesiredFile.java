@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -115,6 +116,11 @@ public final class DesiredFile implements Desired, WaitingFile, AutoCloseable {
     }
 
     @Override
+    public void refused(Set<String> senders) {
+        running.refused(senders);
+    }
+
+    @Override
     public synchronized void proceed(MovedEdges drained) {
         if (running.awaited().equals(Optional.of(drained))) {
             run(false, this::keep);
@@ -210,7 +216,7 @@ public final class DesiredFile implements Desired, WaitingFile, AutoCloseable {
         boolean changed = !Arrays.equals(content, good);
         List<Fault> all = new ArrayList<>(next.faults());
         all.addAll(warnings.apply(next.following(current())));
-        MovedEdges.of(current(), next.own().get()).ifPresent(moved -> all.add(moved.warning()));
+        running.awaitedBy(next.own().get()).ifPresent(moved -> all.add(moved.warning()));
         FileFaults.replacesPart(source.name(), good).filter(_ -> changed).ifPresent(all::addFirst);
         return Applied.between(split, next, changed, all);
     }

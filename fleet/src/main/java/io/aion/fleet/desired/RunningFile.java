@@ -3,8 +3,10 @@ package io.aion.fleet.desired;
 import io.aion.services.ServicesFile;
 import io.aion.services.change.MovedEdges;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -15,6 +17,7 @@ final class RunningFile {
     private final List<Consumer<ServicesFile>> listeners = new CopyOnWriteArrayList<>();
     private volatile Optional<ServicesFile> file = Optional.empty();
     private volatile Optional<MovedEdges> awaited = Optional.empty();
+    private volatile Set<String> refused = Set.of();
 
     Optional<ServicesFile> file() {
         return file;
@@ -22,6 +25,18 @@ final class RunningFile {
 
     Optional<MovedEdges> awaited() {
         return awaited;
+    }
+
+    /** What this file would wait for. A wait that has begun is the topology's to end. */
+    Optional<MovedEdges> awaitedBy(ServicesFile next) {
+        return file.flatMap(running -> MovedEdges.of(running, next)
+                .or(() -> MovedEdges.ofSteps(running, next)
+                        .filter(steps -> awaited.equals(Optional.of(steps))
+                                || !Collections.disjoint(steps.senders(), refused))));
+    }
+
+    void refused(Set<String> senders) {
+        refused = senders;
     }
 
     void onChange(Consumer<ServicesFile> listener) {
@@ -34,7 +49,7 @@ final class RunningFile {
      * @param keep stores the decision, before any listener acts on it
      */
     synchronized boolean follow(ServicesFile next, boolean mayWait, Runnable keep) {
-        awaited = file.filter(_ -> mayWait).flatMap(running -> MovedEdges.of(running, next));
+        awaited = mayWait ? awaitedBy(next) : Optional.empty();
         keep.run();
         boolean changes = awaited.isEmpty() && !file.equals(Optional.of(next));
         if (changes) {

@@ -15,9 +15,11 @@ import io.aion.topology.Numbers;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +35,8 @@ final class SourceHold {
     /** RabbitMQ counts each queue every 5 s, and not all at the same moment. */
     private static final Duration COUNTED = Duration.ofSeconds(10);
 
+    /** A client repeats a refused kanban within 5 s. */
+    private static final Duration REPEATED = Duration.ofSeconds(8);
     /** The change may be meant to get around a program that is stuck. */
     private static final Duration FOR_PROGRAMS = Duration.ofMinutes(1);
 
@@ -50,6 +54,7 @@ final class SourceHold {
 
     private enum Phase {
         NONE,
+        REFUSED,
         CLOSING,
         DRAINING,
         RELEASING
@@ -66,6 +71,9 @@ final class SourceHold {
     /** At the beginning of the wait. While rules work theirs off, the wait begins again. */
     private Map<String, Long> backlogs = Map.of();
 
+    private final Map<String, Instant> lastRefused = new HashMap<>();
+    private boolean halfReleased;
+
     SourceHold(
             TopologyExecutor executor,
             KanbanMover mover,
@@ -79,8 +87,30 @@ final class SourceHold {
         this.mayAct = mayAct;
     }
 
+    /** Notes the senders that a queue may refuse now. Returns all that may still have a kanban to repeat. */
+    Set<String> refused(Set<String> senders) {
+        senders.forEach(sender -> lastRefused.put(sender, clock.now()));
+        lastRefused.values().removeIf(last -> last.plus(REPEATED).isBefore(clock.now()));
+        return Set.copyOf(lastRefused.keySet());
+    }
+
+    /** Whether some receivers may have got held kanban that are still in the queue. The routes must not change before their repeat. */
+    boolean isHalfReleased() {
+        return halfReleased;
+    }
+
     /** Works towards the waiting file. Returns whether it may proceed. */
     boolean drain(HoldPlan plan, MovedEdges moved, ServicesFile file) throws IOException, InterruptedException {
+        boolean begun = phase == Phase.CLOSING || phase == Phase.DRAINING;
+        if (!begun
+                && moved.senders().stream().anyMatch(lastRefused::containsKey)
+                && !plan.hasQueue()
+                && !hasLasted(Phase.REFUSED, FOR_AION)) {
+            return false;
+        }
+        if (moved.sources().isEmpty()) {
+            return true;
+        }
         if (!plan.holds(moved.sources())) {
             execute(plan.hold(moved.sources(), clock.now().minus(newQueuePause)));
             return hasLasted(Phase.CLOSING, FOR_AION);
@@ -135,7 +165,8 @@ final class SourceHold {
         }
         KanbanMover.Moved moved =
                 mover.move(Names.HELD, new ToRoutes(file, blocked), false, () -> execute(plan.open()));
-        if (!moved.trouble().isEmpty()) {
+        halfReleased = !moved.trouble().isEmpty();
+        if (halfReleased) {
             return moved.count() > 0;
         }
         return !plan.open().isEmpty() || execute(plan.remove());
@@ -143,6 +174,9 @@ final class SourceHold {
 
     /** What is under way, for people. */
     List<String> pending() {
+        if (phase == Phase.REFUSED) {
+            return List.of("services.yml waits for room in a queue after " + String.join(", ", lastRefused.keySet()));
+        }
         return phase == Phase.NONE
                 ? List.of()
                 : List.of("an edge is being moved: new kanban wait in " + Names.HELD
@@ -157,6 +191,7 @@ final class SourceHold {
     /** Its waits begin anew. */
     void forget() {
         phase = Phase.NONE;
+        halfReleased = false;
     }
 
     private boolean hasLasted(Phase present, Duration length) {

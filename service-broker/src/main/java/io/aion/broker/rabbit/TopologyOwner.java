@@ -4,6 +4,7 @@ import com.rabbitmq.client.Channel;
 import io.aion.broker.topology.HoldPlan;
 import io.aion.broker.topology.ObservedTopology;
 import io.aion.broker.topology.PlanDelays;
+import io.aion.broker.topology.QueueLoad;
 import io.aion.broker.topology.SpillPlan;
 import io.aion.broker.topology.Topology;
 import io.aion.broker.topology.TopologyAction.Plan;
@@ -349,6 +350,11 @@ public final class TopologyOwner implements AutoCloseable {
 
     /** Returns whether there is more to do at once. */
     private boolean moveEdges(HoldPlan held, Plan routes, Topology wanted) throws IOException, InterruptedException {
+        // The counts are seconds old, so half is near enough.
+        Set<String> refused = hold.refused(held.sendersInto(queue -> observer.loads()
+                .getOrDefault(queue, QueueLoad.NONE)
+                .isHalfFull(settings.limits().queueBytes())));
+        waiting.ifPresent(one -> one.refused(refused));
         Optional<MovedEdges> moved = waiting.flatMap(WaitingFile::awaited);
         Optional<ServicesFile> file = state.fileOf(wanted);
         if (file.isEmpty()) {
@@ -358,7 +364,9 @@ public final class TopologyOwner implements AutoCloseable {
             hold.pause();
             return false;
         }
-        if (moved.isEmpty() || held.holdsOthers(moved.get().sources())) {
+        if (moved.isEmpty()
+                || hold.isHalfReleased()
+                || held.holdsOthers(moved.get().sources())) {
             return hold.release(
                     held, routes.changesRoutes(), rulesFollow, () -> mayAct() && report.askForAlarm(), file.get());
         }

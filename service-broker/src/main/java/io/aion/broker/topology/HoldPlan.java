@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -136,6 +137,14 @@ public final class HoldPlan {
                                 || (file.microservice(service).isEmpty() && queue.consumers() > 0))
                         .ifPresent(service -> busy.merge(service, Math.max(0, queue.messages()), Long::sum)));
         return busy;
+    }
+
+    /** The microservices that send into a queue which passes the test. The log refuses nothing, and does not count. */
+    public Set<String> sendersInto(Predicate<String> queue) {
+        return observed.bindings().stream()
+                .filter(one -> one.toQueue() && !one.destination().equals(Names.LOG) && queue.test(one.destination()))
+                .flatMap(one -> Ownership.publisherOf(one.source()).stream())
+                .collect(Collectors.toSet());
     }
 
     private boolean has(Binding binding) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.Channel;
+import io.aion.broker.topology.Files;
 import io.aion.broker.topology.HoldPlan;
 import io.aion.fleet.desired.DesiredFile;
 import io.aion.fleet.desired.DesiredSettings;
@@ -116,6 +117,36 @@ class MovedEdgeTest extends OwnedTopology {
             }
             await().atMost(SOON).until(() -> arrived.contains(sent - 1));
             assertThat(arrived).doesNotHaveDuplicates().hasSize(sent);
+        }
+    }
+
+    @Test
+    void noRouteOfASenderChangesWhileItMayRepeatARefusedKanban() throws Exception {
+        byte[] longer = bytes(FILE.formatted("{name: step}", "{name: c}")
+                + "  step: {startup: yes, nextService: {default: [{name: b}]}}\n");
+        try (DesiredFile file = follow()) {
+            file.apply(CHAIN);
+            await().atMost(SOON).until(() -> owner.status().inPlace());
+            assertThat(file.compare(longer).faults().toString()).doesNotContain("waits");
+            // With a reader that is only slow, the queue gets no spill.
+            channel.basicQos(1);
+            channel.basicConsume(Names.beforeQueue("b", 1), false, (_, _) -> {}, _ -> {});
+            for (int i = 0; i < 70; i++) {
+                publish(Names.after("a"), "default.1", "x".repeat((int) (Files.LIMITS.queueBytes() / 100)));
+            }
+            await().atMost(SOON)
+                    .until(() -> file.compare(longer).faults().toString().contains("a queue after a"));
+
+            file.apply(DIRECT);
+            await().atMost(SOON).until(() -> owner.status().pending().toString().contains("waits for room"));
+            assertThat(names("queues")).doesNotContain(Names.HELD);
+            file.apply(longer);
+            assertThat(file.current().microservices()).doesNotContainKey("step");
+
+            channel.queuePurge(Names.beforeQueue("b", 1));
+            ServicesView others = new ServicesView(home.resolve("services.yml"));
+            await().atMost(SOON)
+                    .until(() -> others.current(Duration.ZERO).microservices().containsKey("step"));
         }
     }
 

@@ -3,6 +3,7 @@ package io.aion.broker.rabbit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aion.broker.topology.Binding;
 import io.aion.broker.topology.HoldPlan;
 import io.aion.broker.topology.ObservedTopology;
 import io.aion.broker.topology.ObservedTopology.ObservedQueue;
@@ -33,15 +34,16 @@ class SourceHoldTest {
               rule: {readyMade: {compute: {where: n > 0}}}
             """.getBytes(UTF_8), "").file().orElseThrow();
 
+    private final AtomicLong minute = new AtomicLong();
+    private final SteadyClock clock = new SteadyClock(
+            Clock.systemUTC(), () -> Duration.ofMinutes(minute.get()).toNanos());
+    // The source is held already, so it does not call RabbitMQ.
+    private final SourceHold hold = new SourceHold(null, null, clock, Duration.ZERO, () -> true);
+
     @ParameterizedTest(name = "a {0} that handles {1} a minute until {2} are left: {3} min")
     @CsvSource({"rule, 5, 0, 20", "rule, 0, 0, 3", "rule, 10, 70, 6", "rule, -5, 0, 3", "program, 5, 0, 1"})
     void itWaitsWhileARuleGetsOn(String service, int perMinute, int left, int minutes) throws Exception {
-        AtomicLong minute = new AtomicLong();
-        SteadyClock clock = new SteadyClock(
-                Clock.systemUTC(), () -> Duration.ofMinutes(minute.get()).toNanos());
-        // Without sources to hold, it does not call RabbitMQ.
-        SourceHold hold = new SourceHold(null, null, clock, Duration.ZERO, () -> true);
-        MovedEdges moved = new MovedEdges(Set.of(), Set.of(service));
+        MovedEdges moved = new MovedEdges(Set.of("source"), Set.of(service), Set.of("source"));
 
         while (minute.get() < 60
                 && !hold.drain(backlog(service, Math.max(left, 100 - perMinute * minute.get())), moved, FILE)) {
@@ -51,10 +53,27 @@ class SourceHoldTest {
         assertThat(minute).hasValue(minutes);
     }
 
+    @ParameterizedTest
+    @CsvSource({"source, 1, 1", "source, 60, 3", "another, 60, 0"})
+    void aNewStepWaitsWhileItsSenderIsRefused(String refused, int fullFor, int minutes) throws Exception {
+        MovedEdges step = new MovedEdges(Set.of(), Set.of(), Set.of("source"));
+
+        hold.refused(Set.of(refused));
+        while (minute.get() < 60 && !hold.drain(backlog("program", 100), step, FILE)) {
+            hold.refused(minute.incrementAndGet() < fullFor ? Set.of(refused) : Set.of());
+        }
+
+        assertThat(minute).hasValue(minutes);
+    }
+
     private static HoldPlan backlog(String service, long kanban) {
         Queue queue = new Queue(Names.beforeQueue(service, 1), QueueKind.ORDERED);
         Optional<Instant> emptySince = kanban == 0 ? Optional.of(Instant.EPOCH) : Optional.empty();
         ObservedQueue seen = new ObservedQueue(queue, kanban, 1, emptySince, Optional.empty(), Instant.EPOCH);
-        return new HoldPlan(new ObservedTopology(Map.of(), Map.of(queue.name(), seen), Set.of(), Map.of()));
+        return new HoldPlan(new ObservedTopology(
+                Map.of(),
+                Map.of(queue.name(), seen),
+                Set.of(new Binding(Names.HOLD_PREFIX + "source", Names.HELD, true, "*.*")),
+                Map.of()));
     }
 }
