@@ -89,12 +89,8 @@ class RuleChangeTest extends HostedRules {
         try (Wires wires = new Wires("between", "warm");
                 Running host = new Running(wires, TestRedis.get())) {
             String cleared = wires.tap("warm", "cleared.1");
-            for (int n = 0; n < 200; n++) {
-                wires.put(
-                        n < 150 ? "between" : "warm",
-                        Kanban.of(Map.of("badge", "B", "temp", n % 2 == 0 ? 12 : 0)),
-                        Trail.first(KanbanId.first(at(n * 5_000L)), "test", 1, n + 1));
-            }
+            putWarmAndCold(wires, "between", 0, 150);
+            putWarmAndCold(wires, "warm", 150, 200);
             keepRevision(WARM
                     + "  between: {readyMade: {compute: {set: {x: temp}}}, nextService: {default: [{name: warm}]}}\n");
             host.follow(WARM);
@@ -102,6 +98,38 @@ class RuleChangeTest extends HostedRules {
             assertThat(take(wires, cleared, 100)).hasSize(100);
             assertThat(wires.take(Names.DEAD)).isEmpty();
             awaitGone(host, "between");
+        }
+    }
+
+    @Test
+    @Tag("more")
+    void theBacklogOfARemovedRuleKeepsItsPlaceWhenTheNextRuleIsRenamed() throws Exception {
+        try (Wires wires = new Wires("between", "warm", "hot", "control");
+                Running host = new Running(wires, TestRedis.get())) {
+            String cleared = wires.tap("hot", "cleared.1");
+            String control = wires.tap("control", "raised.1");
+            putWarmAndCold(wires, "warm", 0, 10);
+            putWarmAndCold(wires, "between", 10, 20);
+            keepRevision(WARM
+                    + "  between: {readyMade: {compute: {set: {x: temp}}}, nextService: {default: [{name: warm}]}}\n");
+            host.follow(WARM.replace("warm: {", "hot: {renamedFrom: warm, ")
+                    + "  control: {readyMade: {alarm: {silence: 2s}}}\n");
+            take(wires, control, 1);
+
+            // The service broker moves them, and newer ones follow.
+            putWarmAndCold(wires, "hot", 0, 10);
+            putWarmAndCold(wires, "hot", 20, 30);
+
+            assertThat(take(wires, cleared, 15)).hasSize(15);
+        }
+    }
+
+    private static void putWarmAndCold(Wires wires, String service, int from, int to) throws Exception {
+        for (int n = from; n < to; n++) {
+            wires.put(
+                    service,
+                    Kanban.of(Map.of("badge", "B", "temp", n % 2 == 0 ? 12 : 0)),
+                    Trail.first(KanbanId.first(at(n * 5_000L)), "test", 1, n + 1));
         }
     }
 

@@ -113,6 +113,10 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
         for (GroupMember one : next) {
             stalled |= one.stalled && one.outbox.ownQueue.isBlocked();
             ready &= one.stalled ? !one.outbox.ownQueue.isFull() : one.ready && !one.behind;
+            if (ready && isDraining() && inbox.unhandled() > 0 && one.inbox.unhandled() == 0) {
+                // Older kanban may still be in the queue of an earlier name.
+                ready = context.upstream().areMoved(one.definition.instance().service()::equals);
+            }
         }
         if (stalled) {
             behindSince = now;

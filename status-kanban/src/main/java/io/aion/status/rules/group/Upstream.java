@@ -6,6 +6,7 @@ import io.aion.topology.Names.Instance;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -44,11 +45,16 @@ public final class Upstream {
                 && rule.rulesBefore().stream()
                         .filter(one -> !group.contains(one))
                         .allMatch(one -> running.get(one) instanceof GroupMember member && member.keepsUp())
-                && detours.get().entrySet().stream()
-                        .filter(detour -> rule.isReachedFrom(detour.getValue()))
-                        .map(detour -> queues.probe(detour.getKey()))
-                        .allMatch(found -> found == EmptyQueues.Probe.EMPTY || found == EmptyQueues.Probe.MISSING)
+                && areMoved(rule::isReachedFrom)
                 && rule.upstream().stream().allMatch(this::isEmpty);
+    }
+
+    /** Whether the service broker has no kanban left to move to these microservices. May ask RabbitMQ. */
+    boolean areMoved(Predicate<String> services) {
+        return detours.get().entrySet().stream()
+                .filter(detour -> services.test(detour.getValue()))
+                .map(detour -> queues.probe(detour.getKey()))
+                .allMatch(found -> found == EmptyQueues.Probe.EMPTY || found == EmptyQueues.Probe.MISSING);
     }
 
     /** Whether the service broker is moving kanban on a way to the rule. */

@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 public final class RuleGroups {
 
     private final ServicesFile file;
+    private final Map<String, Microservice> renamed;
     private final Map<Instance, ServicesFile> leaving;
     private final Function<Microservice, Limits> limits;
     private final Map<ServicesFile, InstanceRoutes> routesByFile = new IdentityHashMap<>();
@@ -38,6 +39,7 @@ public final class RuleGroups {
 
     private RuleGroups(ServicesFile file, Map<Instance, ServicesFile> leaving, Function<Microservice, Limits> limits) {
         this.file = file;
+        renamed = file.renamed();
         this.limits = limits;
         this.leaving = leaving;
         for (Microservice service : file.microservices().values()) {
@@ -204,10 +206,13 @@ public final class RuleGroups {
         return found;
     }
 
-    private static List<Instance> local(List<Destination> entry) {
+    /** By their present names: the routes of a removed rule are those of an earlier file. */
+    private List<Instance> local(List<Destination> entry) {
         return entry.stream()
                 .filter(Destination::local)
-                .map(target -> new Instance(target.service(), target.number()))
+                .map(target -> new Instance(
+                        renamed.get(target.service()) instanceof Microservice is ? is.name() : target.service(),
+                        target.number()))
                 .toList();
     }
 
