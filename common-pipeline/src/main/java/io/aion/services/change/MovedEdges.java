@@ -76,9 +76,8 @@ public record MovedEdges(Set<String> sources, Set<String> between, Set<String> s
         if (sources.isEmpty()) {
             return Fault.warning(
                     1,
-                    "a queue after " + String.join(", ", senders)
-                            + " is filling up, so this change waits for room in it",
-                    "it takes effect by itself, after about 3 minutes at the latest");
+                    "a queue after " + String.join(", ", senders) + " has a backlog, so this change waits",
+                    "it takes effect by itself, usually within 3 minutes");
         }
         return Fault.warning(
                 1,

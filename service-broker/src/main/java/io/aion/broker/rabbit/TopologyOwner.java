@@ -351,7 +351,7 @@ public final class TopologyOwner implements AutoCloseable {
     /** Returns whether there is more to do at once. */
     private boolean moveEdges(HoldPlan held, Plan routes, Topology wanted) throws IOException, InterruptedException {
         // The counts are seconds old, so half is near enough.
-        Set<String> refused = hold.refused(held.sendersInto(queue -> observer.loads()
+        Set<String> refused = hold.refused(held.mayRepeat(queue -> observer.loads()
                 .getOrDefault(queue, QueueLoad.NONE)
                 .isHalfFull(settings.limits().queueBytes())));
         waiting.ifPresent(one -> one.refused(refused));

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Holds the new kanban of sources back, before they are routed, while an edge is {@linkplain MovedEdges moved}:
@@ -139,12 +140,12 @@ public final class HoldPlan {
         return busy;
     }
 
-    /** The microservices that send into a queue which passes the test. The log refuses nothing, and does not count. */
-    public Set<String> sendersInto(Predicate<String> queue) {
-        return observed.bindings().stream()
-                .filter(one -> one.toQueue() && !one.destination().equals(Names.LOG) && queue.test(one.destination()))
-                .flatMap(one -> Ownership.publisherOf(one.source()).stream())
-                .collect(Collectors.toSet());
+    /** The microservices whose kanban may be refused and sent again: those before a full queue, and those that are held. */
+    public Set<String> mayRepeat(Predicate<String> isFull) {
+        Stream<String> refused = observed.bindings().stream()
+                .filter(one -> one.toQueue() && !one.destination().equals(Names.LOG) && isFull.test(one.destination()))
+                .flatMap(one -> Ownership.publisherOf(one.source()).stream());
+        return Stream.concat(refused, gated.stream().filter(_ -> hasQueue())).collect(Collectors.toSet());
     }
 
     private boolean has(Binding binding) {

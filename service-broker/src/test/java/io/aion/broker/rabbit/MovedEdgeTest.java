@@ -68,6 +68,10 @@ class MovedEdgeTest extends OwnedTopology {
             startReceivers();
             sendUntil(() -> asked.get() >= 2);
             assertThat(new HoldPlan(observe()).holds(Set.of("a"))).isTrue();
+            // The release can be refused too.
+            byte[] longer = bytes(
+                    FILE.formatted("{name: b}, {name: step}", "") + "  step: {nextService: {default: [{name: c}]}}\n");
+            assertThat(file.compare(longer).faults().toString()).contains("a queue after a");
             adopted = true;
             sendUntil(() -> file.awaited().isEmpty() && owner.status().inPlace());
             assertThat(others.current(Duration.ZERO)).isEqualTo(file.current());
