@@ -20,6 +20,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
@@ -80,7 +81,8 @@ public final class TopologyOwner implements AutoCloseable {
         this.report = new TopologyReport(state, virtualHost, parts.toString(), settings, clock);
         this.observer = new TopologyObserver(api, parts.virtualHost(), steady);
         this.connections = Connections.named(address.connections(), "topology", settings.requestTimeout());
-        connections.addConnectionListener(made -> made.getDelegate().addBlockedListener(report::blocked, () -> {}));
+        connections.addConnectionListener(
+                made -> Objects.requireNonNull(made).getDelegate().addBlockedListener(report::blocked, () -> {}));
         this.mover = new KanbanMover(connections, settings.requestTimeout(), settings.resync());
         this.executor = new TopologyExecutor(new RabbitTemplate(connections), api, mover, parts.virtualHost());
         this.hold = new SourceHold(executor, mover, steady, settings.newQueuePause(), this::mayAct);

@@ -37,7 +37,8 @@ class SourceHoldTest {
     private final AtomicLong minute = new AtomicLong();
     private final SteadyClock clock = new SteadyClock(
             Clock.systemUTC(), () -> Duration.ofMinutes(minute.get()).toNanos());
-    // The source is held already, so it does not call RabbitMQ.
+
+    @SuppressWarnings("NullAway") // the source is held already, so it does not call RabbitMQ
     private final SourceHold hold = new SourceHold(null, null, clock, Duration.ZERO, () -> true);
 
     @ParameterizedTest(name = "a {0} that handles {1} a minute until {2} are left: {3} min")
