@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  */
 public record MovedEdges(Set<String> sources, Set<String> between, Set<String> senders) {
 
-    /** Empty if the new file can take effect at once. */
+    /** Empty if the new file needs no hold. {@link #ofSteps} may still make it wait. */
     public static Optional<MovedEdges> of(ServicesFile before, ServicesFile after) {
         Senders old = Senders.of(before, name -> name);
         Senders next = Senders.byEarlierNames(before, after);

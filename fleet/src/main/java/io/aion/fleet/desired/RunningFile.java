@@ -27,7 +27,7 @@ final class RunningFile {
         return awaited;
     }
 
-    /** What this file would wait for. A wait that has begun is the topology's to end. */
+    /** What this file would wait for. Once it waits, the topology decides when it proceeds. */
     Optional<MovedEdges> awaitedBy(ServicesFile next) {
         return file.flatMap(running -> MovedEdges.of(running, next)
                 .or(() -> MovedEdges.ofSteps(running, next)

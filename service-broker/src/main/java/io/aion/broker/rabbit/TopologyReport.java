@@ -43,7 +43,7 @@ final class TopologyReport {
         alarm = now;
     }
 
-    /** From the connection's thread. A move may now hold the look up until RabbitMQ has room. */
+    /** From the connection's thread. The topology's thread may be blocked in a move until RabbitMQ has room. */
     void blocked(String reason) {
         state.status(last -> last.withAlarm(clock.instant(), "RabbitMQ takes no kanban: it is " + reason));
     }
