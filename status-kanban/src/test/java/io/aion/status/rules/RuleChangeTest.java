@@ -22,9 +22,12 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -124,11 +127,44 @@ class RuleChangeTest extends HostedRules {
         }
     }
 
+    @Test
+    @Tag("more")
+    void theBacklogOfARemovedRuleKeepsItsPlaceWhileTheNextRuleStalls() throws Exception {
+        String last =
+                "  last: {readyMade: {compute: {set: {x: n}}}, nextService: {default: [{name: full}]}}\n  full: {}\n";
+        try (Wires wires = new Wires("between", "last");
+                Running host = new Running(wires, TestRedis.get());
+                Connection connection = wires.host().connect()) {
+            Channel channel = connection.createChannel();
+            channel.queueDeclare("full", true, false, false, Map.of("x-max-length", 0, "x-overflow", "reject-publish"));
+            channel.queueBind("full", Names.after("last"), "default.1");
+            String passed = wires.tap("last", "default.1");
+            putWarmAndCold(wires, "between", 0, 300);
+            putWarmAndCold(wires, "last", 300, 310);
+            keepRevision(last
+                    + "  between: {readyMade: {compute: {set: {x: n}}}, nextService: {default: [{name: last}]}}\n");
+            host.follow(last);
+            host.awaitTrouble("last NEXT_FULL");
+            wires.delete("full");
+
+            // Each refused output has reached the tap several times.
+            Set<Object> numbers = new LinkedHashSet<>();
+            while (numbers.size() < 310) {
+                take(wires, passed, 1)
+                        .forEach(one -> numbers.add(
+                                String.valueOf(one.kanban().metadata().get("n"))));
+            }
+            assertThat(numbers)
+                    .containsExactlyElementsOf(
+                            IntStream.range(0, 310).mapToObj(Integer::toString).toList());
+        }
+    }
+
     private static void putWarmAndCold(Wires wires, String service, int from, int to) throws Exception {
         for (int n = from; n < to; n++) {
             wires.put(
                     service,
-                    Kanban.of(Map.of("badge", "B", "temp", n % 2 == 0 ? 12 : 0)),
+                    Kanban.of(Map.of("n", n, "badge", "B", "temp", n % 2 == 0 ? 12 : 0)),
                     Trail.first(KanbanId.first(at(n * 5_000L)), "test", 1, n + 1));
         }
     }

@@ -110,9 +110,12 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
         boolean alone = next.isEmpty() && senders.isEmpty();
         stalled = (!alone && health.rests(now)) || outbox.next.isBlocked() || outbox.dead.isBlocked();
         ready = !stalled && !outbox.next.isFull() && !outbox.dead.isFull();
+        // In a stalled rule's queue, the backlog of a removed rule would stand behind newer kanban.
+        // So it waits, unless that holds up another rule.
+        boolean mayDivert = !isDraining() || next.size() > 1;
         for (GroupMember one : next) {
             stalled |= one.stalled && one.outbox.ownQueue.isBlocked();
-            ready &= one.stalled ? !one.outbox.ownQueue.isFull() : one.ready && !one.behind;
+            ready &= one.stalled ? mayDivert && !one.outbox.ownQueue.isFull() : one.ready && !one.behind;
             if (ready && isDraining() && inbox.unhandled() > 0 && one.inbox.unhandled() == 0) {
                 // Older kanban may still be in the queue of an earlier name.
                 ready = context.upstream().areMoved(one.definition.instance().service()::equals);
