@@ -33,8 +33,7 @@ public record MovedEdges(Set<String> sources, Set<String> between, Set<String> s
     public static Optional<MovedEdges> of(ServicesFile before, ServicesFile after) {
         Senders old = Senders.of(before, name -> name);
         Senders next = Senders.byEarlierNames(before, after);
-        Set<String> staying = new HashSet<>(old.byTarget().keySet());
-        staying.retainAll(next.byTarget().keySet());
+        Set<String> staying = old.alsoIn(next);
         Predicate<String> isSource = name -> old.direct(name).isEmpty()
                 || before.microservice(name).orElseThrow().has(Trait.SOURCE);
         Set<String> concerned = new TreeSet<>();
@@ -60,8 +59,7 @@ public record MovedEdges(Set<String> sources, Set<String> between, Set<String> s
     public static Optional<MovedEdges> ofSteps(ServicesFile before, ServicesFile after) {
         Senders old = Senders.of(before, name -> name);
         Senders next = Senders.byEarlierNames(before, after);
-        Set<String> staying = new HashSet<>(old.byTarget().keySet());
-        staying.retainAll(next.byTarget().keySet());
+        Set<String> staying = old.alsoIn(next);
         Set<String> senders = new TreeSet<>();
         for (String target : staying) {
             Set<String> both = old.upTo(without(old.direct(target), next.direct(target)), staying::contains);
@@ -121,6 +119,12 @@ public record MovedEdges(Set<String> sources, Set<String> between, Set<String> s
                 }
             });
             return of(after, name -> earlierNames.getOrDefault(name, name));
+        }
+
+        Set<String> alsoIn(Senders other) {
+            return byTarget.keySet().stream()
+                    .filter(other.byTarget::containsKey)
+                    .collect(Collectors.toSet());
         }
 
         Set<String> direct(String target) {

@@ -293,7 +293,7 @@ public final class DesiredFile implements Desired, WaitingFile, AutoCloseable {
             split = recalled.following(split.own().orElseGet(revisions::withRenames));
             good = content;
             revision = Optional.of(kept);
-            running.follow(split.own().orElseThrow(), true, () -> {});
+            running.recall(split.own().orElseThrow());
         }
     }
 

@@ -35,6 +35,12 @@ final class RunningFile {
                                 || !Collections.disjoint(steps.senders(), refused))));
     }
 
+    /** Takes the revision in effect at a start, and then each later one. Those have waited, and nobody knows yet whether there is room. */
+    synchronized void recall(ServicesFile kept) {
+        awaited = file.flatMap(running -> MovedEdges.ofSteps(running, kept));
+        follow(kept, true, () -> {});
+    }
+
     void refused(Set<String> senders) {
         refused = senders;
     }

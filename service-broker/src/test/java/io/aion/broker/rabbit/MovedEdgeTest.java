@@ -146,6 +146,9 @@ class MovedEdgeTest extends OwnedTopology {
             assertThat(names("queues")).doesNotContain(Names.HELD);
             file.apply(longer);
             assertThat(file.current().microservices()).doesNotContainKey("step");
+        }
+        try (DesiredFile restarted = follow()) {
+            assertThat(restarted.current().microservices()).doesNotContainKey("step");
 
             channel.queuePurge(Names.beforeQueue("b", 1));
             ServicesView others = new ServicesView(home.resolve("services.yml"));
