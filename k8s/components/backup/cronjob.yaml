@@ -45,7 +45,7 @@ spec:
                 - name: AION_REDIS_URL
                   valueFrom: {secretKeyRef: {name: aion-redis, key: url}}
               resources:
-                requests: {cpu: 20m, memory: 96Mi}
+                requests: {cpu: 100m, memory: 96Mi}
                 limits: {memory: 384Mi}
               securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
               volumeMounts:
