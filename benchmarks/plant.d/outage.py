@@ -23,7 +23,8 @@ from row import ALARMS, PATIENCE, Plant, connect, hear_aion, serve
 THREE_DAYS = 13_000_000  # readings
 FRESH = 2  # seconds from a reading to its alarm
 AT_ONCE = 20  # copies that share a sync
-SPILL = "spill.before.history.001"
+SPILL, INTAKE = "spill.before.history.001", "before.history.001.next"
+UNPACKED = 2_500  # more readings than the service broker holds before it packs them
 LIVE, RAISED = "deadband: 0", "deadband: 0, every: 100ms"
 # The first tag counts the readings of its PLC, in 16 bits.
 OUT_OF_STEP = """SELECT count(*) FROM (SELECT value - lag(value) OVER (PARTITION BY plc ORDER BY arrival) AS step FROM aion WHERE tag = :tag) AS steps
@@ -89,9 +90,17 @@ class Run:
                 if number % 5_000 == 0:
                     yield self.size()
 
-    def packs(self) -> int:
+    def messages(self, queue: str) -> int:
         with connect(self.disk.parent) as connection:
-            return int(connection.channel().queue_declare(SPILL, passive=True).method.message_count or 0)
+            return int(connection.channel().queue_declare(queue, passive=True).method.message_count or 0)
+
+    def until_packed(self, readings: int) -> None:
+        """After a restart, AION packs only when it has seen the receiver stall again. Copies must not get ahead of these readings."""
+        end = time.monotonic() + PATIENCE
+        while sum(self.plant.readings) < readings + UNPACKED or self.messages(INTAKE):
+            if time.monotonic() > end:
+                raise SystemExit(f"{self.messages(INTAKE)} readings are not packed {PATIENCE} s after a kill")
+            time.sleep(1)
 
     def until_stored(self, readings: int) -> None:
         stored, moved = 0, time.monotonic()
@@ -126,13 +135,13 @@ def main(run: Run, readings: int, pg_ctl: list[str]) -> None:
     print(f"| most memory and disk, more than before | {growth(sizes)} |")
     print(f"| from a kill of RabbitMQ, and of all-in-one, to a fresh alarm | {run.kills()} |")
     last = sum(plant.readings)
-    time.sleep(5)  # until those are packed
+    run.until_packed(last)
     run.aion.change(RAISED, LIVE)
 
     sizes += run.pad_spill(THREE_DAYS - readings)
-    packs = run.packs()
+    packs = run.messages(SPILL)
     print(f"| with the {packs} packs of three days: from each kill to a fresh alarm | {run.kills()} |")
-    print(f"| packs fewer after the kills | {max(0, packs - run.packs())} |")
+    print(f"| packs fewer after the kills | {max(0, packs - run.messages(SPILL))} |")
     print(f"| most memory and disk, more than before the outage | {growth([*sizes, run.size()])} |")
 
     subprocess.run([*pg_ctl, "start"], cwd="/", stdout=sys.stderr, check=True)
