@@ -64,6 +64,11 @@ final class BindingPlan {
         return held.contains(Ownership.wayOf(exchange));
     }
 
+    /** Whether that exchange gets a new binding. */
+    boolean binds(String exchange) {
+        return missing.stream().anyMatch(binding -> binding.source().equals(exchange));
+    }
+
     /** First what only changes bindings, all added before any is removed; then what is handed over. */
     List<TopologyAction> actions() {
         Set<String> targets = moves.stream().map(Move::to).collect(Collectors.toUnmodifiableSet());

@@ -86,34 +86,35 @@ public final class TopologyPlan {
      * applied, so the exchange for that is made right before its first binding.
      */
     private void addWays(BindingPlan bindings) {
-        List<TopologyAction> changes = bindings.actions();
-        Set<String> bound = new HashSet<>();
-        for (TopologyAction change : changes) {
-            if (change instanceof TopologyAction.Bind(Binding binding)) {
-                bound.add(binding.source());
-            }
-        }
         Map<String, TopologyAction> direct = new HashMap<>();
         for (Exchange wanted : desired.exchanges().values()) {
             if (observed.exchanges().containsKey(wanted.name()) || bindings.holds(wanted.name())) {
                 continue;
             }
             TopologyAction declare = new TopologyAction.DeclareExchange(wanted);
-            if (wanted.type().equals(Exchange.DIRECT) && bound.contains(wanted.name())) {
+            if (wanted.type().equals(Exchange.DIRECT) && bindings.binds(wanted.name())) {
                 direct.put(wanted.name(), declare);
             } else {
                 actions.add(declare);
             }
         }
+        actions.addAll(declaring(direct, bindings.actions()));
+    }
+
+    /** Also inside a hand-over, whose bindings wait until the backlog has been moved. */
+    private static List<TopologyAction> declaring(Map<String, TopologyAction> exchanges, List<TopologyAction> changes) {
+        List<TopologyAction> all = new ArrayList<>();
         for (TopologyAction change : changes) {
-            if (change instanceof TopologyAction.Bind(Binding binding)) {
-                TopologyAction declare = direct.remove(binding.source());
-                if (declare != null) {
-                    actions.add(declare);
-                }
+            if (change instanceof TopologyAction.Bind(Binding binding)
+                    && exchanges.remove(binding.source()) instanceof TopologyAction declare) {
+                all.add(declare);
             }
-            actions.add(change);
+            all.add(
+                    change instanceof TopologyAction.HandOver(List<Move> moves, List<TopologyAction> then)
+                            ? new TopologyAction.HandOver(moves, declaring(exchanges, then))
+                            : change);
         }
+        return all;
     }
 
     /** Before the queues, so that no queue is ever without its limits. */

@@ -41,11 +41,13 @@ class HandOverTest {
         // The old instance has not let go yet: what comes goes on to come to it, behind what waits.
         assertThat(round(desired).unfinished()).isTrue();
         assertThat(world.reach("after.a", "default.1")).contains("before.b.001").doesNotContain("before.new.001");
+        assertThat(world.exchanges).as("who sends to it directly must wait").doesNotContainKey("before.new");
         assertThat(world.messages).containsEntry("before.b.001", 3);
 
         world.consumers.put("before.b.001", 0);
         round(desired);
         assertThat(world.messages).containsEntry("before.new.001", 5).containsEntry("before.b.001", 0);
+        assertThat(world.reach("before.new", "1")).contains("before.new.001");
         assertThat(world.reach("after.a", "default.2"))
                 .contains("before.new.001")
                 .doesNotContain("before.b.002");
