@@ -107,21 +107,33 @@ class RuleChangeTest extends HostedRules {
     @Test
     @Tag("more")
     void theBacklogOfARemovedRuleKeepsItsPlaceWhenTheNextRuleIsRenamed() throws Exception {
+        renameWithABacklog(false);
+    }
+
+    @Test
+    @Tag("more")
+    void theBacklogOfARenamedRuleIsNotOvertakenByTheRuleBeforeIt() throws Exception {
+        renameWithABacklog(true);
+    }
+
+    private void renameWithABacklog(boolean senderStays) throws Exception {
+        String between = "  between: {readyMade: {compute: {set: {x: temp}}}, nextService: {default: [{name: %s}]}}\n";
         try (Wires wires = new Wires("between", "warm", "hot", "control");
                 Running host = new Running(wires, TestRedis.get())) {
             String cleared = wires.tap("hot", "cleared.1");
             String control = wires.tap("control", "raised.1");
             putWarmAndCold(wires, "warm", 0, 10);
             putWarmAndCold(wires, "between", 10, 20);
-            keepRevision(WARM
-                    + "  between: {readyMade: {compute: {set: {x: temp}}}, nextService: {default: [{name: warm}]}}\n");
+            keepRevision(WARM + between.formatted("warm"));
             host.follow(WARM.replace("warm: {", "hot: {renamedFrom: warm, ")
+                    + (senderStays ? between.formatted("hot") : "")
                     + "  control: {readyMade: {alarm: {silence: 2s}}}\n");
             take(wires, control, 1);
 
             // The service broker moves them, and newer ones follow.
             putWarmAndCold(wires, "hot", 0, 10);
-            putWarmAndCold(wires, "hot", 20, 30);
+            wires.purge(Names.beforeQueue("warm", 1));
+            putWarmAndCold(wires, senderStays ? "between" : "hot", 20, 30);
 
             assertThat(take(wires, cleared, 15)).hasSize(15);
         }

@@ -117,8 +117,7 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
             stalled |= one.stalled && one.outbox.ownQueue.isBlocked();
             ready &= one.stalled ? mayDivert && !one.outbox.ownQueue.isFull() : one.ready && !one.behind;
             if (ready && isDraining() && inbox.unhandled() > 0 && one.inbox.unhandled() == 0) {
-                // Older kanban may still be in the queue of an earlier name.
-                ready = context.upstream().areMoved(one.definition.instance().service()::equals);
+                ready = !one.awaitsMove();
             }
         }
         if (stalled) {
@@ -136,6 +135,11 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
             diverted--;
         }
         return inbox.take();
+    }
+
+    /** Whether older kanban are still in the queue of an earlier name or type. May ask RabbitMQ. */
+    private boolean awaitsMove() {
+        return !context.upstream().areMoved(definition.instance().service()::equals);
     }
 
     private boolean hasDivertedFirst() {
@@ -196,7 +200,8 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
         // After a start, a sender's stored outputs may be meant for this queue.
         if (diverted > 0
                 || !outbox.ownQueue.isEmpty()
-                || senders.stream().anyMatch(one -> !one.outbox.next.isEmpty() && !one.outbox.next.isStalled())) {
+                || senders.stream().anyMatch(one -> !one.outbox.next.isEmpty() && !one.outbox.next.isStalled())
+                || awaitsMove()) {
             inbox.expectMore();
         }
         behind = now - behindSince < MAX_BEHIND
