@@ -9,8 +9,8 @@ import io.aion.services.Neighbours;
 import io.aion.services.ReadyMade;
 import io.aion.services.ServicesFile;
 import io.aion.topology.Names;
-import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,10 +71,10 @@ record ProgramLaunch(Env env, ServicesFile file, Path servicesDir, Microservice 
                     .findFirst()
                     .ifPresent(found -> command.set(0, found.normalize().toString()));
         }
-        command.addFirst("setsid");
+        // It waits for a line until the sandbox knows it. Otherwise a kill of aionctl could leave it running.
+        command.addAll(0, List.of("setsid", "/bin/bash", "-c", "read -r && exec \"$@\" </dev/null", "aionctl"));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(directory.toFile())
-                .redirectInput(new File("/dev/null"))
                 .redirectOutput(output(sandbox).toFile())
                 .redirectErrorStream(true);
         builder.environment().keySet().removeIf(INHERITED.asMatchPredicate().negate());
@@ -86,6 +86,9 @@ record ProgramLaunch(Env env, ServicesFile file, Path servicesDir, Microservice 
         Files.createDirectories(sandbox.home().resolve("Data").resolve(service.name() + "_" + number));
         Process process = builder.start();
         sandbox.guard(process);
+        try (OutputStream input = process.getOutputStream()) {
+            input.write('\n');
+        }
         return process;
     }
 
