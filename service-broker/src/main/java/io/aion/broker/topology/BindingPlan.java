@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /**
  * In which order bindings change. Those of one way ({@link Ownership#wayOf}) change together or not at all: a way that
  * leads to a queue which is too new stays as it is, and one that leads to a queue whose earlier kanban wait elsewhere is
- * changed when these have been moved.
+ * changed when these have been moved. A new sender gets its edges at once, and only its own exchange waits: so RabbitMQ
+ * still knows them if the sender is removed during the move.
  */
 final class BindingPlan {
 
@@ -25,6 +26,7 @@ final class BindingPlan {
     private final List<Binding> superfluous;
     private final List<Move> moves;
     private final Set<String> held;
+    private final Set<String> unopened;
 
     /**
      * A plan of these changes.
@@ -48,6 +50,10 @@ final class BindingPlan {
         this.superfluous = superfluous.stream()
                 .sorted(Comparator.comparingInt(BindingPlan::outwards).reversed())
                 .toList();
+        this.unopened = missing.stream()
+                .filter(binding -> isFromSender(binding) && !binding.toQueue())
+                .map(Binding::source)
+                .collect(Collectors.toUnmodifiableSet());
         Predicate<String> ready = queue -> observed.queues().containsKey(queue) && !newQueues.contains(queue);
         this.moves = moves.stream().filter(move -> ready.test(move.to())).toList();
         Set<String> notYet =
@@ -73,24 +79,34 @@ final class BindingPlan {
     List<TopologyAction> actions() {
         List<Move> due = moves.stream().filter(move -> !isLeftToRule(move)).toList();
         Set<String> targets = due.stream().map(Move::to).collect(Collectors.toUnmodifiableSet());
-        Set<String> handedOver = missing.stream()
-                .filter(binding -> binding.toQueue() && targets.contains(binding.destination()))
+        Set<String> handedOver = coming().filter(
+                        binding -> binding.toQueue() && targets.contains(binding.destination()))
                 .map(BindingPlan::way)
                 .filter(way -> !held.contains(way))
                 .collect(Collectors.toUnmodifiableSet());
-        List<TopologyAction> actions =
-                new ArrayList<>(changes(way -> !held.contains(way) && !handedOver.contains(way)));
+        List<TopologyAction> actions = new ArrayList<>(
+                changes(one -> !held.contains(way(one)) && (isUnused(one) || !handedOver.contains(way(one)))));
         Set<Move> done = new HashSet<>();
         handedOver.stream().sorted().forEach(way -> {
             List<Move> its =
                     due.stream().filter(move -> leadsTo(way, move.to())).toList();
             done.addAll(its);
-            actions.add(new TopologyAction.HandOver(its, changes(way::equals)));
+            actions.add(new TopologyAction.HandOver(its, changes(one -> way(one).equals(way) && !isUnused(one))));
         });
         due.stream()
                 .filter(move -> !done.contains(move) && holdsKanban(move.from()))
                 .forEach(move -> actions.add(new TopologyAction.HandOver(List.of(move), List.of())));
         return actions;
+    }
+
+    /** The bindings by which kanban will begin to go. */
+    private Stream<Binding> coming() {
+        return Stream.concat(missing.stream(), observed.bindings().stream().filter(this::isUnused));
+    }
+
+    /** Whether it is an edge of a sender whose own exchange does not lead to its edges yet. */
+    private boolean isUnused(Binding binding) {
+        return !isFromSender(binding) && unopened.contains(way(binding));
     }
 
     /** A rule is absent only while AION starts or stops. After a partial move, it would read the newer rest first. */
@@ -104,17 +120,14 @@ final class BindingPlan {
     }
 
     private boolean leadsTo(String way, String queue) {
-        return missing.stream()
-                .anyMatch(binding -> binding.toQueue()
-                        && binding.destination().equals(queue)
-                        && way(binding).equals(way));
+        return coming().anyMatch(binding -> binding.toQueue()
+                && binding.destination().equals(queue)
+                && way(binding).equals(way));
     }
 
-    private List<TopologyAction> changes(Predicate<String> ways) {
-        List<Binding> adds =
-                missing.stream().filter(binding -> ways.test(way(binding))).toList();
-        List<Binding> removes =
-                superfluous.stream().filter(binding -> ways.test(way(binding))).toList();
+    private List<TopologyAction> changes(Predicate<Binding> which) {
+        List<Binding> adds = missing.stream().filter(which).toList();
+        List<Binding> removes = superfluous.stream().filter(which).toList();
         List<RouteSwitch> switches = RouteSwitch.of(desired, observed, adds, removes, moves);
         Set<Binding> switched = switches.stream()
                 .flatMap(one -> Stream.concat(one.adds().stream(), one.removes().stream()))

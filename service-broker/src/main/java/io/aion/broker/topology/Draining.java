@@ -172,6 +172,19 @@ record Draining(
                 .map(key -> new Binding(binding.source(), binding.destination(), binding.toQueue(), key));
     }
 
+    /** The way out of each service that was removed before it had one. Without it, its backlog would wait for ever. */
+    Stream<Binding> outlets(ObservedTopology observed) {
+        return units.stream()
+                .map(Unit::service)
+                .distinct()
+                .filter(service -> !sending.contains(service))
+                .filter(service -> !observed.bindings().contains(Binding.queue(Names.after(service), "#", Names.LOG)))
+                .flatMap(service -> Stream.of(
+                        Binding.queue(Names.route(service), Names.NOTICES, Names.LOG),
+                        Binding.exchange(Names.after(service), "#", Names.route(service)),
+                        Binding.queue(Names.after(service), "#", Names.LOG)));
+    }
+
     /** Removed instances of the service that publishes by this binding. */
     private Stream<Unit> users(Binding binding) {
         if (units.isEmpty() || (binding.toQueue() && closed.contains(binding.destination()))) {

@@ -164,8 +164,11 @@ public final class TopologyPlan {
                 .filter(this::owned)
                 .filter(binding -> !drained.needs(binding))
                 .toList();
-        List<Binding> missing = Stream.concat(
-                        desired.bindings().stream(), superfluous.stream().flatMap(drained::narrowed))
+        List<Binding> missing = Stream.of(
+                        desired.bindings().stream(),
+                        superfluous.stream().flatMap(drained::narrowed),
+                        drained.outlets(observed).filter(this::owned))
+                .flatMap(some -> some)
                 .filter(binding -> !observed.bindings().contains(binding))
                 .filter(binding -> !unusable.contains(binding.source()))
                 .filter(binding -> !(binding.toQueue() ? foreign : unusable).contains(binding.destination()))

@@ -5,13 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aion.broker.topology.TopologyAction.Plan;
 import io.aion.services.Microservice;
 import io.aion.services.ServicesFile;
+import io.aion.services.parser.ServicesParser;
 import io.aion.testing.Seeds;
+import io.aion.topology.Names;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +63,34 @@ class HandOverTest {
     }
 
     @Test
+    void aSenderThatComesAndGoesDuringTheMovePassesItsBacklogOnAfterIt() {
+        Topology between = TopologyCompiler.compile(
+                Files.file(
+                        Files.startup("a", 2, Map.of("default", List.of(Files.to("between")))),
+                        Files.startup("between", 1, Map.of("default", List.of(Files.to("new")))),
+                        Files.renamed(Files.startup("new", 1, Map.of()), "b")),
+                Files.LIMITS);
+        world.messages.put("before.b.001", 3);
+        world.consumers.put("before.b.001", 1);
+        round(between);
+        later(2);
+        round(between);
+        round(between);
+        world.messages.put("before.between.001", 5);
+
+        Topology desired = TopologyCompiler.compile(RENAMED, Files.LIMITS);
+        round(desired);
+        assertThat(world.reach("after.between", "default.1")).isEmpty();
+        world.consumers.put("before.b.001", 0);
+        round(desired);
+        assertThat(world.reach("after.between", "default.1")).containsExactlyInAnyOrder("before.new.001", Names.LOG);
+
+        world.messages.put("before.between.001", 0);
+        end(desired);
+        assertThat(world.bindings).isEqualTo(desired.bindings());
+    }
+
+    @Test
     void withoutRenamedFromWhatWaitsStays() {
         Topology desired = TopologyCompiler.compile(
                 Files.file(
@@ -102,15 +132,22 @@ class HandOverTest {
 
     @Test
     void theBacklogOfAnAbsentRuleStaysInItsFirstQueue() {
-        Topology fast = TopologyCompiler.compile(FAST, Files.LIMITS);
-        Topology desired = new Topology(
-                fast.exchanges(), fast.queues(), fast.bindings(), fast.policies(), Map.of(), Set.of("before.b.001"));
+        String file = """
+                microservices:
+                  a: {startup: yes, fast: yes, nextService: {default: [{name: b}]}}
+                  b: {fast: yes, readyMade: {compute: {where: hot}}}
+                """;
+        Topology desired = TopologyCompiler.compile(
+                ServicesParser.parseAccepted(file.getBytes(StandardCharsets.UTF_8), "services.yml")
+                        .file()
+                        .orElseThrow(),
+                Files.LIMITS);
         world.messages.put("before.b.001", 3);
-        world.messages.put("before.b.002", 2);
+        world.messages.put("before.a.001", 2);
         round(desired);
         later(2);
         round(desired);
-        assertThat(world.messages).containsEntry("before.b.001", 3).containsEntry("before.b.002.next", 2);
+        assertThat(world.messages).containsEntry("before.b.001", 3).containsEntry("before.a.001.next", 2);
         world.messages.put("before.b.001", 0);
         end(desired);
         assertThat(world.queues).containsEntry("before.b.001", new Queue("before.b.001", QueueKind.FAST_ORDERED));
