@@ -23,12 +23,14 @@ no_stand_ins() { [ ! -s "$work/stand-ins" ] || xargs docker rmi <"$work/stand-in
 
 # config_of TAR: the image's configuration.
 config_of() { tar -xOf "$1" config.json; }
-# files_of TAR: what is in AION's own layers, those without a file system's root.
+# files_in TAR LAYER: AION's files in it. A layer is named by its checksum, so one that images share is read once.
+files_in() {
+  [ -e "$work/$2.list" ] || tar -xOf "$1" "$2" | tar -tzf - >"$work/$2.list"
+  grep '^app/.*[^/]$' "$work/$2.list" || true
+}
 files_of() {
   local layer
-  for layer in $(tar -tf "$1" | grep 'gz$'); do
-    tar -xOf "$1" "$layer" | tar -tzf - 2>/dev/null | grep '^app/.*[^/]$' || true
-  done
+  for layer in $(tar -tf "$1" | grep 'gz$'); do files_in "$1" "$layer"; done
 }
 
 every_image_says_who_it_is_and_what_is_inside() {
@@ -59,9 +61,9 @@ for one in json.load(sys.stdin)["components"]:
 }
 
 sbom_of() {
-  local layer
+  local layer sbom=app/sbom/application.cdx.json
   for layer in $(tar -tf "$images/$1.tar" | grep 'gz$'); do
-    tar -xOf "$images/$1.tar" "$layer" | tar -xzOf - app/sbom/application.cdx.json 2>/dev/null || true
+    [[ $(files_in "$images/$1.tar" "$layer") != *"$sbom"* ]] || tar -xOf "$images/$1.tar" "$layer" | tar -xzOf - "$sbom"
   done
 }
 
@@ -177,8 +179,10 @@ taken_for_one() {
 }
 
 the_gateway_keeps_values_and_shows_what_happens() {
-  finished two "${id_of_kanban}2"
+  # The board reads only the last minute of the log, and a start can take longer.
+  finished two "${id_of_kanban}1"
   run_service aion-statuskanban 11081 11091
+  finished two "${id_of_kanban}2"
   change POST /api/static/lamp application/json '{"metadata":{"colour":"green"}}' >/dev/null
   has "$(http_get "$http" /api/static/lamp)" green
   until_true 60 answers /api/board '"service":"two"' || bad "$(http_get "$http" /api/board)"
