@@ -48,10 +48,10 @@ installs() {
   esac
   [[ $output =~ SERVICE_NAME|AION_AMQP_URL ]] || bad "in $1:" "$output"
   [ "$1" = node ] || return 0
-  # The package.json at the root repeats that of clients/node, and brings nothing else of the repository.
+  # The package.json at the root repeats that of clients/node, and brings nothing else of the repository. npm adds each README.
   local installed=$own/git/watch-node/node_modules/@aion/kanban
   same "$(described "$installed")" "$(described "$project/clients/node")"
-  same "$(ls "$installed")" "$(printf '%s\n' LICENSE README.md dist package.json)"
+  same "$(ls "$installed")" "$(printf '%s\n' LICENSE README.ja.md README.md dist package.json)"
 }
 
 follow() { # SECTION FOLDER OTHER_WAY
