@@ -88,6 +88,22 @@ class RuleChangeTest extends HostedRules {
 
     @Test
     @Tag("more")
+    void aRemovedRuleAcknowledgesItsLastKanbanBeforeItEnds() throws Exception {
+        try (Wires wires = new Wires("warm");
+                Running host = new Running(wires, TestRedis.get())) {
+            // Without an output, it is acknowledged only after the next regular commit.
+            put(wires, "warm", 0, Map.of("badge", "B-17", "temp", 3));
+            keepRevision(WARM);
+            host.follow("  other: {}\n");
+            host.awaitAlarms("warm");
+
+            awaitGone(host, "warm");
+            assertThat(wires.ready(Names.beforeQueue("warm", 1))).isZero();
+        }
+    }
+
+    @Test
+    @Tag("more")
     void aRuleThatWasRemovedBeforeTheStartWorksOffItsQueueInOrder() throws Exception {
         try (Wires wires = new Wires("between", "warm");
                 Running host = new Running(wires, TestRedis.get())) {

@@ -185,7 +185,7 @@ final class GroupMember implements LinkedRule.Host, AutoCloseable {
     boolean isIdle() {
         return busySince == Long.MAX_VALUE
                 && Uptime.millis() - lastBusy > IDLE_AFTER
-                && inbox.isDrained()
+                && inbox.isSettled()
                 && outbox.unconfirmed() == 0;
     }
 

@@ -96,6 +96,11 @@ final class RuleInbox implements AutoCloseable {
         return isReading() && waiting.isEmpty() && Uptime.millis() - unsure > IN_TRANSIT;
     }
 
+    /** Whether all of that is also acknowledged, so that a close returns nothing to the queue. */
+    boolean isSettled() {
+        return isDrained() && reader.isIdle(Duration.ZERO);
+    }
+
     /** Whether it is empty only because RabbitMQ may not have handed out its backlog yet. */
     boolean isFilling() {
         return waiting.isEmpty() && (isReading() ? !isDrained() : Uptime.millis() - opened < SUBSCRIBES_WITHIN);
