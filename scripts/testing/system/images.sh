@@ -25,7 +25,7 @@ no_stand_ins() { [ ! -s "$work/stand-ins" ] || xargs docker rmi <"$work/stand-in
 config_of() { tar -xOf "$1" config.json; }
 # files_in TAR LAYER: AION's files in it. A layer is named by its checksum, so one that images share is read once.
 files_in() {
-  [ -e "$work/$2.list" ] || tar -xOf "$1" "$2" | tar -tzf - >"$work/$2.list"
+  [ -e "$work/$2.list" ] || tar -xOf "$1" "$2" | tar --warning=no-unknown-keyword -tzf - >"$work/$2.list"
   grep '^app/.*[^/]$' "$work/$2.list" || true
 }
 files_of() {
@@ -63,7 +63,7 @@ for one in json.load(sys.stdin)["components"]:
 sbom_of() {
   local layer sbom=app/sbom/application.cdx.json
   for layer in $(tar -tf "$images/$1.tar" | grep 'gz$'); do
-    [[ $(files_in "$images/$1.tar" "$layer") != *"$sbom"* ]] || tar -xOf "$images/$1.tar" "$layer" | tar -xzOf - "$sbom"
+    [[ $(files_in "$images/$1.tar" "$layer") != *"$sbom"* ]] || tar -xOf "$images/$1.tar" "$layer" | tar --warning=no-unknown-keyword -xzOf - "$sbom"
   done
 }
 
