@@ -46,8 +46,11 @@ class TelemetryTest {
     @BeforeAll
     static void oneKanbanPassesAndOneIsGivenUp() throws IOException {
         collector = new Collector();
+        Path lists = Files.createDirectory(folder.resolve("lists"));
+        Files.writeString(lists.resolve("limits.csv"), "tag,high\nbar,180\noil,70\n");
         device = new Device(
                 folder,
+                "--aion.service-broker.services-dir=" + lists,
                 "--logging.structured.format.console=ecs",
                 "--aion.meters.every=500ms",
                 "--aion.traces.endpoint=" + collector.url(),
@@ -102,7 +105,8 @@ class TelemetryTest {
             assertThat(scrape.value("aion_cycle_goal{number=\"1\",service=\"sink\"}"))
                     .isEqualTo(0.99);
             assertThat(scrape.value("aion_kanban_dead")).isEqualTo(1);
-            assertThat(scrape.value("aion_instances{state=\"running\"}")).isEqualTo(3);
+            assertThat(scrape.value("aion_instances{state=\"running\"}")).isEqualTo(4);
+            assertThat(scrape.value("aion_alarm_limits{service=\"limits\"}")).isEqualTo(2);
             assertThat(scrape.value("aion_replicator_written_total")).isGreaterThanOrEqualTo(2);
             assertThat(scrape.value("aion_broker_resync_seconds_count{part=\"topology\"}"))
                     .isGreaterThan(0);
@@ -307,6 +311,7 @@ class TelemetryTest {
                   refused:
                     always: yes
                     command: %s
+                  limits: {readyMade: {alarm: {limits: limits.csv}}}
                   writer:
                     startup: yes
                     env: {DB_PASSWORD: %s, API_TOKEN: %s, QUEUE_TO_RESULTS: results}
