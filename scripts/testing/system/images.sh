@@ -179,7 +179,7 @@ taken_for_one() {
 }
 
 the_gateway_keeps_values_and_shows_what_happens() {
-  # The board reads only the last minute of the log, and a start can take longer.
+  # The first call creates the log. The board reads only its last minute, so a slow start needs the second.
   finished two "${id_of_kanban}1"
   run_service aion-statuskanban 11081 11091
   finished two "${id_of_kanban}2"

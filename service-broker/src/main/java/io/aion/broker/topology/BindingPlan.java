@@ -99,12 +99,12 @@ final class BindingPlan {
         return actions;
     }
 
-    /** The bindings by which kanban will begin to go. */
+    /** The bindings that carry no kanban yet: missing ones, and the edges of new senders. */
     private Stream<Binding> coming() {
         return Stream.concat(missing.stream(), observed.bindings().stream().filter(this::isUnused));
     }
 
-    /** Whether it is an edge of a sender whose own exchange does not lead to its edges yet. */
+    /** Whether it is an edge whose sender's {@code after} exchange is not yet bound to its routes. */
     private boolean isUnused(Binding binding) {
         return !isFromSender(binding) && unopened.contains(way(binding));
     }

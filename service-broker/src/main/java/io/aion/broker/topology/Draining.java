@@ -172,7 +172,7 @@ record Draining(
                 .map(key -> new Binding(binding.source(), binding.destination(), binding.toQueue(), key));
     }
 
-    /** The way out of each service that was removed before it had one. Without it, its backlog would wait for ever. */
+    /** The output bindings of services that were removed before they got any. Their backlogs need them. */
     Stream<Binding> outlets(ObservedTopology observed) {
         return units.stream()
                 .map(Unit::service)

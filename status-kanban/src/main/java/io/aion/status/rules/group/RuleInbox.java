@@ -96,7 +96,7 @@ final class RuleInbox implements AutoCloseable {
         return isReading() && waiting.isEmpty() && Uptime.millis() - unsure > IN_TRANSIT;
     }
 
-    /** Whether all of that is also acknowledged, so that a close returns nothing to the queue. */
+    /** Whether it is drained and has acknowledged every kanban, so that closing it returns nothing to the queue. */
     boolean isSettled() {
         return isDrained() && reader.isIdle(Duration.ZERO);
     }
