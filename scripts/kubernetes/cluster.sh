@@ -96,7 +96,8 @@ T
 
 # ready: waits until every workload of the namespace runs what was applied, or says which does not, and why.
 ready() {
-  until_true "$ready_limit" settled || true
+  # Each kubectl takes processor time from the pods that start.
+  poll_interval=2 until_true "$ready_limit" settled || true
   [ -n "$unready" ] || {
     good "AION is ready in namespace $namespace on node $node"
     [ "${overlay:-}" = worker ] || say "  To run an example:  scripts/aionctl -n $namespace apply -f examples/press/services.yml"

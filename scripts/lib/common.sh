@@ -98,7 +98,7 @@ show_progress() {
   done
 }
 
-# until_true LIMIT COMMAND...: asks five times a second, at most LIMIT seconds.
+# until_true LIMIT COMMAND...: asks for at most LIMIT seconds, with pauses of `poll_interval` seconds.
 until_true() {
   local uptime end
   read_uptime
@@ -107,7 +107,7 @@ until_true() {
   until "$@"; do
     read_uptime
     [ "$uptime" -lt "$end" ] || return 1
-    sleep 0.2
+    sleep "${poll_interval:-0.2}"
   done
 }
 
