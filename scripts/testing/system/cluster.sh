@@ -25,7 +25,8 @@ cluster_up() { # NODES
   local image
   "$cluster/build" >"$work/up" 2>&1 || fail "The cluster can't be built." "$(tail -n 5 "$work/up")"
   "$cluster/up" --nodes "$1" >"$work/up" 2>&1 || fail "The cluster does not start." "$(tail -n 5 "$work/up")"
-  started=yes
+  # kubectl takes the processor time that the pods need.
+  started=yes poll_interval=1
   KUBECONFIG=$(sed -n 's/^export KUBECONFIG=//p' "$work/up")
   # Over websockets some versions lose the output of short commands.
   export KUBECONFIG KUBECTL_REMOTE_COMMAND_WEBSOCKETS=false KUBECTL_PORT_FORWARD_WEBSOCKETS=false
@@ -92,6 +93,8 @@ microservices:
   to_outside: {always: yes}'
 
 the_master_becomes_ready() {
+  quietly on master "$here/k8s" directories
+  quietly aion build-master HOST=master WITH="$other_store envoy"
   services_are "$outside"
   quietly aion apply-master HOST=master LOAD="$cluster/load -n master"
   same "$(k get pods -o 'jsonpath={.items[*].metadata.labels.app\.kubernetes\.io/name}' | tr ' ' '\n' | sort | paste -sd' ' -)" \
@@ -201,7 +204,7 @@ forward() {
   read -r forwarded <<<"$(free_ports 1)"
   k port-forward "service/$1" "$forwarded:$2" >"$work/forward" 2>&1 &
   forwards+=($!)
-  until_true 20 open_port "$forwarded" || bad "$(cat "$work/forward")"
+  poll_interval=0.2 until_true 20 open_port "$forwarded" || bad "$(cat "$work/forward")"
 }
 no_forwards() {
   local pid

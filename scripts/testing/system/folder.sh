@@ -5,8 +5,7 @@ folder_limit=${AION_READY_LIMIT:-180}
 
 ctl() { "$here/aionctl" -n prj "$@" --timeout 60s; }
 # soon COMMAND...: asks each two seconds, since asking takes the processor that the pods need.
-soon() { until_true "$folder_limit" or_pause "$@" || bad "not in time: $*" "$("${KUBECTL:-kubectl}" get pods -A -o wide)" "$(ctl get services 2>&1)"; }
-or_pause() { "$@" || { sleep 2 && false; }; }
+soon() { poll_interval=2 until_true "$folder_limit" "$@" || bad "not in time: $*" "$("${KUBECTL:-kubectl}" get pods -A -o wide)" "$(ctl get services 2>&1)"; }
 # printed NAMESPACE SERVICE TEXT
 printed() { [[ $("${KUBECTL:-kubectl}" -n "$1" logs "deployment/$2-001" 2>&1) == *"$3"* ]]; }
 # rows NAMESPACE DATABASE FROM: their number, as the simulator's pod sees it.

@@ -82,9 +82,9 @@ a_container_that_starts_again_acts_again() {
   before=$(instances) leader=$(acting)
   since=$(now)
   on master kill -9 "$(java_of "$leader")"
-  until_true 60 has_restarted "$leader" || bad "$(k get pods -l "$brokers")"
+  poll_interval=0.2 until_true 60 has_restarted "$leader" || bad "$(k get pods -l "$brokers")"
   # If its start outlasts the lease, the holder changes meanwhile.
-  until_true 90 holder_acts || bad "$(k get pods -l "$brokers")"
+  poll_interval=0.2 until_true 90 holder_acts || bad "$(k get pods -l "$brokers")"
   told "from the kill of its process until the lease's holder, $([ "$(holder)" = "$leader" ] && echo 'the same pod' || echo 'the other one'), acts" "$since"
   until_true 120 two_are_ready || bad "$(k get pods -l "$brokers" --show-labels)"
   same "$(instances)" "$before"
@@ -97,7 +97,7 @@ when_the_one_that_acts_dies_another_one_acts() {
   since=$(now)
   on master kill -9 "$(java_of "$leader")"
   k delete pod "$leader" --grace-period=0 --force >/dev/null 2>&1
-  until_true 60 another_acts "$leader" || bad "$(k get pods -l "$brokers")" "$(k get lease -o yaml)"
+  poll_interval=0.2 until_true 60 another_acts "$leader" || bad "$(k get pods -l "$brokers")" "$(k get lease -o yaml)"
   told "from the death of the one that acted until another one acts" "$since"
   until_true 60 acts_and_is_in_place "$(holder)" || bad "$(ask "$(holder)" /api/topology)"
   until_true 120 two_are_ready || bad "$(k get pods -l "$brokers" --show-labels)"
@@ -109,7 +109,7 @@ when_the_one_that_acts_leaves_another_one_acts_at_once() {
   before=$(instances) leader=$(acting)
   since=$(now)
   k delete pod "$leader" --wait=false >/dev/null
-  until_true 60 another_acts "$leader" || bad "$(k get pods -l "$brokers")" "$(k get lease -o yaml)"
+  poll_interval=0.2 until_true 60 another_acts "$leader" || bad "$(k get pods -l "$brokers")" "$(k get lease -o yaml)"
   told "from the request to end until another one acts" "$since"
   until_true 60 acts_and_is_in_place "$(holder)" || bad "$(ask "$(holder)" /api/topology)"
   until_true 120 two_are_ready || bad "$(k get pods -l "$brokers" --show-labels)"
@@ -123,7 +123,7 @@ one_that_was_paused_acts_no_more() {
   address=$(k get pod "$leader" -o 'jsonpath={.status.podIP}')
   since=$(now)
   on master kill -STOP "$java"
-  until_true 60 another_acts "$leader" || bad "$(k get pods -l "$brokers")" "$(k get lease -o yaml)"
+  poll_interval=0.2 until_true 60 another_acts "$leader" || bad "$(k get pods -l "$brokers")" "$(k get lease -o yaml)"
   told "from the pause of the one that acted until another one acts" "$since"
   services_are "$(host_watch "")"
   until_true 60 nothing_of recorder || bad "$(k get deployments,services,jobs)"
@@ -145,7 +145,7 @@ without_its_lease_nobody_acts_and_nothing_ends() {
   starts=$(starts_of_brokers)
   lease_may_be_used nobody-has-this-one
   since=$(now)
-  until_true 15 says_it_does_not "$leader" || bad "it acts for longer than the lease lasts"
+  poll_interval=0.2 until_true 15 says_it_does_not "$leader" || bad "it acts for longer than the lease lasts"
   told "from the last right to renew until it acts no more" "$since"
   says_it_does_not "$other" || bad "$(ask "$other" /api/leadership)"
   has "$(ask "$leader" /api/services)" "which broker does is not known"
