@@ -202,7 +202,8 @@ nobody_was_started_again() {
 # forward SERVICE PORT: sets `forwarded`, a port of this machine.
 forward() {
   read -r forwarded <<<"$(free_ports 1)"
-  k port-forward "service/$1" "$forwarded:$2" >"$work/forward" 2>&1 &
+  # Not by `k`: $! would be a subshell, and kubectl would outlive it.
+  "${KUBECTL:-kubectl}" -n prj port-forward "service/$1" "$forwarded:$2" >"$work/forward" 2>&1 &
   forwards+=($!)
   poll_interval=0.2 until_true 20 open_port "$forwarded" || bad "$(cat "$work/forward")"
 }
