@@ -102,8 +102,10 @@ java_of_aionctl() {
   local jdk
   jdk=$("$here/jdk")
   [[ ",$platforms," == *,$own,* ]] && [ -x "$jdk/bin/jlink" ] || return 0
-  "$jdk/bin/jlink" --add-modules java.base,java.logging --strip-debug --no-man-pages --no-header-files --compress zip-6 --output "$1/aionctl/java-${own#linux/}" ||
+  "$jdk/bin/jlink" --add-modules java.base,java.logging --strip-debug --no-man-pages --no-header-files --compress zip-6 --output "$work/java" ||
     fail "jlink of $jdk can't make the Java runtime for aionctl."
+  # jlink links the licences that modules share, but a bundle holds only files.
+  cp -RL "$work/java" "$1/aionctl/java-${own#linux/}"
 }
 
 # own_images FOLDER ARCHITECTURE: and what is to be known of them.

@@ -138,15 +138,11 @@ test_bundle_has_the_images_of_a_services_file() {
   while read -r image; do touch "$own/images/$architecture/$image".{tar,json}; done < <(awk '!/^#/ && NF {print $2}' "$project/config/services.txt")
   printf '#!/bin/sh\necho "image: latonaio/own"\n' >"$own/kubectl"
   chmod +x "$own/kubectl"
-  # A JDK without jlink: a Java runtime for the bundle takes most of the time.
-  mkdir -p "$own/jdk/bin"
-  ln -s "$("$here/jdk")"/bin/{java,javac} "$own/jdk/bin/"
-  ln -s "$("$here/jdk")/release" "$own/jdk/"
   printf '%s\n' microservices: "  press: {targetNode: press-*, tag: $tag}" "  cloud: {readyMade: {mqtt: {}}, tag: $tag}" \
     "  store: {readyMade: {sql: {}}}" >"$own/services.yml"
   echo built >"$own/images/$architecture/aion-ready-made.tar"
   make_it() {
-    JAVA_HOME=$own/jdk AION_BUNDLE_AS_BUILT=yes AION_IMAGES=$own/images KUBECTL=$own/kubectl \
+    AION_BUNDLE_AS_BUILT=yes AION_IMAGES=$own/images KUBECTL=$own/kubectl \
       "$here/bundle" make --key "$own/key" --file "$own/a.bundle" --platform "linux/$architecture" --services "$1"
   }
   refused make_it "$own/none.yml"
@@ -163,6 +159,10 @@ test_bundle_has_the_images_of_a_services_file() {
   [ "$status" = 0 ] || bad "$(cat "$own/said")"
   "$here/bundle" verify "$own/a.bundle" --public-key "$own/key.pub" 2>"$own/said" || bad "$(cat "$own/said")"
   same "$(tar -xOf "$own/a.bundle" "k8s/generated/images/$architecture/aion-ready-made.tar")" built
+  tar -C "$own" -xf "$own/a.bundle" aionctl
+  chmod +x "$own/aionctl/java-$architecture/bin/java"
+  "$own/aionctl/java-$architecture/bin/java" -jar "$own/aionctl/target/aionctl.jar" check -f "$project/examples/fridges/services.yml" >"$own/said" 2>&1 ||
+    bad "$(cat "$own/said")"
   for image in press aion-ready-made; do
     tar -xOf "$own/a.bundle" "k8s/generated/images/$architecture/latonaio-$image-$tag.tar" | docker load -q >"$own/said"
     docker rmi "latonaio/$image:$tag" >/dev/null || bad "the bundle's tar does not load as $image: $(cat "$own/said")"
