@@ -64,7 +64,7 @@ test_repair_of_rabbitmq_cuts_off_a_torn_write() {
   end=$(escript "$project/config/rabbitmq/whole-records.escript" "$own/probe")
   printf '\100' | dd of="$log" bs=1 seek="$end" conv=notrunc status=none
   starts rabbitmq
-  holds_kanban kept
+  (holds_kanban kept) || bad "$(cat "$own/err")" "$(grep -ahE '\[(error|warning)\]' "$state"/log/aion-*.log | tail -n 60)"
   has "$(cat "$state/home/notices/repaired.rabbitmq")" "had a damaged end"
   cut_power
   packages_down
