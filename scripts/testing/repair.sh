@@ -55,6 +55,8 @@ test_repair_of_rabbitmq_cuts_off_a_torn_write() {
   local log end
   starts rabbitmq
   declare_queue kept quorum
+  # Mnesia may log the end of a transaction after RabbitMQ's sync, and a cut then undoes it. The next declaration syncs that end.
+  declare_queue later classic
   publish kept
   cut_power
   ! rabbitmq_cut_torn_write || bad "it has cut a sound file"
