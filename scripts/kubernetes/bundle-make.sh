@@ -104,7 +104,7 @@ java_of_aionctl() {
   [[ ",$platforms," == *,$own,* ]] && [ -x "$jdk/bin/jlink" ] || return 0
   "$jdk/bin/jlink" --add-modules java.base,java.logging --strip-debug --no-man-pages --no-header-files --compress zip-6 --output "$work/java" ||
     fail "jlink of $jdk can't make the Java runtime for aionctl."
-  # jlink links the licences that modules share, but a bundle holds only files.
+  # jlink creates symbolic links for shared licence files, but a bundle holds only regular files.
   cp -RL "$work/java" "$1/aionctl/java-${own#linux/}"
 }
 

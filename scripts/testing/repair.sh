@@ -55,7 +55,7 @@ test_repair_of_rabbitmq_cuts_off_a_torn_write() {
   local log end
   starts rabbitmq
   declare_queue kept quorum
-  # Mnesia may log the end of a transaction after RabbitMQ's sync, and a cut then undoes it. The next declaration syncs that end.
+  # Mnesia may write a commit record after RabbitMQ's sync, so a kill can lose the last declaration. A second one syncs that record.
   declare_queue later classic
   publish kept
   cut_power

@@ -152,7 +152,7 @@ without_its_lease_nobody_acts_and_nothing_ends() {
   same "$(instances)" "$before"
   lease_may_be_used aion-servicebroker
   since=$(now)
-  until_true 60 two_are_ready_and_one_acts || bad "$(k get pods -l "$brokers" --show-labels)"
+  poll_interval=0.2 until_true 60 two_are_ready_and_one_acts || bad "$(k get pods -l "$brokers" --show-labels)"
   told "from when it may renew again until one acts" "$since"
   same "$(instances)" "$before"
   same "$(starts_of_brokers)" "$starts"
@@ -175,7 +175,7 @@ services_come_from_a_config_map() {
   until_true 60 nothing_of recorder || bad "$(k get deployments,services,jobs)" "$(k logs deployment/aion-servicebroker --tail=30)"
   since=$(now)
   config_map_is "$(host_watch "$recorder")"
-  until_true 30 exists deployment/recorder-001 || bad "$(k get deployments)" "$(k logs "$(holder)" --tail=30)"
+  poll_interval=0.2 until_true 30 exists deployment/recorder-001 || bad "$(k get deployments)" "$(k logs "$(holder)" --tail=30)"
   told "from the change of the ConfigMap until the new Deployment is there" "$since"
   # shellcheck disable=SC2086 # words
   until_true 60 are_kept $all_host_watch || bad "$(k get pods)"
