@@ -33,6 +33,8 @@ test_repair_of_rabbitmq_keeps_confirmed_kanban() {
   rm -r "$(folder_of_queue unelected)"
   truncate -s 0 "$state"/rabbitmq/{.erlang.cookie,data/feature_flags} "$data"/{schema_version,*.config,nodes_running*,rabbit_serial,DECISION_TAB.LOG} \
     "$data"/{quorum,coordination}/*/{*.dets,*/config} "$data"/msg_stores/vhosts/*/{.config,recovery.dets} "$(folder_of_queue kept)"/00000001.segment
+  # The stream was starting its next segment: the index has its header, but the segment does not exist yet.
+  (cd "$data"/stream/*/ && head -c 8 00000000000000000000.index >00000000000000000001.index)
   starts rabbitmq
   holds_kanban kept
   holds_kanban fast

@@ -77,6 +77,7 @@
           <include>rabbitmq.conf</include>
           <include>rabbitmq-env.conf</include>
           <include>enabled_plugins</include>
+          <include>before-boot.script</include>
         </includes>
       </resource>
       <resource>

@@ -60,7 +60,11 @@ record PackageBroker(
         Map<String, String> environment = environment(folder, names);
         settings(folder, amqp, management, more);
         List<String> command = new ArrayList<>(before);
+        // AION's repairs after a kill. They are not in the environment, because evaluate() would run them too.
         command.addAll(List.of(
+                "env",
+                "AION_BEFORE_BOOT=" + ServerProcess.unpack("rabbitmq/before-boot.script", folder),
+                "ERL_AFLAGS=-eval 'file:eval(os:getenv(\"AION_BEFORE_BOOT\"))'",
                 "/bin/sh",
                 "-c",
                 "umask 077; \"$2\" -address 127.0.0.1 -port " + names + " & exec \"$1\"",
