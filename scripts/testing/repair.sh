@@ -11,7 +11,7 @@ repair_parts() { # NAME
 }
 starts() { ("packages_$1_up") 2>"$own/err" || bad "$(cat "$own/err")"; }
 cut_power() { kill -KILL -- "-$(pid_in "$state/run/rabbitmq.pid")" && until_true 30 none_open "$(port distribution)"; }
-declare_queue() { management "$state" PUT "/queues/default/$1" '{"durable":true,"arguments":{"x-queue-type":"'"$2"'"}}'; }
+declare_queue() { management "$state" PUT "/queues/default/$1" '{"durable":true,"arguments":{"x-queue-type":"'"$2"'"}}' || bad "$1 was not declared"; }
 publish() {
   same "$(management "$state" POST /exchanges/default/amq.default/publish \
     '{"properties":{"delivery_mode":2},"routing_key":"'"$1"'","payload":"kanban","payload_encoding":"string"}')" '{"routed":true}'
