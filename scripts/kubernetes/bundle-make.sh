@@ -102,7 +102,7 @@ java_of_aionctl() {
   local jdk
   jdk=$("$here/jdk")
   [[ ",$platforms," == *,$own,* ]] && [ -x "$jdk/bin/jlink" ] || return 0
-  "$jdk/bin/jlink" --add-modules java.base,java.logging --strip-debug --no-man-pages --no-header-files --compress zip-6 --output "$work/java" ||
+  "$jdk/bin/jlink" --add-modules java.base,java.logging,java.sql --strip-debug --no-man-pages --no-header-files --compress zip-6 --output "$work/java" ||
     fail "jlink of $jdk can't make the Java runtime for aionctl."
   # jlink creates symbolic links for shared licence files, but a bundle holds only regular files.
   cp -RL "$work/java" "$1/aionctl/java-${own#linux/}"

@@ -163,6 +163,11 @@ test_bundle_has_the_images_of_a_services_file() {
   chmod +x "$own/aionctl/java-$architecture/bin/java"
   "$own/aionctl/java-$architecture/bin/java" -jar "$own/aionctl/target/aionctl.jar" check -f "$project/examples/fridges/services.yml" >"$own/said" 2>&1 ||
     bad "$(cat "$own/said")"
+  # A backup needs more of Java's modules than a check.
+  mkdir -p "$own"/{home/servers,stick} && touch "$own/home/servers/aion.properties" && echo 0a1b2c3d >"$own/home/servers/id"
+  python3 -c 'import sqlite3, sys; sqlite3.connect(sys.argv[1]).execute("CREATE TABLE parts(id)")' "$own/home/parts.db"
+  AION_HOME=$own/home "$own/aionctl/java-$architecture/bin/java" -jar "$own/aionctl/target/aionctl.jar" backup "$own/stick" <<<passphrase >"$own/said" 2>&1 ||
+    bad "$(cat "$own/said")"
   for image in press aion-ready-made; do
     tar -xOf "$own/a.bundle" "k8s/generated/images/$architecture/latonaio-$image-$tag.tar" | docker load -q >"$own/said"
     docker rmi "latonaio/$image:$tag" >/dev/null || bad "the bundle's tar does not load as $image: $(cat "$own/said")"
