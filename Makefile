@@ -78,8 +78,8 @@ images: ## Build a container image of each service and example; TO=tar|engine|re
 bundle: ## Pack images, manifests and aionctl into a signed file for offline installs; SERVICES= WITH= PLATFORM= KEY= FILE= READY_MADE=
 	@scripts/bundle make $(if $(SERVICES),--services "$(SERVICES)") $(if $(FILE),--file "$(FILE)") $(if $(KEY),--key "$(KEY)") $(if $(WITH),--with "$(WITH)") $(if $(PLATFORM),--platform "$(PLATFORM)") $(if $(READY_MADE),--ready-made "$(READY_MADE)")
 
-release: ## Build the packages, clients and checksums of a release in target/release; VERSION=1.2.0 PLATFORM=linux/amd64
-	@scripts/release "$(VERSION)" "$(PLATFORM)"
+release: ## Build the packages, clients and checksums of a release in target/release; VERSION=1.2.0 PLATFORM=linux/amd64 JMODS=folder
+	@scripts/release "$(VERSION)" "$(PLATFORM)" "$(JMODS)"
 
 ##@ Install on Kubernetes
 build-single: ## Build the images and the manifest for a single-node cluster; NAMESPACE=prj|default WITH="components" INTO=folder (for kubectl apply -k)

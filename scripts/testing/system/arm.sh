@@ -56,8 +56,11 @@ a_debian_for_arm64_is_made() {
 }
 
 the_package_for_arm64_installs() {
-  "$here/package" --platform linux/arm64 --jmods "$own/jdk/usr/lib/jvm/java-25-openjdk-arm64/jmods" 2>"$own/said" || bad "$(cat "$own/said")"
-  cp "$project"/target/aion_*_arm64.deb "$arm_root/root/aion.deb"
+  if [ -z "${arm_deb:-}" ]; then
+    "$here/package" --platform linux/arm64 --jmods "$own/jdk/usr/lib/jvm/java-25-openjdk-arm64/jmods" 2>"$own/said" || bad "$(cat "$own/said")"
+    arm_deb=$(echo "$project"/target/aion_*_arm64.deb)
+  fi
+  cp "$arm_deb" "$arm_root/root/aion.deb"
   on_arm dpkg --force-depends -i /root/aion.deb >"$own/said" 2>&1 || bad "$(cat "$own/said")"
   # As for a device without internet.
   PYTHON=3.13 PLATFORM=linux/arm64 "$project/microservices/run" --wheels "$arm_root/root/state/home/ready-made/wheels" folder
