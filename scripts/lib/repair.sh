@@ -13,8 +13,13 @@ rabbitmq_repair() {
     ! (cd "$state/rabbitmq" && mend_empty "$file") || mended+=("${file##*/}")
   done < <(cd "$state/rabbitmq" && find .erlang.cookie data -name plugins -prune -o -type f -empty -print 2>/dev/null)
   [ ${#mended[@]} -eq 0 ] || notice repaired.rabbitmq "Files of RabbitMQ were empty, as after a power cut, and were made again: ${mended[*]}."
+  # A start that fails on a torn write stops Mnesia while it loads its tables, and Mnesia then deletes the file that it was opening.
+  if rabbitmq_uses_mnesia && ! rabbitmq_stopped_cleanly; then rabbitmq_cut_torn_write || true; fi
   rabbitmq_keep_spares
 }
+
+rabbitmq_uses_mnesia() { (cd "$state/rabbitmq/data" && compgen -G '*/rabbit_vhost.DCD' >/dev/null); }
+rabbitmq_stopped_cleanly() { (cd "$state/rabbitmq/data" && compgen -G '*/msg_stores/vhosts/*/msg_store_persistent/clean.dot' >/dev/null); }
 
 rabbitmq_has_queues() {
   [ -n "$(cd "$state/rabbitmq/data" && find . \( -path '*/quorum/*/*/*' -o -path '*/stream/*' -o -path '*/queues/*' \) -print -quit)" ]
@@ -49,8 +54,8 @@ rabbitmq_keep_spares() (
   [ -z "${changed:-}" ] || { cp --parents -t spare "${changed[@]}" && sync "${changed[@]/#/spare/}"; } || true
 )
 
-# After a failed start. A cut can leave a part of the last write in the preallocated write-ahead log, and RabbitMQ passes over only
-# some forms of that. Fails if it has cut nothing.
+# A cut can leave a part of the last write in the preallocated write-ahead log, and RabbitMQ passes over only some forms of that.
+# Fails if it has cut nothing.
 rabbitmq_cut_torn_write() {
   local file whole aside=$state/rabbitmq/queues.damaged status=1
   gone "$state/run/rabbitmq.pid" || return 1

@@ -70,6 +70,9 @@ test_repair_of_rabbitmq_cuts_off_a_torn_write() {
   starts rabbitmq
   (holds_kanban kept) || bad "$(cat "$own/err")" "$(grep -ahE '\[(error|warning)\]' "$state"/log/aion-*.log | tail -n 60)"
   has "$(cat "$state/home/notices/repaired.rabbitmq")" "had a damaged end"
+  if [ -n "$(find "$state/rabbitmq/data" -name 'rabbit_*.DCD')" ] && grep -q "ended with" "$own/err"; then
+    bad "a start has failed, which can cost Mnesia a table: $(cat "$own/err")"
+  fi
   cut_power
   packages_down
 }
