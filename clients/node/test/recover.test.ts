@@ -201,7 +201,9 @@ broker('a kanban whose handler fails while the instance stops is neither counted
   scene.put({}, { messageId: 'a' });
   await eventually('it has failed', () => attempts === 5);
   await scene.stop();
-  assert.deepEqual([await scene.count('before.watch.001'), await scene.count('dead')], [1, 0]);
+  // The client may close before RabbitMQ has put it back.
+  await eventually('it waits again', async () => (await scene.count('before.watch.001')) === 1);
+  assert.equal(await scene.count('dead'), 0);
 });
 
 broker('SIGTERM: the handler ends, the process too, with 0', async (scene) => {
