@@ -13,7 +13,7 @@ rabbitmq_repair() {
     ! (cd "$state/rabbitmq" && mend_empty "$file") || mended+=("${file##*/}")
   done < <(cd "$state/rabbitmq" && find .erlang.cookie data -name plugins -prune -o -type f -empty -print 2>/dev/null)
   [ ${#mended[@]} -eq 0 ] || notice repaired.rabbitmq "Files of RabbitMQ were empty, as after a power cut, and were made again: ${mended[*]}."
-  # A start that fails on a torn write stops Mnesia while it loads its tables, and Mnesia then deletes the file that it was opening.
+  # A start that fails on a torn write stops Mnesia while it loads its tables, and Mnesia may then delete the file that it was opening.
   if rabbitmq_uses_mnesia && ! rabbitmq_stopped_cleanly; then rabbitmq_cut_torn_write || true; fi
   rabbitmq_keep_spares
 }
@@ -54,8 +54,8 @@ rabbitmq_keep_spares() (
   [ -z "${changed:-}" ] || { cp --parents -t spare "${changed[@]}" && sync "${changed[@]/#/spare/}"; } || true
 )
 
-# A cut can leave a part of the last write in the preallocated write-ahead log, and RabbitMQ passes over only some forms of that.
-# Fails if it has cut nothing.
+# A power cut can leave a partial record in the preallocated write-ahead log, which RabbitMQ does not always skip.
+# Fails if it has truncated nothing.
 rabbitmq_cut_torn_write() {
   local file whole aside=$state/rabbitmq/queues.damaged status=1
   gone "$state/run/rabbitmq.pid" || return 1
