@@ -21,9 +21,8 @@ import "./rollout.css";
 import { App } from "./view/App";
 import { otherPages } from "./view/otherPages";
 
-/** The delay before preloading, which leaves time to render the first data, in milliseconds. */
+/** The delay before preloading, which leaves time to render the first data. */
 const PRELOAD_DELAY = 1_000;
-/** The delay before retrying a preload, in milliseconds. */
 const RETRY = 15_000;
 
 // Run this first, so that a sign-in code does not stay in the URL.

@@ -9,13 +9,16 @@ import type * as Api from "./schemas";
 export interface ListedAlarm extends RaisedAlarm {
   /** The worker that has the alarm. Absent for the device being shown. */
   device?: string;
+  /** The number of the rule's instance. */
   number?: number;
   sender?: string;
   value?: unknown;
   measured?: number | null;
   state?: "raised" | "cleared" | "shelved";
   priority?: ShowAlarm["priority"];
+  /** Who acknowledged the alarm, and when. */
   seen?: { user: string; at: string } | null;
+  /** Set while the alarm is shelved (temporarily suppressed). */
   shelved?: { user: string; until: string; reason: string } | null;
 }
 
@@ -48,4 +51,5 @@ export const actOnAlarm = (action: "seen" | "shelve" | "unshelve" | "forget", { 
 
 export const silentThings = () => read<SilentThing[]>("api/pages/silent");
 
+/** Removes a tile or row from the dashboards until it sends values again. */
 export const forgetThing = ({ field, name }: SilentThing) => change(`api/pages/forget?${new URLSearchParams({ field, name })}`, "POST");

@@ -25,7 +25,7 @@ export function nullIfNotFound(failure: unknown): null {
   throw failure;
 }
 
-/** The default request timeout in milliseconds. It is longer than any of AION's own timeouts. */
+/** The default request timeout. It is longer than any of AION's own timeouts. */
 const TIMEOUT = 20_000;
 
 /**
@@ -40,7 +40,7 @@ export async function call(path: string, options: RequestInit = {}): Promise<Res
     // Replace the browser's error message, which does not help users.
     const words = wordsOf(storedLanguage());
     const timedOut = reason instanceof DOMException && reason.name === "TimeoutError";
-    // If the caller's own, longer timeout has expired, report 408, which is not retried.
+    // Report the expiry of a caller's own, longer timeout as 408, because callers retry status 0.
     throw new RequestError(timedOut ? words.noAnswer : words.unreachable(location.host), timedOut && options.signal ? 408 : 0);
   }
   if (response.ok) return response;
@@ -120,17 +120,16 @@ export const output = async (service: string, number: number, lines: number) =>
 export const outputAddress = (service: string, number: number, lines: number) =>
   addressOf(`api/services/${encode(service)}/${number}/log?lines=${lines}`);
 
-/** Fetches services.yml. */
 export const file = async () => (await call("api/file")).text();
 
 /** Fetches a service's latest output kanban. */
 export const latestOutput = async (service: string, limit: number) =>
   ((await readKanban(`api/kanban?service=${encode(service)}&limit=${limit}`)) as { kanban: LoggedKanban[] }).kanban;
 
-/** Searches the kanban log. `query` holds the conditions, and the previous page's `next`. */
+/** Searches the kanban log. `query` holds the conditions and, to continue a search, the cursor `next` of the previous page. */
 export const search = async (query: string) => (await readKanban(`api/kanban?${query}`)) as FoundKanban;
 
-/** Searches the log lines. `query` holds the conditions, and the previous page's `next` as `page`. */
+/** Searches the log lines. `query` holds the conditions and, to continue a search, the previous page's cursor in the parameter `page`. */
 export const lines = (query: string) => read<FoundLines>(`api/logs?${query}`);
 
 /**

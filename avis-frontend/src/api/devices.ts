@@ -2,7 +2,7 @@ import { change, nullIfNotFound, read } from "./calls";
 import type * as Api from "./schemas";
 import type { View } from "./view";
 
-/** The API for other devices. The Java records in send-anything document the fields. */
+/** The API for other devices. The Java records of the send-anything service document the fields. */
 export type Transfer = View<Api.TransferListOneTransfer, "kanban" | "flow" | "service" | "number" | "files" | "bytes" | "done" | "rate" | "left" | "since" | "why", {
   direction: "out" | "in";
 }>;
@@ -31,7 +31,12 @@ export const pause = (device: string, paused: boolean): Promise<unknown> =>
   change(`api/transfers/${encode(device)}`, "PUT", JSON.stringify({ paused }));
 export const cancel = (device: string, kanban: string): Promise<unknown> => change(`api/transfers/${encode(device)}/${encode(kanban)}`, "DELETE");
 
-/** Creates an invitation code. `address` is how the other device reaches this one; if it is empty, AION chooses. */
+/**
+ * Creates an invitation code.
+ *
+ * @param allow the microservices that the invited device may send to
+ * @param address the address at which the other device reaches this one; if it is empty, AION chooses
+ */
 export const invite = async (allow: readonly string[], address: string) =>
   ((await (await change("api/trust/invitations", "POST", JSON.stringify({ allow, ...(address && { address }) }))).json()) as { code: string }).code;
 

@@ -2,7 +2,7 @@ import { change, nullIfNotFound, read } from "./calls";
 import type * as Api from "./schemas";
 import type { View } from "./view";
 
-/** The API of the data-sweeper. Its Java records document the fields. */
+/** The API of the data-sweeper, the service that deletes old files. Its Java records document the fields. */
 export type DiskState = Api.DiskWatchDisk;
 
 export type Disks = View<Api.DiskWatchDisks, "fullPercent" | "enoughPercent", {
@@ -29,7 +29,7 @@ export const plan = () => read<SweepPlan>("api/sweeps/plan", { signal: scanTimeo
 
 export const sweeps = () => read<SweepResult[]>("api/sweeps");
 
-/** Fetches the paths that are protected from deletion. `keep` adds a path, and `release` removes one. */
+/** Fetches the paths that are protected from deletion. */
 export const keptPaths = () => read<string[]>("api/sweeps/kept");
 
 export const sweepNow = async () => (await (await change("api/sweeps", "POST", undefined, undefined, { signal: scanTimeout() })).json()) as SweepResult;

@@ -24,7 +24,7 @@ export function persistDrafts() {
   try {
     sessionStorage.setItem(KEY, JSON.stringify([...drafts]));
   } catch {
-    // storage is switched off or full
+    // Storage is disabled or full, so the drafts are lost with this page.
   }
 }
 

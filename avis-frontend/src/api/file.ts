@@ -23,8 +23,8 @@ export type PipelineEntry = Api.PipelineEntry;
 export type Difference = View<Api.Applied, "changed", {
   faults: FileFault[];
   /**
-   * This device's changes. For each of `workers`, it also has one entry with the key `part`, which only says that the worker's file
-   * changes.
+   * This device's changes. The list also has one entry with the key `part` for each of `workers`. Such an entry only says that the worker's
+   * file changes.
    */
   changes: FileChange[];
   workers?: { name: string; changes: FileChange[] }[];
@@ -65,8 +65,8 @@ async function differenceOf(request: Promise<Response>): Promise<Difference> {
 }
 
 /**
- * Returns the query string that marks a rollback. With it, workers also get back the program versions of that earlier revision. Without it,
- * they get the current versions.
+ * Returns the query string that marks a rollback. In a rollback, workers also return to the program versions of the earlier revision.
+ * Otherwise they get the current versions.
  */
 const query = (rollback: boolean) => (rollback ? "?rollback=true" : "");
 

@@ -17,8 +17,10 @@ export async function plant() {
 }
 
 /**
- * Fetches the settings of a machine's tags (its variables). `thing` names the machine if the service reads several. In the result,
- * `of(tag)` returns a tag's alarm limits and unit, and `hold` is how many milliseconds a service that sends only changes may be silent.
+ * Fetches the settings of a machine's tags (its variables). `thing` names the machine if the service reads several.
+ *
+ * In the result, `settingsOf(tag)` returns a tag's alarm limits and unit. `hold` applies to a service that sends only changes: it is the
+ * longest time between two readings, in milliseconds.
  */
 async function fetchTagFacts({ service, thing }: MachineName) {
   const { hold, limits, units } = await read<Api.TagTagFacts>(`api/board/tags/${encodeURIComponent(service)}?${queryOf({ machine: thing || service })}`);

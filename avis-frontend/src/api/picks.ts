@@ -3,7 +3,7 @@ import type { Picks, RuleFault } from "./records";
 import type * as Api from "./schemas";
 import type { View } from "./view";
 
-/** The API for picks (important log lines). Modifying requests need the token. */
+/** The API for picks (important log lines). Modifying requests need the user's credentials. */
 const pickUrl = (id: string) => `api/picks/${encodeURIComponent(id)}`;
 const YAML = "application/yaml";
 
@@ -31,7 +31,7 @@ const splitUrl = (group: string) => `api/picks/groups/${encodeURIComponent(group
 /** Splits a group of similar log lines by the word at `position` in their common pattern. */
 export const split = (group: string, position: number): Promise<unknown> => change(splitUrl(group), "POST", JSON.stringify({ position }));
 export const undoSplit = (group: string): Promise<unknown> => change(splitUrl(group), "DELETE");
-/** A split without a position separates merged groups again. */
+/** Separates merged groups again. The API expresses this as a split without a position. */
 export const undoMerge = (group: string): Promise<unknown> => change(splitUrl(group), "POST", "{}");
 
 export type Rules = View<Api.PickRulesContent, "text", {

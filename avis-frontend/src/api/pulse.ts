@@ -10,8 +10,8 @@ import { pollBoard, watchBoard } from "./watch";
 import { workers as fetchWorkers, type WorkerStatus } from "./workers";
 
 /**
- * An immutable snapshot of the device's live status. This module builds a new one about once a second from the streamed "board" (the live
- * counters of all instances) and from the polled services, workers, alarms and health alerts ("troubles").
+ * An immutable snapshot of the device's live status. This module builds a new one about once a second. It combines the streamed "board"
+ * (the live counters of all instances) with the polled services, workers, alarms and health alerts ("troubles").
  */
 export interface Pulse {
   /** `asking` before the first response, `silent` if that never comes, and `lost` if the updates have stopped. */
@@ -27,14 +27,14 @@ export interface Pulse {
   live: Live | null;
 }
 
-/** The polling interval for the instances' states and the device's health, in milliseconds. */
+/** The polling interval for the instances' states and the device's health. */
 const POLL_MS = 2_000;
 const PUBLISH_MS = 1_000;
 /** The polling interval for workers while the device has none. */
 const WORKERS_POLL_MS = 10_000;
 /** The time without updates after which the connection counts as lost. It tolerates one late response. */
 const TIMEOUT_MS = 8_000;
-/** A shorter limit for a user who returns to a tab with stale data. */
+/** A shorter timeout for a user who returns to a tab with stale data. */
 const RESUME_TIMEOUT_MS = 2_000;
 
 const listeners = new Set<() => void>();
@@ -101,7 +101,7 @@ async function pollWorkers(): Promise<readonly WorkerStatus[]> {
   return found;
 }
 
-/** Polls services, workers and alarms until `epoch` no longer equals `pollEpoch`. `failed` is whether the previous poll failed. */
+/** Polls services, workers and alarms until `epoch` no longer equals `pollEpoch`. */
 async function pollServices(pollEpoch: number, failed = false) {
   try {
     // Keep the previous alarms if their request fails. Older workers do not have that endpoint.
@@ -130,7 +130,7 @@ async function pollServices(pollEpoch: number, failed = false) {
 
 const HEALTH_UNKNOWN: DeviceTrouble = { code: "unknown", worker: "", subject: "", text: "", reason: "" };
 
-/** Polls the health alerts. A failed request adds an alert of its own, and keeps the known ones. */
+/** Polls the health alerts. If the request fails, keeps the previous alerts and adds `HEALTH_UNKNOWN`. */
 async function pollHealth(pollEpoch: number) {
   const found = await health().catch(() => null);
   if (pollEpoch !== epoch) return;

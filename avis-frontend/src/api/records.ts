@@ -51,6 +51,7 @@ export type Board = View<Api.BoardState, "at", {
   totals: { kanban: number; lost: number; lostAt?: string | null; waiting: number; uncountedSince?: string | null; dead: number | null; unrouted: number | null };
 }>;
 
+/** AION's diagnosis of a service. For each cause, `what` describes the problem and `todo` the remedy. */
 export type Explanation = View<Api.Explanation, "name", {
   instances: { number: number; copy: number; state: string; causes: { code: string; what: string; todo: string }[] }[];
 }>;
@@ -60,7 +61,9 @@ export type LoggedKanban = Pick<Api.KanbanView, "id" | "flow" | "service" | "num
 /** How far the log store lags behind the live traffic. */
 export type LogLag = Pick<Api.LogLag, "behind" | "seconds">;
 
-/** A page of search results from the kanban log. */
+/**
+ * A page of search results from the kanban log. `next` is the cursor for older results, and `reached` the time back to which AION searched.
+ */
 export type FoundKanban = View<Api.KanbanViewPage, "next" | "reached", {
   kanban: LoggedKanban[];
   /** The send time of the oldest kanban in the log. Older workers omit it. */
@@ -95,6 +98,7 @@ export type LogPick = View<Api.PickView, "id" | "group" | "service" | "number" |
   split: { group: string; pattern: string; position: number } | null;
 }>;
 
+/** The reason why AION picked a group of log lines. */
 export type Reason = View<Api.PickViewWhy, "code", {
   values: { times?: number; code?: number | null; since?: string; factor?: number; rule?: string; text?: string; onTime?: number; goal?: number; cause?: string };
 }>;

@@ -5,7 +5,7 @@ import type { WrittenLine } from "./records";
 /** An export stops fetching pages at this many results, because the browser holds them all in memory. */
 const MAX_ROWS = 100_000;
 const MAX_CHARACTERS = 50_000_000;
-/** The largest page that AION returns. */
+/** The query parameter for the largest page that AION returns. */
 const PAGE = "limit=1000";
 
 /** Fetches one page of a search, newest first, formatted as lines of the exported file. */

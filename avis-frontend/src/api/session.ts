@@ -10,7 +10,7 @@ import type { View } from "./view";
  */
 const TOKEN_KEY = "aion.token";
 const SESSION = "api/session";
-/** The storage key for the address to return to after an OpenID Connect sign-in. */
+/** The storage key for the URL to return to after an OpenID Connect sign-in. */
 const RETURN_KEY = "aion.back";
 
 /** `in` means that the user may make changes, and `refused` that a sign-in or the token was rejected. */
@@ -64,7 +64,7 @@ export function authHeaders(): Record<string, string> {
   return token ? { Authorization: `Bearer ${token}` } : {};
 }
 
-/** Handles a 401 response: the session has ended, or the stored token is no longer valid. `modifying` is true for a modifying request. */
+/** Handles a 401 response: the session has ended, or the stored token is no longer valid. */
 export function handleUnauthorized(modifying: boolean) {
   if (visitor && !visitor.here) return void refreshVisitor();
   if (!modifying) return void refreshVisitor();
@@ -113,7 +113,7 @@ export async function signOut(): Promise<void> {
   }
 }
 
-/** Navigates to an OpenID Connect provider. Saves drafts and address first, because the provider returns to the start page. */
+/** Navigates to an OpenID Connect provider. Saves drafts and the URL first, because the provider returns to the start page. */
 export function signInAt(provider: string) {
   persistDrafts();
   try {

@@ -11,7 +11,7 @@ export interface TrialDifference {
   example: string;
 }
 
-/** One period of the timeline, with the numbers of unchanged, missing and new outputs. */
+/** One period of the timeline, with the numbers of unchanged (`same`), missing (`gone`) and new (`added`) outputs. */
 export interface TrialMark {
   first: string;
   last: string;
@@ -40,8 +40,11 @@ export interface TrialResult {
   to: string;
   tookMillis: number;
   differs: boolean;
+  /** The services that the dry run executed. */
   ran: TriedService[];
+  /** The services that did not run. Only their input was compared. */
   watched: { name: string; got: number; wouldGet: number; changedProgram: boolean; givenUp: TrialDifference[]; gaveUpBefore: number }[];
+  /** The services for which the dry run is inconclusive. */
   untried: { name: string; reason: UntriedReason }[];
 }
 

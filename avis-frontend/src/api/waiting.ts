@@ -18,6 +18,7 @@ export const waiting = async (service: string, query: string) => (await readKanb
 interface EmptyingStatus {
   running: boolean;
   count: number;
+  /** The error message, or empty. */
   trouble: string;
 }
 

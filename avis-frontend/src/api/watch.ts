@@ -6,12 +6,12 @@ import type { Board, WrittenLine } from "./records";
 export const retryDelay = (failures: number) => Math.min(MAX_RETRY_MS, 1_000 * 2 ** Math.max(0, failures - 1));
 const MAX_RETRY_MS = 15_000;
 
-/** A subscription to server-sent events. `heard` receives the data of each event with the name `event`. */
 interface Stream {
   address: string;
   event: string;
+  /** Receives the data of each server-sent event with the name `eventName`. */
   heard: (data: string) => void;
-  /** The idle timeout in milliseconds, after which the connection counts as dead. 0 disables it. */
+  /** The time without events after which the connection counts as dead. 0 disables the timeout. */
   silence: number;
   /** Fetches the data once. This is the fallback if streaming fails, for example at AION's limit for subscribers. */
   ask: () => Promise<void>;
@@ -98,7 +98,7 @@ function stream({ address, event, heard, silence, ask, asksFirst, lost }: Stream
     current.onerror = recover;
     wait(silence || TIMEOUT_MS, recover);
   };
-  // Closes the stream, fetches the data once, and reconnects after a delay. The connection counts as lost only if that fetch fails too.
+  // Closes the stream, fetches the data once, and reconnects after a delay. Calls `onDisconnect` only if that fetch fails too.
   const recover = () => {
     source?.close();
     source = undefined;
@@ -170,7 +170,7 @@ export function watchBoard({ heard, lost }: BoardListener): () => void {
 }
 
 interface LineListener {
-  /** Receives new lines. `left` is the number of preceding lines that were skipped because they came too fast. */
+  /** Receives new lines. `skippedCount` is the number of preceding lines that were skipped because they came too fast. */
   heard: (lines: WrittenLine[], left: number) => void;
   /** Fetches the latest lines: initially, and to fill the gap after a lost connection. */
   ask: () => Promise<void>;
@@ -192,7 +192,7 @@ export const watchLines = (query: string, { heard, ask, lost }: LineListener): (
     lost,
   });
 
-/** Calls `changed` whenever the list of picks (important log lines) changes. `ask` fetches the list, as in `Stream`. */
+/** Calls `onChange` whenever the list of picks (important log lines) changes. `fetchOnce` fetches the list, as in `StreamOptions`. */
 export const watchPicks = (ask: () => Promise<void>, changed: () => void): (() => void) =>
   subscribe({ address: "api/picks/events", event: "picks", heard: changed, silence: 0, ask, asksFirst: true, lost: () => {} });
 

@@ -7,7 +7,7 @@ function complete({ state, pos, explicit }: CompletionContext): CompletionResult
   const found = optionsAt(state.doc.toJSON(), line.number - 1, pos - line.from, schema as Schema);
   if (!found || found.options.length === 0) return null;
   const from = line.from + found.from;
-  // With nothing typed, every option matches. Show them only after "key: ", or on request.
+  // With nothing typed, every option matches. Show the options only after "key: ", or on request.
   if (from === pos && !explicit && !/\S\s$/.test(state.sliceDoc(line.from, pos))) return null;
   const labels = new Set(found.options.map(({ label }) => label));
   // Close the list once an option is fully typed, so that Enter starts a new line.

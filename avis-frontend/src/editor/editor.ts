@@ -53,7 +53,7 @@ export class Editor {
   private readonly view: EditorView;
   /** Holds the diff extension while another text is being compared. */
   private readonly other = new Compartment();
-  // The last text exchanged with the caller, so that `show` and `change` do not trigger each other.
+  // The last text exchanged with the caller. It keeps `setText` and `onChange` from triggering each other.
   private given: string;
 
   constructor(host: HTMLElement, { label, text, change, submit, phrases, wraps }: EditorSettings) {

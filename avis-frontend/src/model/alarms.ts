@@ -21,7 +21,7 @@ export function textOf({ text, by }: Pick<ShowAlarm, "text" | "by">, { alarms }:
   return visible(alarms.defaultText(text) + (by && ` (${by})`));
 }
 
-/** Converts an alarm from AION's API to the form that screens use. */
+/** Converts an alarm from AION's API to `ShowAlarm`, the form that dashboards use. */
 export function shownAlarm({ device, service, number, state, priority = "normal", text, since, by, seen, shelved, sender, value, measured }: ListedAlarm): ShowAlarm {
   // Apart from `tag` and `level`, the first entry of `by` identifies the source, such as `machine: "press1"`.
   const [field = "", thing = ""] = Object.entries(by).find(([name]) => name !== "tag" && name !== "level") ?? [];
@@ -40,12 +40,12 @@ export function shownAlarm({ device, service, number, state, priority = "normal"
   };
 }
 
-/** Reordering waits this many milliseconds after the last acknowledgement, so that no button moves under the user's finger. */
+/** Reordering waits this long after the last acknowledgement, so that no button moves under the user's finger. */
 const REORDER_DELAY = 3_000;
 
 /**
- * Returns the time of the first acknowledgement in the ongoing series, or Infinity if there is none. A series ends after a pause of
- * `REORDER_DELAY`. Pass the result to `urgencyOf` as `frozenSince`.
+ * Returns when the user began the current series of acknowledgements, or Infinity if no series is in progress. A pause of `REORDER_DELAY`
+ * ends a series. Pass the result to `urgencyOf` as `frozenSince`.
  */
 export const acknowledgingSince = (alarms: readonly ShowAlarm[], now: number) =>
   alarms

@@ -20,7 +20,7 @@ export interface Facts {
   lost: number;
   dead: number;
   unrouted: number;
-  /** How far the log is behind, in milliseconds; 0 while it is current. */
+  /** How far the log is behind; 0 while it is current. */
   logLag: number;
   /** The alarms that rules have raised. */
   raised?: readonly RaisedAlarm[];
@@ -34,8 +34,9 @@ export type Tone = "ok" | "bad" | "warn" | "note" | "rest" | "stale";
 
 export interface StatusLine {
   tone: Tone;
-  /** The main statement, which answers "is all well?" `quiet` is the secondary text after it. */
+  /** The main statement, which answers "is all well?" */
   strong: string;
+  /** The secondary text after the title. */
   quiet: string;
   /** The target of the headline's link. `parked` is the page for lost, dead and unrouted kanban. */
   about: { service: string; cycle?: true } | "alarms" | "parked" | "disk" | "health" | "fleet" | null;
@@ -43,7 +44,10 @@ export interface StatusLine {
   changing?: boolean | undefined;
 }
 
-/** Returns the headline with every number and time replaced by 0, or nothing while it is `changing`, so that a screen reader announces only real changes. */
+/**
+ * Returns the title with every number and time replaced by 0, or an empty string if the headline is volatile. A screen reader announces the
+ * headline only when this key changes.
+ */
 export const gistOf = ({ strong, changing }: StatusLine) => (changing ? "" : strong.replace(/(?<![\w-])\d[\d.,:]*/g, "0"));
 
 /** Builds the headline from the most severe problem. A plant alarm takes precedence over AION's own health alerts. */
@@ -57,7 +61,7 @@ export function headlineOf(facts: Facts, words: Words): StatusLine {
   return { tone: "bad", strong, quiet: device.tone === "ok" && device.about ? device.quiet : device.tone === "ok" ? words.allRun : device.strong, about: "alarms" };
 }
 
-/** Builds the headline from the two most severe health alerts. Without any, it reports dead letters or the throughput. */
+/** Builds the headline from the two most severe health alerts. Without alerts, it reports the dead letters or the throughput. */
 function deviceHeadline(facts: Facts, words: Words): StatusLine {
   if (!facts.troubles) return headline("rest", words.asking);
   const { count } = words.format;
@@ -66,7 +70,7 @@ function deviceHeadline(facts: Facts, words: Words): StatusLine {
     ...(facts.dead > 0 ? [words.givenUp(count(facts.dead))] : []),
     ...(facts.unrouted > 0 ? [words.unrouted(count(facts.unrouted))] : []),
   ].join(" ");
-  // Skip the alerts of worker devices, which get their own sentence, and the alert for dead letters, which are counted above.
+  // Skip two kinds of alert. Workers' alerts get their own sentence, and `undeliveredText` already counts the dead letters.
   const alerts = facts.troubles.filter(({ worker, code }) => !worker && code !== "dead");
   const [worst] = alerts;
   if (worst) {

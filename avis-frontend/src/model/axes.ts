@@ -7,8 +7,9 @@ export const INTERVALS = 5;
 
 const TIME_STEPS = [...[1_000, 60_000].flatMap((unit) => [1, 2, 5, 10, 15, 30].map((factor) => factor * unit)), ...[1, 2, 3, 6, 12, 24, 48, 168].map((factor) => factor * HOUR)];
 
-/** Returns ticks for a time axis, at round times in the plant's time zone. Their number is roughly limited to the given maximum. */
+/** Returns ticks for a time axis, at round times in the plant's time zone. `maxTicks` is an approximate limit. */
 export function timeTicks({ from, to }: TimeRange, maxTicks: number) {
+  // Fall back to a step of two weeks.
   const step = TIME_STEPS.find((size) => (to - from) / size <= maxTicks) ?? 336 * HOUR;
   // Round wall-clock times, for the UTC offsets at both ends, because daylight saving time may change within the range.
   const localTimes = [offsetAt(from), offsetAt(to)].flatMap((offset) => Array.from({ length: (to - from) / step + 1 }, (_, index) => (Math.ceil((from + offset) / step) + index) * step));

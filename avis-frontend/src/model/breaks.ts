@@ -6,7 +6,7 @@ export interface TextFormat {
 
 const BOM = "\uFEFF";
 
-/** Normalizes a file's text for the editor, and returns its original form. With mixed line endings, the majority wins. */
+/** Normalizes a file's text for the editor, and returns its original format. With mixed line endings, the majority wins. */
 export function toEditorText(stored: string): { text: string; form: TextFormat } {
   const mark = stored.startsWith(BOM);
   const breaks = stored.match(/\r\n|\r|\n/g) ?? [];
@@ -14,5 +14,5 @@ export function toEditorText(stored: string): { text: string; form: TextFormat }
   return { text: (mark ? stored.slice(1) : stored).replace(/\r\n?/g, "\n"), form: { mark, crlf } };
 }
 
-/** Converts the editor's text back to the file's form. */
+/** Converts the editor's text back to the file's format. */
 export const toFileText = (text: string, { mark, crlf }: TextFormat) => (mark ? BOM : "") + (crlf ? text.replace(/\n/g, "\r\n") : text);

@@ -40,7 +40,7 @@ interface Row {
   /** The column at which the content starts. */
   column: number;
   key: string;
-  /** Whether something follows the colon. */
+  /** Whether a value follows the colon. */
   value: boolean;
 }
 
@@ -52,7 +52,7 @@ function rowOf(line: string): Row | null {
 }
 
 /**
- * Returns the path of a key in line `at`, and the sibling keys (`beside`) that already exist there. `dash` and `column` are as in `Row`.
+ * Returns the path of the key in the given line, and the sibling keys that already exist. `dashColumn` and `column` are as in `ParsedLine`.
  */
 function contextAt(lines: readonly string[], at: number, dash: number, column: number): { path: Path; beside: Set<string> } {
   const path: Path = [];

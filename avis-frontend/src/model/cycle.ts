@@ -17,7 +17,7 @@ export interface DelayDiagram {
   to: number;
   /** `ms` counts from the beginning of the delayed cycle. */
   ticks: { place: number; ms: number }[];
-  /** One card per kanban. `late` marks the delayed kanban and the burst that follows it. */
+  /** One marker per kanban. `isLate` is set for the delayed kanban and the burst that follows it. */
   cards: { place: number; late: boolean }[];
 }
 

@@ -6,8 +6,9 @@ export const startOf = ({ from, periodSeconds }: LastDay, period: number) => Dat
 /** The chart's length is a multiple of this many periods, so that its axis labels stay round. */
 const STEP = 12;
 
-/** Trims the periods before AION's first record. Otherwise the first day's chart would be a sliver at the right. */
+/** Removes the periods before AION's first record. Otherwise the first day's chart would be a sliver at the right. */
 export function trimUnrecorded(day: LastDay): LastDay {
+  // `watched` says for each period whether AION was running.
   const first = day.watched.includes(true) ? day.watched.indexOf(true) : 0;
   const skip = Math.floor(first / STEP) * STEP;
   const trim = <T>(values: T[]) => values.slice(skip);

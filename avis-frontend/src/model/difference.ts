@@ -7,7 +7,9 @@ export interface ChangedGraph extends Graph {
   marks: ReadonlyMap<string, Mark>;
 }
 
-/** The changes to services.yml that some workers (devices that this one manages) share. An empty `workers` means this device. */
+/**
+ * The changes to services.yml for a set of workers (devices that this one manages). If `workers` is empty, the changes are this device's.
+ */
 export interface DevicePlan {
   workers: string[];
   changes: FileChange[];

@@ -13,8 +13,8 @@ export interface Draft {
 export const draftOf = (base: StoredFile, text: string, before?: Draft): Draft => ({ base, text, edition: (before?.edition ?? 0) + 1 });
 
 /**
- * Rebases a draft on a newly fetched file. Returns "conflict" if both have changed in different ways. `normalize` converts stored text to editor
- * text.
+ * Rebases a draft on a newly fetched file. Returns "conflict" if the draft and the file have changed in different ways. `normalize`
+ * converts stored text to editor text.
  */
 export function rebase(draft: Draft, stored: StoredFile, normalize: (stored: string) => string): Draft | "conflict" {
   if (stored === draft.base) return draft;

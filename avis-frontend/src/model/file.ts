@@ -29,7 +29,7 @@ export function definitionOf(file: string, service: string): Definition | null {
     if (indent(line) !== depth || keyOf(line) !== service) continue;
     let end = at + 1;
     while (end < lines.length && (isBlank(lines[end] ?? "") || indent(lines[end] ?? "") > depth)) end++;
-    // Comments and blank lines before the next service belong to that one.
+    // Exclude trailing comments and blank lines, which belong to the next service.
     while (end > at + 1 && isBlank(lines[end - 1] ?? "")) end--;
     return { line: at + 1, text: lines.slice(at, end).map((row) => row.slice(Math.min(depth, indent(row)))).join("\n") };
   }

@@ -26,12 +26,12 @@ export const LEVELS: Record<WorkerTrouble, "bad" | "warn" | "away"> = {
 };
 const ORDER = Object.keys(LEVELS) as WorkerTrouble[];
 
-/** The age in milliseconds at which a health report is ignored. A connected worker reports every 2 s. */
+/** The age at which a health report is ignored. A connected worker reports every 2 s. */
 const MAX_REPORT_AGE = 60_000;
 
 /**
- * Returns whether a worker can't get the services.yml that the master generates for it: the worker has refused the file, the master holds
- * it back, or the worker was removed.
+ * Returns whether a worker can't get the services.yml that the master generates for it. Either the worker has refused the file, or the
+ * master holds the file back, or the worker was removed.
  */
 export const isDeploymentProblem = (state: string): state is "refused" | "held" | "removed" => ["refused", "held", "removed"].includes(state);
 
@@ -120,7 +120,7 @@ function workersHeadline(workers: readonly WorkerStatus[], { fleet: words, well:
 
 const WEIGHT: Record<Tone, number> = { bad: 3, warn: 2, note: 2, stale: 1, ok: 0, rest: 0 };
 
-/** Builds a master's headline. The more severe of its own and its workers' status comes first, and the other follows. */
+/** Builds a master's headline from its own status and its workers' status. The more severe one comes first. */
 export function masterHeadline(own: StatusLine, workers: readonly WorkerStatus[], words: Words): StatusLine {
   if (workers.length === 0) return own;
   const fleet = workersHeadline(workers, words);

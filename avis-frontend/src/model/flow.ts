@@ -30,6 +30,7 @@ export function backEdges(ids: string[], edges: GraphEdge[]): Set<string> {
   const outgoing = new Map<string, GraphEdge[]>(ids.map((id) => [id, []]));
   for (const edge of edges) outgoing.get(edge.from)?.push(edge);
   const back = new Set<string>();
+  // A node is `open` while it is on the stack. An edge to such a node closes a cycle.
   const state = new Map<string, "open" | "done">();
   for (const start of ids) {
     const stack: { id: string; at: number }[] = state.has(start) ? [] : [{ id: start, at: 0 }];

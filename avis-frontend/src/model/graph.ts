@@ -1,6 +1,6 @@
 import type { Service } from "../api/records";
 
-/** A microservice of this device, or one of another device that gets kanban from here. */
+/** A microservice of this device, or a microservice of another device that receives kanban from this one. */
 export interface GraphNode {
   /** The microservice's name, or `name@device` if it is on another device. */
   id: string;

@@ -9,7 +9,7 @@ export type Mark = "added" | "removed" | "changed" | "same";
 /** A side effect of a change on running microservices. `moves` results from a rename, and `endsNumbers` from a lower `scale`. */
 export type Effect = "restarts" | "restartsPods" | "restartsAll" | "moves" | "ends" | "endsNumbers" | "pauses";
 
-/** A worker's problem: from its health report, its connection, or its part of services.yml. */
+/** A worker's problem: from its health report, its connection, or the services.yml that the master generates for it. */
 export type WorkerTrouble = "gives-up" | "lost" | "blocked" | "read-only" | "full" | "down" | "cant-judge" | "crashing" | "stuck" | "outage" | "disk" | "behind" | "unknown" | "away" | "refused" | "held" | "removed";
 
 /** The metrics by which a roll-out is evaluated. */

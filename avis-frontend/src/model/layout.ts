@@ -26,7 +26,7 @@ export interface Layout {
   height: number;
 }
 
-/** The vertical space between two unconnected pipelines, in pixels. */
+/** The vertical space between two unconnected pipelines. */
 const BETWEEN_GROUPS = 68;
 /** The offset from a box's centre at which a curved edge attaches. */
 const PORT_OFFSET = 20;
@@ -72,7 +72,7 @@ function placeGroup({ nodes, edges }: Graph, top: number, layout: Layout): numbe
     return created;
   };
   for (const id of order.ids) slots.set(id, slot(id, layers.get(id) ?? 0));
-  // List the slots that each edge passes, and link each slot to its neighbours on the left (`up`) and on the right (`down`).
+  // List the slots that each edge passes, and link each slot to its neighbours on the left and on the right.
   const lines = new Map<string, Slot[]>();
   for (const edge of order.edges) {
     if (edge.from === edge.to) continue;
@@ -104,7 +104,7 @@ function placeGroup({ nodes, edges }: Graph, top: number, layout: Layout): numbe
   return top + height;
 }
 
-/** Adds each edge's route to `ways`. `lines` holds the slots that each edge passes, and `back` the ids of backward edges. */
+/** Adds each edge's route to `routes`. */
 function addRoutes(
   edges: GraphEdge[],
   lines: Map<string, Slot[]>,

@@ -11,8 +11,8 @@ const MIN_BOX = 172;
 const MAX_BOX = 200;
 
 /**
- * Fits the columns to a width, within readable limits. Beyond them, the graph leaves space or scrolls. `lines` is whether the graph has
- * edges, for which gaps of 104 pixels are preferred.
+ * Fits the columns to a width, within readable limits. Beyond these limits, the graph leaves space or scrolls. A graph with edges prefers
+ * gaps of 104 pixels.
  */
 export function columnsIn(width: number, count: number, lines = true): Columns {
   const inner = width - 2 * MARGIN;
@@ -75,7 +75,7 @@ export function lineOf({ points, back }: EdgeRoute, columns: Columns): Line {
   };
 }
 
-/** The margin around an edge in pixels, which leaves space for the small cards that represent its kanban. */
+/** The margin around an edge, which leaves space for the small cards that represent its kanban. */
 const CARD_MARGIN = 12;
 
 const areaOf = (places: Position[]): Area => ({

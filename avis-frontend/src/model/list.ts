@@ -5,7 +5,7 @@ export interface Row {
   node: GraphNode;
   /** Whether the row is drawn as a branch next to the main line. */
   branch: boolean;
-  /** Whether the line connects to the previous row. `after` is the same for the next row. */
+  /** Whether the line connects to the previous row, and to the next row. */
   before: boolean;
   after: boolean;
 }

@@ -39,8 +39,8 @@ const MAX_UNCOUNTED_MS = 12_000;
 const NO_COUNTS: Counts = { inRate: 0, outRate: 0, handled: 0, finished: 0, waiting: 0, lines: [] };
 
 /**
- * Derives the displayed state from the board (the live counters), the services and the health alerts (`troubles`). The previous state,
- * `before`, is used only to prevent flicker.
+ * Derives the displayed state from the board (the live counters), the services and the health alerts (`troubles`). The previous state is
+ * used only to prevent flicker.
  */
 export function liveOf(graph: Graph, services: readonly Service[], board: Board, before: Live | null, troubles: Facts["troubles"] = []): Live {
   const at = Date.parse(board.at);

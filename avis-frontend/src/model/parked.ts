@@ -7,7 +7,7 @@
 export const stillParked = <K extends { id: string }>(kanban: readonly K[], hiddenUntil: ReadonlyMap<string, number>, receivedAt: number): K[] =>
   kanban.filter(({ id }) => receivedAt > (hiddenUntil.get(id) ?? -Infinity));
 
-/** Returns the microservice that rejected or sent a dead letter, or else its origin. */
+/** Returns the microservice that rejected or sent a dead letter. If AION names none, returns the dead letter's origin `from`. */
 export const ownerOf = ({ service, from }: { service: string; from: string }) => service || from;
 
 /** Returns the distinct owners, sorted by name. */
@@ -16,7 +16,10 @@ export const ownersOf = (kanban: readonly { service: string; from: string }[]) =
 /** Matches the variable parts of a reason: ids and numbers. */
 const VARYING = /\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b|\b[0-9a-f]{12,}\b|\d+(?:[.:]\d+)*/gi;
 
-/** Shortens a reason to one line. Keeps only the last of a program's quoted lines, because the others vary between runs. */
+/**
+ * Shortens a reason to one line. A reason may quote the last lines of a program's output. Only the final line is kept, because the others
+ * vary between runs.
+ */
 const gistOf = (reason: string) => {
   const [sentence = "", lines] = reason.split("; last lines: ");
   return [sentence.split("\n")[0], lines?.split(" | ").at(-1)].filter(Boolean).join(": ");

@@ -10,8 +10,10 @@ export function pastAlarms(events: readonly AlarmEvent[]): PastAlarm[] {
   for (const event of [...events].sort((one, other) => one.at - other.at || Number(other.state === "raised") - Number(one.state === "raised"))) {
     const { service, by, since, text, trend, state, at } = event;
     const id = JSON.stringify([service, by, since]);
-    // Despite its name, `trend.raised` is when the reading behind this event was measured, also for a "cleared" event. Without such a time,
-    // `measured` equals the alarm's start `since`. That can't serve as the alarm's end, so `until` then takes the event's time `at`.
+    // Despite its name, `trend.raised` is the time of the reading that caused this event, even if the event is "cleared".
+    //
+    // If that time is missing, `measuredAt` falls back to the alarm's start. The start can't serve as the end, so `until` uses the event's
+    // time instead.
     const measured = trend?.raised ?? since;
     // `value` is the value that raised the alarm. It stays empty if the first known event is "cleared", whose value ended the alarm.
     const alarm = alarms.get(id) ?? { id, text, by, trend, since: measured, until: Infinity, value: state === "cleared" ? "" : (trend?.value ?? "") };

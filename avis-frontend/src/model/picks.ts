@@ -53,7 +53,7 @@ export function tickOf(since: number, until: number): { at: number; part: number
   return part > 0.25 && part < 0.75 ? { at, part } : null;
 }
 
-/** Context lines within this many milliseconds of the picked line count as related. */
+/** Context lines within this time of the picked line count as related. */
 const RELATED_MS = 10_000;
 
 /** Returns up to three context lines for the collapsed view: the picked line and its related neighbours. */
@@ -83,17 +83,18 @@ export const constantOf = (pattern: string) =>
     .map((part) => part.trim())
     .reduce((longest, part) => (part.length > longest.length ? part : longest), "");
 
-/** A pick that the user has just acknowledged or muted. `said` is the confirmation to show in its place. */
+/** A pick that the user has just acknowledged or muted. */
 export interface DismissedPick {
   pick: LogPick;
   /** Its former index in the list. */
   place: number;
+  /** The confirmation to show instead of the pick. */
   said: string;
   /** Undoes the action. Null if it can't be undone. */
   undo: (() => Promise<unknown>) | null;
 }
 
-/** A row of the list. `away` is set if its pick has just been dismissed. */
+/** A row of the list. `dismissal` is set if its pick has just been dismissed. */
 export interface Row {
   pick: LogPick;
   away: DismissedPick | null;

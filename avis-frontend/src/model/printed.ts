@@ -25,6 +25,7 @@ export function parseJsonLine(line: string): JsonLogLine | null {
     return null;
   }
   const rest = new Map(Object.entries(fields));
+  // Returns the first of the named fields that holds an accepted string, and removes it from `remainingFields`.
   const take = (names: readonly string[], accepts: (value: string) => boolean = () => true) => {
     const name = names.find((one) => typeof fields[one] === "string" && accepts(fields[one]));
     if (name) rest.delete(name);

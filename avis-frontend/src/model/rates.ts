@@ -1,7 +1,7 @@
 import type { Board, BoardLine } from "../api/records";
 import type { Graph, GraphEdge } from "./graph";
 
-/** A service's counters, summed over its instances (`lines`). `handled` counts input kanban, and `finished` output kanban. */
+/** A service's counters, summed over its instances. `handled` counts input kanban, and `finished` output kanban. */
 export interface Counts {
   inRate: number;
   outRate: number;
@@ -106,7 +106,10 @@ const GAPS: [rate: number, gap: number][] = [
 ];
 const MIN_GAP = 11;
 
-/** Returns the card spacing for a rate. Keeps `before` if it is close, because a change makes all cards jump. */
+/**
+ * Returns the card spacing for a rate. Keeps the previous spacing while the rate is close to its range, because a change makes all cards
+ * jump.
+ */
 export function gapOf(rate: number, before = 0): number {
   if (rate <= 0) return 0;
   const step = (value: number) => GAPS.find(([limit]) => value < limit)?.[1] ?? MIN_GAP;
@@ -117,8 +120,8 @@ export function gapOf(rate: number, before = 0): number {
 export type QueueLevel = "none" | "steady" | "growing" | "stuck" | "blocked";
 
 /**
- * Classifies a service's queue. Kanban in progress count as waiting until acknowledged, so up to two seconds of traffic is ignored, unless
- * the service is stuck or down.
+ * Classifies a service's queue. Kanban in progress count as waiting until they are acknowledged. So a queue of up to 10 kanban, or up to
+ * two seconds of traffic, counts as empty, unless the service is stuck or down.
  */
 export function queueLevel(waiting: number, inRate: number, runs: boolean, grows: boolean, stuck = false): QueueLevel {
   if (waiting === 0) return "none";

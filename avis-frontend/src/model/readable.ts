@@ -12,7 +12,7 @@ export const visible = (text: string) =>
 /** Removes terminal escape sequences, and makes invisible characters visible. */
 export const readable = (text: string) => visible(text.replace(TERMINAL, ""));
 
-/** A piece of a line. `hit` marks a search match. */
+/** A segment of a line: either a search match, or the text between matches. */
 export interface Piece {
   text: string;
   hit: boolean;

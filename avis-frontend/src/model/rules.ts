@@ -3,6 +3,7 @@ import type { RuleFault } from "../api/records";
 /** Edited rules, and the stored text on which they are based. */
 export interface RulesDraft {
   text: string;
+  /** The stored text on which the draft is based. */
   known: string;
 }
 

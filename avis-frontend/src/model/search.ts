@@ -12,6 +12,7 @@ export interface Search {
 
 /** A search in the microservices' log lines. */
 export interface LineSearch extends Omit<Search, "key"> {
+  /** The instance number. */
   number: string;
   /** The minimum level. */
   level: string;

@@ -1,17 +1,15 @@
-/** The height of a service's box in the pipeline graph, in pixels. */
+/** The height of a service's box in the pipeline graph. */
 export const BOX = 72;
 /** The vertical space between two boxes. */
 export const GAP = 58;
 /** The height needed by an edge that passes between two boxes. */
 const LANE = 30;
-/** The maximum number of passes in `uncross`. */
 const SWEEPS = 8;
-/** The number of passes in `settle`. */
 const ROUNDS = 4;
 
 /**
- * A position in a column: a box, or a dummy node where a long edge passes through. `up` and `down` are the connected slots in the previous
- * and the next column.
+ * A position in a column: a box, or a dummy node (`box` is null) where a long edge passes through. `predecessors` and `successors` are the
+ * connected slots in the previous and the next column.
  */
 export interface Slot {
   box: string | null;
@@ -58,7 +56,7 @@ function crossings(columns: Slot[][]): number {
   let count = 0;
   for (let layer = 0; layer + 1 < columns.length; layer++) {
     const right = positions(columns[layer + 1] ?? []);
-    // A Fenwick tree over the edge ends seen so far counts those that lie below the next end.
+    // Count, for each edge, the earlier edges that end below it. A Fenwick tree holds the ends seen so far; `i & -i` is the lowest set bit.
     const tree = new Uint32Array(right.size + 1);
     let ends = 0;
     for (const slot of columns[layer] ?? []) {
@@ -105,7 +103,7 @@ export function stack(columns: Slot[][]): number {
   };
   const heads = new Map<Slot, Slot>();
   for (const slot of columns.flat()) heads.set(slot, head(slot));
-  // A line is represented by its first slot. Lines are placed in topological order: `above` counts the unplaced neighbours above each.
+  // A line is represented by its first slot. Lines are placed in topological order, from the top down.
   const below = new Map<Slot, { to: Slot; distance: number }[]>();
   const above = new Map<Slot, number>([...new Set(heads.values())].map((line) => [line, 0]));
   for (const column of columns) {

@@ -59,8 +59,8 @@ function reportedState(instance: Instance): State {
 }
 
 /**
- * Returns an instance's state, refined by the device's health alerts. An alert that affects only some of a service's instances names just
- * the worst of them, so it is applied only to that one.
+ * Returns an instance's state, refined by the device's health alerts. If an alert affects only some of a service's instances, it names only
+ * the worst instance, and applies only to that instance.
  */
 export function stateOf(service: Service, instance: Instance, troubles: readonly DeviceTrouble[] | null): State {
   const state = reportedState(instance);
@@ -96,5 +96,5 @@ export function stateOfService(service: Service, troubles: readonly DeviceTroubl
 
 export const inTrouble = (kind: StateKind) => kind === "failed" || kind === "retry";
 
-/** Returns whether a service has an input queue. */
+/** Returns whether a service has an input queue. Without one, its instances report no queue length. */
 export const takesKanban = ({ instances }: Service) => instances.some(({ waiting }) => waiting !== null);

@@ -3,7 +3,7 @@ import { acknowledgingSince, byUrgency, isActive, urgencyOf } from "./alarms";
 
 type Entry = Show["items"][number];
 
-/** Returns whether a dashboard entry shows one tile or row per "thing", such as a machine. */
+/** Returns whether a dashboard entry repeats its items as one tile or row per "thing", such as a machine. */
 export const isRepeat = (item: Entry): item is ShowRepeat => item.kind === "tiles" || item.kind === "rows";
 export const isReading = (item: Entry): item is ShowReading => item.kind === "value" || item.kind === "curve";
 
@@ -17,6 +17,7 @@ export const itemsOf = ({ items }: ShowRepeat, { states }: ShowThing): ShowItem[
 export function silentSince({ states, tags = [] }: ShowThing): number | null {
   const values = [...states, ...tags].flatMap(({ latest }) => latest ?? []);
   const newest = Math.max(...values.map(({ at }) => at));
+  // `old` is set if a value is overdue.
   return values.length > 0 && values.every(({ at, old }) => old || at < newest) ? newest : null;
 }
 

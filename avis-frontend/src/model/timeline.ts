@@ -1,8 +1,8 @@
 import type { Hop, Parked, Service, Trace } from "../api/records";
 
 /**
- * One step of a flow (the chain of kanban that follow from a first one): a microservice's handling of its input, the "parent". `hop` is the
- * logged output. Times are in milliseconds since the flow began.
+ * One step of a flow (a first kanban and all kanban derived from it). In a step, a microservice handles one input kanban, the "parent".
+ * `hop` is the logged output. Times are in milliseconds since the flow began.
  */
 export interface Step {
   hop: Hop;
@@ -48,7 +48,7 @@ export function timelineOf({ hops }: Trace, services: readonly Service[], parked
     const sent = at(hop.sent) ?? 0;
     const from = at(hop.entered) ?? sent;
     const to = Math.max(from, at(hop.left) ?? sent);
-    // When the parent was sent to this step. Prefer AION's transit time `hopMs`, which starts at the resend if the parent was resent.
+    // The time at which the parent was sent to this step. Prefer AION's transit time `hopMs`, because it counts from the latest resend.
     const handed = parent === null ? null : hop.hopMs === null ? at(hops[parent]?.sent) : from - hop.hopMs;
     // After a resend, connect to the manual step, so that no line spans the time in the dead-letter queue.
     const resendIndex = hops.findIndex((other) => manualActionOf(other) && handed !== null && Math.abs((at(other.sent) ?? 0) - handed) < 0.01);
@@ -71,7 +71,7 @@ export function timelineOf({ hops }: Trace, services: readonly Service[], parked
   return { begin, length: Math.max(0.001, length), steps, open };
 }
 
-/** In a flow shorter than this many milliseconds, kanban in transit do extend the axis. */
+/** In a flow shorter than this, kanban in transit do extend the axis. */
 const MIN_AXIS_MS = 1;
 
 /**

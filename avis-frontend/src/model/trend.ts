@@ -73,7 +73,7 @@ const cell = (text: string) => `"${text.replace(/^[=+\-@\t\r]/, "'$&").replaceAl
 
 /**
  * Returns CSV rows for the tags, newest first. A response may cover only the newer part of the requested range, from its `reached` time on.
- * The rows stop at the latest of these times, which is returned so that the next page can continue there.
+ * The rows go back only as far as all responses do. That time is returned as `reached`, so that the next page can continue there.
  */
 export function csvPage(machine: string, trends: readonly (Trend & { field: string })[]) {
   const reached = Math.max(...trends.map((trend) => trend.reached));

@@ -20,7 +20,7 @@ export const deadLetterCount = ({ givenUp }: Pick<TriedService, "givenUp">) => g
 
 /**
  * Returns the first microservice that would dead-letter ("give up") more kanban with the change. `ran` lists the services that the dry run
- * executed. For the `watched` services, it only compared their input.
+ * executed. `watched` lists those for which it only compared the input.
  */
 export const firstDegraded = ({ ran, watched }: TrialResult) => [...ran, ...watched].find((one) => deadLetterCount(one) > one.gaveUpBefore);
 

@@ -32,7 +32,7 @@ const MAX_COPIES = 999;
 /** Spare capacity, because copies that merely keep up never clear the backlog. */
 const HEADROOM = 1.2;
 
-/** Compares a microservice's throughput with its load. `handles` is in kanban per minute. */
+/** Compares a microservice's throughput with its load. */
 export type Capacity = { handles: number } & ({ kind: "behind"; copiesNeeded: number | null } | { kind: "catching up"; doneInMs: number });
 
 /** Estimates the capacity. Returns null if data is missing, or if the processing time does not explain the backlog. */

@@ -4,7 +4,7 @@ import { visible } from "../model/readable";
 import { shownValue, typedNumber } from "../model/screen";
 import { useWords, type Words } from "../words";
 
-/** A second tap within this many milliseconds is ignored as accidental. */
+/** A second tap within this time is ignored as accidental. */
 const DOUBLE_TAP = 1_000;
 
 interface ControlProps {
@@ -24,7 +24,7 @@ export function Control({ item, live, now, send }: ControlProps) {
   const [sending, setSending] = useState(false);
   const [failure, setFailure] = useState("");
   const pressedAt = useRef(-Infinity);
-  // `live` means that the screen is connected, and `away` that the target microservice is down or can't reach its machine.
+  // `away` means that the target microservice is down or can't reach its machine.
   const disabled = !live || item.away;
   const label = visible(item.label);
   const input = item.kind === "input" ? item : null;

@@ -9,7 +9,7 @@ import { useWords, type Words } from "../words";
 type Sentence = [mark: Mark | null, strong: string, quiet: string];
 
 /**
- * Returns the icon, main text and detail of the headline. A raised alarm comes first, then rules that can't evaluate (`blind`), unchecked
+ * Returns the icon, title and detail of the headline. A raised alarm comes first, then rules that can't evaluate (`blind`), unchecked
  * limits and inactive alarms. `hasAlarms` is whether the screen is configured to show alarms.
  */
 function sentenceOf(show: Show, hasAlarms: boolean, now: number, words: Words): Sentence {
@@ -35,7 +35,10 @@ interface HeadlineProps {
   now: number;
 }
 
-/** A screen's headline. While the connection is down it reports that instead, because new alarms can't arrive. */
+/**
+ * The headline of a dashboard ("screen"). While the connection is down, it reports the outage instead of alarms, because new alarms can't
+ * arrive.
+ */
 export function Headline({ page, status, show, hasAlarms, calls, now }: HeadlineProps) {
   const words = useWords();
   const first = status.online ? show?.alarms?.[0] : undefined;

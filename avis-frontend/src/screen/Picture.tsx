@@ -5,15 +5,9 @@ import { exactValue, shownValue } from "../model/screen";
 import { useWords } from "../words";
 import { Control } from "./Control";
 
-/**
- * After a picture loads, its button stays disabled for this many milliseconds, because such an early tap was meant for the previous
- * picture.
- */
+/** After a picture loads, its button stays disabled for this long, because such an early tap was meant for the previous picture. */
 const REACTION_MS = 700;
-/**
- * If the microservice rejects a button press, the picture stays for this many milliseconds, because the message may ask the user to press
- * again.
- */
+/** If the microservice rejects a button press, the picture stays for this long, because the message may ask the user to press again. */
 const REFUSAL_MS = 30_000;
 
 type Shown = NonNullable<ShowPicture["shown"]>;
@@ -49,6 +43,7 @@ export function Picture(props: PictureProps) {
 /** Keyed by kanban, so that a picture never appears with another kanban's caption or button status. */
 function Figure({ item: { label, button }, shown, write, live, now, press }: PictureProps & { shown: Shown; write: ShowWrite | undefined; press: () => Promise<void> }) {
   const words = useWords();
+  // The state is `seen` once the user has had `REACTION_TIME_MS` to look at the loaded picture.
   const [state, setState] = useState<"loading" | "loaded" | "seen" | "missing">(shown.url ? "loading" : "missing");
   useEffect(() => {
     const timer = state === "loaded" ? window.setTimeout(() => setState("seen"), REACTION_MS) : undefined;

@@ -15,8 +15,7 @@ interface ReadingProps {
 }
 
 /**
- * Formats a value, with a note on its limit and age. `high` is whether it exceeds its limit, and `below` is its distance to the limit
- * otherwise.
+ * Formats a value, with a note on its limit and age. `marginText` is the distance to the limit, or empty if the value exceeds the limit.
  */
 export function describe({ item: { latest, limit, decimals, unit }, live, now }: ReadingProps, words: Words) {
   const text = latest ? shownValue(latest.json, decimals, words) : null;

@@ -24,7 +24,7 @@ import { Sound } from "./Sound";
 import { Tags } from "./Tags";
 import { Things } from "./Things";
 
-/** The refresh interval in milliseconds. Numbers that change faster are unreadable. */
+/** Numbers that change faster than this are unreadable. */
 const TICK = 1_000;
 
 /** Returns a key that changes when a user operates a control, or acknowledges or shelves an alarm. */

@@ -4,7 +4,7 @@ import { useWords } from "../words";
 const KEY = "aion.sound";
 const BEEP_INTERVAL = 2_000;
 
-/** Returns whether sound is enabled in this browser, after storing `on` if it is given. Tolerates disabled storage. */
+/** Stores the setting if one is given, and returns whether sound is enabled in this browser. Tolerates disabled storage. */
 function soundSetting(on?: boolean) {
   try {
     if (on !== undefined) localStorage.setItem(KEY, `${on}`);

@@ -14,11 +14,10 @@ import "./things.css";
 const LARGE_TILES = 9;
 
 interface ThingsProps {
-  /** The dashboard entry to render. It repeats the same items for each distinct value of a field. Such a value is called a thing. */
+  /** The dashboard entry to render. It repeats the same items for each "thing": a distinct value of a field, such as a machine's name. */
   repeat: ShowRepeat;
   /** The position of that entry in the dashboard's `show` list in services.yml. */
   index: number;
-  /** Acknowledges an alarm. */
   see: AlarmCalls["see"];
   /** Whether the dashboard is connected to AION. Offline, every value is stale. */
   live: boolean;
@@ -135,7 +134,9 @@ function Value({ item, thing, live, now }: ThingProps & { item: ShowReading }) {
   );
 }
 
-/** Shows a thing's most urgent alarm with a button to acknowledge it (`see`), and the age of its last value if it has gone silent. */
+/**
+ * Shows a thing's most urgent alarm with a button to acknowledge it. If the thing has gone silent, also shows the age of its last value.
+ */
 function Trouble({ thing, see, live, now }: ThingProps) {
   const { alarms, format } = useWords();
   const silent = silentSince(thing);

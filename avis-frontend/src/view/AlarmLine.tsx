@@ -11,7 +11,7 @@ import { Icon } from "./Icon";
 /** The durations for which an alarm can be shelved (temporarily suppressed), in minutes. */
 const SHELVE_MINUTES = [15, 60, 8 * 60, 24 * 60, 7 * 24 * 60];
 
-/** The actions that the user may take on an alarm. `see` acknowledges it. The next update shows the result. */
+/** The actions that the user may take on an alarm. The next update shows the result. */
 export interface AlarmCalls {
   see?: ((alarm: ShowAlarm) => Promise<unknown>) | undefined;
   /** Shelves the alarm. Passing 0 minutes unshelves it. */
@@ -29,7 +29,7 @@ interface AlarmLineProps {
   children?: ReactNode;
 }
 
-/** One alarm in a list, on a screen or on AION's page. */
+/** One alarm in a list, either on a dashboard or on AION's own page. */
 export function AlarmLine({ alarm, calls, live, now, page, children }: AlarmLineProps) {
   const words = useWords();
   const active = live && isActive(alarm);

@@ -26,7 +26,7 @@ import { useWallZoom } from "./useWallZoom";
 const OtherPage = lazyComponent(otherPages);
 const PLANT_POLL_MS = 15_000;
 
-/** Builds the headline from the live status (`pulse`). A connection problem takes precedence over the device's status. */
+/** Builds the headline from the live status. A connection problem takes precedence over the device's status. */
 function defaultHeadline(pulse: Pulse, words: Words): StatusLine {
   const quiet = words.tryingAgain;
   const worker = shownWorker();
@@ -157,7 +157,7 @@ function Page({ language, session, visitor }: { language: ReactNode; session: Si
   }, []);
 
   const phone = useMedia(PHONE);
-  // The number of dead letters: messages that failed or had no route.
+  // The number of dead letters: kanban that failed or had no route.
   const parked = (pulse.live?.facts.dead ?? 0) + (pulse.live?.facts.unrouted ?? 0);
   return (
     <HeadlineContext value={setPageHeadline}>

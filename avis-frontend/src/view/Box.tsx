@@ -31,12 +31,12 @@ interface BoxProps {
   near: boolean;
 }
 
-/** The widths in pixels of a character, the padding, and the instance count. */
+/** The widths of a character, the padding, and the instance count. */
 const CHAR_WIDTH = 12;
 const PADDING = 26;
 const COUNT_WIDTH = 38;
 
-/** Returns whether re-rendering can be skipped. A box that is not `near` updates only its appearance, and not its figures. */
+/** Returns whether re-rendering can be skipped. A box far from the viewport updates only its appearance, and not its figures. */
 function canSkipRender(before: BoxProps, now: BoxProps): boolean {
   const names = Object.keys(now) as (keyof BoxProps)[];
   return (now.near ? names : APPEARANCE_PROPS).every((name) => before[name] === now[name]);

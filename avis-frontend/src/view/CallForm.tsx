@@ -4,7 +4,6 @@ import { useCall } from "./useCall";
 interface CallFormProps {
   call: () => Promise<unknown>;
   done: () => void;
-  /** The label of the submit button. */
   submit: string;
   ready: boolean;
   children: React.ReactNode;

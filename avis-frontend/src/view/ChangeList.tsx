@@ -20,7 +20,7 @@ export function ChangeList({ difference }: { difference: Pick<Difference, "chang
   ));
 }
 
-/** Lists one device's changes. `here` means that it is this device, whose queue lengths are known. */
+/** Lists one device's changes. Queue lengths are known only for the local device. */
 function Parts({ changes, here }: { changes: readonly FileChange[]; here: boolean }) {
   const words = useWords();
   return (

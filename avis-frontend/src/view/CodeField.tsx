@@ -7,7 +7,7 @@ import { PHONE, useMedia } from "./useMedia";
 interface CodeFieldProps {
   label: string;
   text: string;
-  /** Change this to load `text` into the editor. Otherwise `text` is ignored, because it lags behind the typing. */
+  /** Change this to load `text` into the editor. Otherwise the editor ignores `text`, which lags behind the typing. */
   edition?: number;
   /** Called after each edit. If it is omitted, the editor is read-only. */
   change?: (text: string) => void;

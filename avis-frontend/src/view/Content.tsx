@@ -72,8 +72,8 @@ function MetadataRows({ service, metadata, at }: MetadataProps) {
 }
 
 /**
- * Shows a kanban's content. It comes from users' programs, so it is rendered only as plain text. `bad` says why the body is missing, if it
- * is.
+ * Shows a kanban's content. The content comes from users' programs, so it is rendered only as plain text. `bodyError` says why the body is
+ * missing, and is empty otherwise.
  */
 export function Content({ id, service, metadata, at, files = [], bad = "" }: MetadataProps & { id: string; files?: readonly string[]; bad?: string }) {
   const words = useWords();

@@ -16,7 +16,6 @@ interface CurveChartProps {
   label: string;
   /** An upper limit to draw. Ignored if the curve has its own limits. */
   limit?: number | undefined;
-  /** Whether to show the time axis. */
   withTimes: boolean;
 }
 

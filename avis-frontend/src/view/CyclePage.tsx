@@ -13,8 +13,8 @@ import { Definition } from "./ServicePanel";
 import { useHeadline } from "./useHeadline";
 
 /**
- * Shows how well a microservice keeps its `cycle`, the period within which it must send or handle each kanban: when it was late, its
- * longest delay, and the causes.
+ * Shows how well a microservice keeps its cycle: when it was late, its longest delay, and the causes. The cycle is the period within which
+ * the microservice must send or handle each kanban.
  */
 export function CyclePage({ name, pulse }: { name: string; pulse: Pulse }) {
   const words = useWords();
@@ -114,7 +114,7 @@ function LateSteps({ cycle: { lateByStep, stepSeconds, late }, now }: { cycle: C
   );
 }
 
-/** Draws the longest delay on a time axis, with a marker ("card") for each kanban around it. */
+/** Draws the longest delay on a time axis, with a marker for each kanban around it. */
 function LongestDelay({ cycle, delays }: { cycle: Cycle; delays: CycleDelays }) {
   const words = useWords();
   const { time, exact } = words.format;

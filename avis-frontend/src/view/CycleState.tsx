@@ -17,8 +17,8 @@ export function CycleState({ cycle }: { cycle: Cycle }) {
 }
 
 /**
- * Shows why a cycle misses its goal, and what to do. If no CPU core was free, it names the busiest other program (`rival`). Renders nothing
- * while the goal is met.
+ * Shows why a cycle misses its goal, and what to do. The cause `core` means that no CPU core was free, and `rival` is then the busiest
+ * other program. Renders nothing while the goal is met.
  */
 export function CycleCause({ cycle }: { cycle: Cycle }) {
   const words = useWords().cycle;

@@ -89,8 +89,8 @@ interface PermissionsFormProps {
 }
 
 /**
- * Edits which microservices a device may send to. Saving applies only the changed checkboxes to the newest list, to keep other users'
- * edits.
+ * Edits which microservices a device may send to. Saving applies only the changed checkboxes to the latest list, which preserves other
+ * users' edits.
  */
 function PermissionsForm({ name, allowed, changed, close }: PermissionsFormProps) {
   const words = useWords();

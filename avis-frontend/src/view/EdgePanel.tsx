@@ -17,10 +17,10 @@ import { usePolled } from "./usePolled";
 const POLL_MS = 2_000;
 /** How many of the sender's latest kanban are checked for one with this edge's connection keys. */
 const RECENT_COUNT = 200;
-/** The interval for searching the log by key, in milliseconds. Such a search may scan all of the sender's output. */
+/** The interval for searching the log by key. Such a search may scan all of the sender's output. */
 const SEARCH_MS = 60_000;
 
-/** The minimum time to show a kanban with files, in milliseconds. */
+/** The minimum time to show a kanban with files. */
 const MIN_DISPLAY_MS = 10_000;
 /** The maximum wait for a kanban's pictures, which may be megabytes each. */
 const MAX_LOAD_MS = 60_000;
@@ -31,7 +31,7 @@ interface Latest {
   since: number;
   /** The time back to which the log was searched, or null if the search is complete. */
   reached: string | null;
-  /** The continuation token for each key, or null if its search is complete. */
+  /** The cursor for each key, or null if the search for that key is complete. */
   next: readonly (string | null)[];
   /** The time of the last search, from `performance.now()`. */
   searched: number;
@@ -120,8 +120,8 @@ export async function findLatest(from: string, keys: readonly string[], before =
   if (kanban) return { ...before, kanban, since: kanban.id === before.kanban?.id ? before.since : performance.now() };
   const since = performance.now() - before.searched;
   if (since < SEARCH_MS) return before;
-  // Restart from the newest end if a kanban was already found, or if a search was skipped because the tab was hidden. In the
-  // first case only a newer kanban matters, and in the second a newer one may have been missed.
+  // Continue with older pages only while nothing has been found. Also restart from the newest page after a long pause, as in a hidden tab,
+  // because a newer kanban may have been missed.
   const next = before.kanban || since > 2 * SEARCH_MS ? [] : before.next;
   try {
     const pages = await Promise.all(

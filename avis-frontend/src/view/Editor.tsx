@@ -32,7 +32,8 @@ export function leaveOnEscape(event: KeyboardEvent<HTMLElement>) {
 }
 
 /**
- * A textarea with line numbers and inline errors. A copy of the text beneath it determines the size and positions, so both scroll together.
+ * A textarea with line numbers and inline errors. A copy of the text lies beneath the textarea. The copy determines the size and the line
+ * positions, so that numbers, errors and text scroll together.
  */
 export function Editor({ id, label, value, faults, change, submit, readOnly }: EditorProps) {
   const words = useWords();

@@ -5,7 +5,10 @@ import { Part } from "./Panel";
 import { toParked } from "./route";
 import { ConfirmButton } from "./ConfirmButton";
 
-/** The buttons that set aside or delete queued kanban. They act on the whole queue, because single messages can't be removed. */
+/**
+ * The buttons that set aside (move to the dead-letter queue) or delete queued kanban. They act on the whole queue, because single messages
+ * can't be removed.
+ */
 export function EmptyQueue({ service, waiting }: { service: string; waiting: number }) {
   const words = useWords();
   const { count } = words.format;

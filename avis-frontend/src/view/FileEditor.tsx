@@ -86,7 +86,7 @@ export function FileEditor({ part, stored, failure: loadFailure, canEdit, reload
   const checked = editable ? current && { faults, changes: plansOf(current).flatMap((plan) => plan.changes).length } : { faults, changes: 0 };
   useHeadline(trial ? trialHeadline(trial, words) : fileHeadline({ stored, same, checked, failure: loadFailure }, words));
 
-  // Jump once to the microservice that the URL names (`part`). `shownPart` is the last one jumped to.
+  // Jump once to the microservice that the URL names.
   const [shownPart, setShownPart] = useState<string | null>(null);
   if (part !== shownPart) {
     setShownPart(part);

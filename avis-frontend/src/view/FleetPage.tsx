@@ -14,12 +14,12 @@ import { WorkerTroubleRow } from "./WorkerTroubleRow";
 
 const POLL_MS = 5_000;
 const FILE_POLL_MS = 60_000;
-/** The age in milliseconds from which a worker's cell shows how old its last report is. */
+/** A worker's cell shows the age of its last report from this age on. */
 const FRESH_MS = 10_000;
 
 /**
- * Shows a master's workers: those with problems as large boxes, worst first, and then all of them as small cells. `hits` holds the names
- * that match the search.
+ * Shows a master's workers: first those with problems as large boxes, worst first, and then all workers as small cells. `matches` holds the
+ * names that match the search.
  */
 export function FleetPage({ pulse: { workers, live, phase, failure }, hits }: { pulse: Pulse; hits: ReadonlySet<string> }) {
   const words = useWords();

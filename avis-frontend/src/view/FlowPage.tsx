@@ -19,26 +19,25 @@ const POLL_MS = 2_000;
 
 interface FlowPageProps {
   flow: string;
+  /** The id of the selected kanban. */
   chosen: string | null;
   services: readonly Service[];
   /** Whether the device is a master or one of its workers. */
   acrossDevices: boolean;
   /** The time on the device's clock, which also stamped the kanban. Null until it is known. */
   now: number | null;
-  /** How far the log is behind, in milliseconds. */
+  /** How far the log is behind. */
   logLag: number;
   back: string;
 }
 
 /**
- * Shows one flow, the chain of kanban that follow from a first one: where they went, how long each step took, and what they carried.
- * `chosen` is the id of the selected kanban.
+ * Shows one flow (a first kanban and all kanban derived from it): where the kanban went, how long each step took, and what they carried.
  */
 export function FlowPage({ flow, chosen, services, acrossDevices, now, logLag, back }: FlowPageProps) {
   const words = useWords();
   // The key of the flow that is known to be complete. Polling stops for it.
   const [ended, setEnded] = useState("");
-  // `heard` is the time of the last response, on the device's clock.
   const { value, failure, heard } = usePolled<LoadedFlow>(
     `flow ${flow} ${acrossDevices}`,
     (before) => (acrossDevices ? loadFleetFlow(flow, before) : loadFlow(flow)),
@@ -46,10 +45,10 @@ export function FlowPage({ flow, chosen, services, acrossDevices, now, logLag, b
   );
   const trace = value?.trace;
   const timeline = trace || value?.parked.length ? timelineOf(trace ?? EMPTY_TRACE, value?.devices ? joinedServices(value.devices) : services, value?.parked ?? [], now ?? heard ?? 0) : null;
-  // `open` lists the kanban that no service has handled yet. Those in the dead-letter or unrouted queue are `parked`.
   const finished = timeline !== null && timeline.open.length === 0;
   if (finished && ended !== `${flow} ${acrossDevices}`) setEnded(`${flow} ${acrossDevices}`);
-  // While the log lags behind, an unfinished flow without a dead letter may only look unfinished, so the headline reports the lag.
+  // While the log lags behind, a finished flow may look unfinished. The headline then reports the lag, unless the flow has a dead letter
+  // (`parked`).
   const late = logLag > 0 && !finished && !timeline?.open.some(({ parked }) => parked);
   useHeadline(late ? logBehind(logLag, words) : timeline ? pageHeadline(timeline, words) : emptyHeadline(value !== undefined, failure, words));
   const shown = timeline && (timeline.steps.find(({ hop }) => hop.id === chosen) ?? defaultStep(timeline))?.hop;
@@ -91,14 +90,14 @@ const EMPTY_TRACE: Trace = { flow: "", hops: [], complete: true };
 interface LoadedFlow {
   trace: Trace | null;
   parked: Parked[];
-  /** For a flow across devices: each device's microservices. `missing` names the devices that did not respond. */
+  /** For a flow across devices: each device's microservices, and the names of the devices that did not respond. */
   devices?: DeviceServices[];
   missing?: string;
 }
 
 async function loadFleetFlow(flow: string, before: LoadedFlow | undefined): Promise<LoadedFlow> {
   const [found, devices] = await Promise.all([fleetTrace(flow), before?.devices ?? fleetServices()]);
-  // The first device is the master, which links address by an empty name.
+  // The first device is the master. Links refer to the master by an empty name.
   const parked = (found?.parked ?? []).map((one) => (one.device === devices[0]?.device ? { ...one, device: "" } : one));
   const trace = found?.hops.length ? found : null;
   if (!trace && parked.length === 0) await redirectToKanban(flow);

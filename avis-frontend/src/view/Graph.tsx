@@ -26,8 +26,8 @@ interface GraphProps {
 }
 
 /**
- * Traffic is drawn as small cards that move along the edges. They stop moving above this many active edges, to spare slow machines. Their
- * spacing still shows the rate.
+ * Traffic is drawn as small cards that move along the edges. Above this many active edges the cards stand still, to spare slow machines.
+ * Their spacing still shows the rate.
  */
 const MAX_ANIMATED = 60;
 /** The minimum scale for a graph that needs scrolling anyway. */
@@ -35,7 +35,7 @@ const MIN_SCALE = 0.7;
 /** The smallest scale to which a graph is shrunk so that it fits without scrolling. Names are then 11 pixels high. */
 const LEGIBLE_SCALE = 0.55;
 const MAX_SCALE = 2;
-/** The margin around the viewport within which everything is kept up to date, in pixels. */
+/** The margin around the viewport within which everything is kept up to date. */
 const OVERSCAN = 200;
 const ZOOM_STEP = 1.25;
 /** Rate labels are hidden where more edges than this enter one box, because they would be ambiguous. */
@@ -52,7 +52,6 @@ const cardsOf = (waiting: number, tiny: boolean) => {
   return Math.min(MAX_CARDS, Math.ceil(waiting / step) * step);
 };
 
-/** Scrolls a box into view. */
 function reveal(id: string | undefined) {
   if (id) document.getElementById(boxId(id))?.scrollIntoView({ block: "nearest", inline: "nearest" });
 }
@@ -90,7 +89,7 @@ export function Graph({ graph, live, stale, chosen, hits, label }: GraphProps) {
     if (ready) scrollToStart();
   }, [ready]);
   useEffect(() => reveal(first), [first]);
-  // An edge's `gap` is the distance between its cards in pixels, or 0 without traffic. (`columns.gap` is the space between columns.)
+  // An edge's `cardGap` is 0 without traffic.
   const moving = !stale && graph.edges.filter(({ id }) => (live.edges.get(id)?.gap ?? 0) > 0).length <= MAX_ANIMATED;
   const nodes = new Map(graph.nodes.map((node) => [node.id, node]));
   const tiny = scale < legible;

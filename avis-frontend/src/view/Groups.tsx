@@ -7,7 +7,6 @@ import { BOX } from "../model/slots";
 import { inTrouble } from "../model/state";
 import { useWords } from "../words";
 
-/** The scale of a thumbnail. */
 const SCALE = 0.24;
 const SMALL = { box: 172, gap: 130 };
 
@@ -38,8 +37,7 @@ export function Groups({ groups, live, hits, open }: { groups: readonly Group[];
 export const rateOf = (group: Group, live: Live) => group.nodes.reduce((sum, { id }) => sum + (live.nodes.get(id)?.counts.outRate ?? 0), 0);
 
 /**
- * A thumbnail that labels only failing services (`trouble`) and search matches (`hits`). Both are space-separated ids, so that `memo` can
- * compare them.
+ * A thumbnail that labels only failing services and search matches. Both props hold space-separated ids, so that `memo` can compare them.
  */
 const PipelineThumbnail = memo(function PipelineThumbnail({ group, trouble, hits }: { group: Group; trouble: string; hits: string }) {
   const layout = useMemo(() => layOut(group), [group]);

@@ -22,7 +22,7 @@ import { useSearch } from "./useSearch";
 const MAX_RESULTS = 1_000;
 /** Number of consecutive empty result pages after which the search continues only on request. */
 const MAX_EMPTY_PAGES = 3;
-/** How often the headline polls for a newer kanban, in milliseconds. The list is not refreshed, so it stays still while being read. */
+/** How often the headline polls for a newer kanban. The list is not refreshed, so it stays still while being read. */
 const NEWEST_POLL_MS = 5_000;
 
 interface KanbanPageProps {
@@ -36,7 +36,7 @@ interface KanbanPageProps {
 export function KanbanPage({ search, services, facts, canEdit }: KanbanPageProps) {
   const words = useWords();
   const found = useSearch(queryOf(search));
-  // `next` is the cursor for older results, `vain` counts consecutive empty pages, and `heard` is the time of the response.
+  // `next` is the cursor for older results.
   const { kanban, next, busy, failure, vain, heard, oldest, more } = found;
   const all = isEmptySearch(search);
   const newest = usePolled(`newest ${all}`, async () => (all ? (await calls.search("limit=1")).kanban[0] : undefined), all ? NEWEST_POLL_MS : 0);
@@ -132,7 +132,7 @@ const isRecent = (time: number) => deviceNow() - time < DATELESS_SPAN;
 
 function Row({ kanban }: { kanban: LoggedKanban }) {
   const words = useWords();
-  // `bad` is the reason why the log lacks the kanban's body, or empty.
+  // `bodyError` is the reason why the log lacks the kanban's body, or empty.
   const { id, flow, service, number, key, at, metadata, fileList, bad } = kanban;
   const { thing } = machineOf(service, metadata);
   const time = at ? Date.parse(at) : 0;

@@ -5,7 +5,7 @@ import { Part } from "./Panel";
 import { toFlow } from "./route";
 import { usePolled } from "./usePolled";
 
-/** Polling interval in milliseconds. It is long because a picture can be several megabytes. */
+/** The interval is long, because a picture can be several megabytes. */
 const POLL_MS = 10_000;
 /** Number of recent kanban to search for a picture. */
 const RECENT_COUNT = 50;

@@ -19,8 +19,8 @@ interface LineProps {
 const DATELESS_SPAN = 20 * 3_600_000;
 
 /**
- * Renders one log line, highlighting the search text `highlight`. Only the time and the service name link to the surrounding lines (`hrefOf`),
- * so that the text remains selectable.
+ * Renders one log line, and highlights the search text. Only the time and the service name link to the surrounding lines (`hrefOf`), so
+ * that the text remains selectable.
  */
 export const Line = memo(function Line({ line, highlight, hrefOf, hit }: LineProps) {
   const words = useWords();

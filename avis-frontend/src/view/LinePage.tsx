@@ -59,7 +59,7 @@ async function loadContext(id: string): Promise<LogSection | null> {
 
 function LineContext({ id, first, search, pick }: LinePageProps & { first: LogSection }) {
   const words = useWords();
-  // `written` holds the loaded lines. `older` and `newer` are the cursors for the adjacent pages, or null at the log's ends.
+  // `older` and `newer` are the cursors for the adjacent pages, or null at the log's ends.
   const [{ written, older, newer }, store] = useState(() => ({ ...first, written: withNewer(EMPTY_BUFFER, first.lines, 0, true) }));
   const [failure, setFailure] = useState("");
   const [busy, setBusy] = useState(false);

@@ -63,7 +63,7 @@ export function Lines({ written, label, highlight, hrefOf, hit, loadOlder, loadN
     if (!box) return;
     // New lines may already have been appended, so stop following only if the user actually scrolled up.
     const stillAtEnd = anchor.current === "end" && box.scrollTop >= lastScrollTop.current;
-    // Follow only if the list ends with the newest line (`behind` means that newer ones were discarded), and no line was requested.
+    // Follow only if the list ends with the newest line, and no particular line was requested.
     const follows = (stillAtEnd || distanceToEnd(box) <= FOLLOW_PX) && !loadNewer && !hit && !written.behind;
     anchor.current = follows ? "end" : (anchorIn(box) ?? anchor.current);
     lastScrollTop.current = box.scrollTop;
@@ -147,7 +147,7 @@ interface LineChunkProps {
   last: boolean;
 }
 
-/** Estimated height of a line that has not been rendered yet, in pixels. */
+/** Estimated height of a line that has not been rendered yet. */
 const HEIGHT = 21;
 
 /** Renders a chunk of lines while it is near the viewport, and an empty placeholder of the same height otherwise. */

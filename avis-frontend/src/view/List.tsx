@@ -9,7 +9,7 @@ import { Name } from "./Name";
 import { toService } from "./route";
 import { missesCycles, alarmsText, nodeText } from "./says";
 
-/** The width available for a name on the narrowest phone, and the width of one character, in pixels. */
+/** The width available for a name on the narrowest phone, and the width of one character. */
 const NAME_WIDTH = 190;
 const CHAR_WIDTH = 11;
 

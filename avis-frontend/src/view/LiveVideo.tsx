@@ -7,9 +7,8 @@ import { useWords } from "../words";
 import { Part } from "./Panel";
 import { usePolled } from "./usePolled";
 
-/** Milliseconds without a frame after which the video is marked as stale. */
+/** The video is marked as stale after this time without a frame. */
 const STALE_MS = 5_000;
-/** Delay before retrying a failed request, in milliseconds. */
 const RETRY = 2_000;
 
 interface VideoState {

@@ -22,8 +22,7 @@ const NO_WRITERS: readonly LogWriter[] = [];
 export function LogsPage({ search, services }: { search: LineSearch; services: readonly Service[] }) {
   const words = useWords();
   const found = useLines(search);
-  // `written` holds the loaded lines, and `next` is the cursor for older ones. `vain` counts consecutive empty pages, and `begun` is
-  // whether the first page has loaded.
+  // `next` is the cursor for older lines.
   const { written, next, busy, failure, vain, begun } = found;
   // The services that have stored log lines.
   const writers = usePolled("writers", calls.writers, WRITERS_POLL_MS).value ?? NO_WRITERS;
@@ -66,7 +65,6 @@ function pageHeadline(search: LineSearch, found: ReturnType<typeof useLines>, wr
   const { count, when, moment } = words.format;
   const { written, next, reached, busy, failure, begun, lost } = found;
   const headline = (tone: StatusLine["tone"], strong: string, quiet = ""): StatusLine => ({ tone, strong, quiet, about: null });
-  // `lost` is the time at which the live connection was lost.
   if (lost !== null) return begun ? headline("stale", words.noNewLines(when(lost)), words.tryingAgain) : headline("stale", words.noLogs, words.tryingAgain);
   const back = reached ? words.searchedBack(moment(Date.parse(reached))) : "";
   const lines = countOf(written);

@@ -30,11 +30,10 @@ export default function NumberCurve({ service, keys, metadata, at }: NumberCurve
   const [span, setSpan] = useState(HOUR);
   const [hasSeries, setHasSeries] = useState(false);
   const field = keys.join(".");
-  // Fix the query on mount: while the chart is open, the latest kanban changes and may belong to a different machine.
+  // Fix the query on mount. While the chart is open, the latest kanban changes, and may then belong to a different machine.
   const [tag] = useState({ ...machineOf(service, metadata), field, ...(at && rangeAround(Date.parse(at))) });
   const load = async () => {
-    // `tag.thing` is the machine's name, or the service's if the kanban names no machine. `curve` can't select a machine, so it is used
-    // only in the latter case.
+    // `fetchCurve` can't select a machine, so use it only if the kanban names none. In that case, `thing` is the service's name.
     const found = tag.thing === service ? await curve(service, field, span).catch(nullIfNotFound) : null;
     setHasSeries(found !== null);
     return found ?? trendCalls.trend(tag);

@@ -21,7 +21,7 @@ const POLL_MS = 3_000;
 const MAX_ROWS = 100;
 /** How far RabbitMQ's count may exceed the length of the list before the list is considered truncated. */
 const COUNT_TOLERANCE = 10;
-/** Maximum age of RabbitMQ's message count, in milliseconds. */
+/** Maximum age of RabbitMQ's message count. */
 const COUNT_AGE = 10_000;
 
 /**
@@ -94,8 +94,8 @@ function Queue({ queue, counted, title, description, canEdit }: QueueProps) {
   const reason = groups.some(({ key }) => key === chosenReason) ? chosenReason : "";
   const kanban = reason ? owned?.filter((one) => reasonKeyOf(one) === reason) : owned;
   const ids = kanban?.map(({ id }) => id) ?? [];
-  // AION limits the length of the list, so a much higher count means that the list is truncated. Right after a removal the count is still
-  // too high, so wait until it has settled. `heard` is the time of the last response.
+  // AION limits the length of the list, so a much higher count means that the list is truncated. Right after a removal, RabbitMQ's count is
+  // still too high, so wait until the count is current.
   const settled = [...hidden.values()].every((until) => (heard ?? 0) > until + COUNT_AGE);
   const truncated = settled && ids.length > 0 && counted > (value?.length ?? 0) + COUNT_TOLERANCE;
   // For a truncated, unfiltered list, the count and "drop all" cover the whole queue.

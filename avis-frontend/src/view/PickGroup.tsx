@@ -7,7 +7,7 @@ import { useWords } from "../words";
 
 interface PickGroupProps {
   pick: LogPick;
-  /** The picks (groups of important log lines) that this one can be merged with. */
+  /** The picks (groups of important log lines) that this pick can be merged with. */
   others: readonly LogPick[];
   busy: boolean;
   regroup: (call: () => Promise<unknown>) => void;

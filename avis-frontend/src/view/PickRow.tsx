@@ -110,6 +110,7 @@ function Bars({ counts, label }: { counts: readonly number[]; label: string }) {
     <svg className="bars" viewBox={`0 0 ${width} ${HEIGHT}`} preserveAspectRatio="none" role="img" aria-label={label}>
       <path className="floor" d={`M0 ${HEIGHT - 0.5}H${width}`} />
       {barsOf(counts).map(({ slot, part }) => {
+        // Every bar is at least 7 units high, so that a rare occurrence stays visible.
         const height = 7 + 17 * part;
         return <rect key={slot} x={slot * SLOT} y={HEIGHT - 1 - height} width={SLOT - 1} height={height} />;
       })}

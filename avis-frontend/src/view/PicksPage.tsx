@@ -23,8 +23,8 @@ interface PicksPageProps {
 }
 
 /**
- * Lists the picks (groups of notable log lines) with their reasons. If `muted` is set, lists the muted picks instead. `canEdit` is whether
- * the user may make changes.
+ * Lists the picks (groups of notable log lines) with their reasons. If `showsMuted` is set, lists the muted picks instead. `canEdit` is
+ * whether the user may make changes.
  */
 export function PicksPage({ muted, chosen, services, canEdit }: PicksPageProps) {
   const words = useWords();
@@ -50,7 +50,7 @@ function Rows({ found, muted, chosen, services, canEdit, reload }: PicksPageProp
   const [dismissed, setDismissed] = useState<readonly DismissedPick[]>([]);
   const rows = rowsOf(found.picks, dismissed);
   const list = muted ? toMuted : toPicks;
-  // Returns the picks with which this one can be merged: the same service's other groups that have a text pattern.
+  // Returns the same service's other groups that have a text pattern.
   const others = (pick: LogPick) => found.picks.filter(({ service, group, pattern }) => service === pick.service && group !== pick.group && pattern);
   const without = (id: string) => (before: readonly DismissedPick[]) => before.filter(({ pick }) => pick.id !== id);
   const dismiss = (pick: LogPick, notice: string, undo: DismissedPick["undo"]) => {

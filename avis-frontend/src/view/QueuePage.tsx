@@ -54,8 +54,8 @@ function Queue({ service, services, live, node, canEdit }: QueueProps) {
   const { name } = service;
   const { value, failure, heard } = useWaiting(name, services, live);
   const waited = (since: string) => words.format.lasting(live.at - Date.parse(since));
-  // The listed kanban come from the log, and `missing` counts the queued ones that were not found there. The queue's count is a few seconds
-  // old, so ignore a small difference.
+  // The listed kanban come from the log. `missing` counts the queued kanban that were not found there. Ignore up to two of them, because
+  // the queue length is a few seconds old.
   const missing = value && (value.missing > 2 || value.kanban.length === 0) ? value.missing : 0;
   // The log may lack the head of the queue. Then the longest wait and the kanban in progress are unknown.
   const headUnknown = value?.headFound === false && value.kanban.length > 0;
@@ -107,7 +107,7 @@ function pageHeadline(name: string, { counts, queue }: LiveNode, firstWaited: st
 
 function Row({ kanban, inProgress, waited }: { kanban: LoggedKanban; inProgress: boolean; waited: string }) {
   const words = useWords();
-  // `bad` is the reason why the log lacks the kanban's body, or empty.
+  // `bodyError` is the reason why the log lacks the kanban's body, or empty.
   const { id, flow, service, metadata, fileList, bad } = kanban;
   // Files are loaded only when the row is expanded.
   const [open, setOpen] = useState(false);

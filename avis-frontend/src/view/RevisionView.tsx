@@ -29,11 +29,13 @@ export function RevisionView({ id, stored, canEdit, reload }: RevisionViewProps)
   const at = usePolled("revisions", revisions, 0).value?.find((one) => one.id === id)?.at;
   const [confirming, setConfirming] = useState(false);
   const same = text === stored.text;
+  // The last argument marks the comparison as a rollback.
   const { compared, failure: checkFailure } = useDifference(canEdit && text !== undefined && !same ? text : null, stored, true);
   const other = useMemo(() => ({ text: toEditorText(stored.text).text, buttons: null }), [stored]);
   useHeadline({ tone: "rest", strong: at ? words.file.revisionOf(words.format.stamp(Date.parse(at))) : words.file.title, quiet: same ? words.file.isToday : "", about: null });
   const rollBack = async () => {
     if (text === undefined || stored.version === null) return;
+    // The last argument marks the change as a rollback.
     const { faults } = await apply(text, stored.version, true).finally(reload);
     const error = faults.find(({ severity }) => severity === "ERROR");
     if (error) throw new Error(words.file.fault(`${error.line}`, error.message, error.hint));

@@ -14,8 +14,8 @@ import { useLast } from "./useLast";
 const POLL_MS = 2_000;
 
 /**
- * Shows the latest rollout, which gives a change to the worker devices in steps: one device, a tenth, and then all. Also shows the metrics
- * (`evidence`) that AION evaluates, and why it stopped. `canEdit` is whether the user may make changes.
+ * Shows the latest rollout, which deploys a change to the workers in steps: one device, a tenth, and then all. Also shows the metrics
+ * (`evidence`) that AION evaluates, and why a rollout stopped. `canEdit` is whether the user may make changes.
  */
 export function RolloutPage({ canEdit }: { canEdit: boolean }) {
   const words = useWords();

@@ -24,8 +24,8 @@ interface RolloutPanelProps {
  */
 export function RolloutPanel({ rollout, canEdit, changed }: RolloutPanelProps) {
   const words = useWords();
-  // `evidence` holds the compared metrics. `away` names the unreachable workers, and `held` those that keep their file until released.
-  // `rollout.trial` is the status of the dry run that tests a step without live kanban (messages).
+  // `evidence` holds the compared metrics. `away` names the unreachable workers, and `held` the workers that are pinned to their revision.
+  // `rollout.trial` is the status of the dry run that tests a step without live kanban.
   const { state, summary, evidence, away, held } = rollout;
   const stopped = state === "stopped";
   const cause = evidence.find(({ worse }) => worse);

@@ -66,7 +66,7 @@ function Rules({ stored, services, canEdit }: { stored: calls.Rules; services: r
   const [text, setText] = useState(first.text);
   const [checked, setChecked] = useState<Checked>(stored);
   const [tried, setTried] = useState<calls.RuleTrial | null>(null);
-  // Rules that another user has saved meanwhile. The first save only reports them, and a second one overwrites them.
+  // Rules that another user has saved meanwhile. The first attempt to save only reports the conflict, and a second attempt overwrites them.
   const [theirs, setTheirs] = useState<string | null>(null);
   const [busy, setBusy] = useState<"" | "trying" | "saving">("");
   const [notice, setNotice] = useState("");

@@ -37,7 +37,7 @@ export function SaveResults({ pages, name, label, header }: { pages: ResultPages
   );
 }
 
-/** How long the object URL stays valid for the browser to start the download, in milliseconds. */
+/** How long the object URL stays valid for the browser to start the download. */
 const URL_LIFETIME = 60_000;
 
 function download(rows: readonly string[], name: string) {

@@ -12,6 +12,7 @@ import { useSelection } from "./useSelection";
 interface SendPageProps {
   /** The services, or null until they have loaded. */
   services: readonly Service[] | null;
+  /** The service that the URL names. */
   chosen: string | null;
   canEdit: boolean;
 }
@@ -41,7 +42,7 @@ export function SendPage({ services, chosen, canEdit }: SendPageProps) {
     chosen ?? draft?.service ?? "",
   );
   const service = receivers.find(({ name }) => name === picked);
-  // Restore the draft's instance number and connection key, unless the URL names another service (`chosen`).
+  // Restore the draft's instance number and connection key, unless the URL names another service.
   const restored = chosen === null || chosen === draft?.service ? draft : null;
   const numbers = service ? numbersOf(service) : [];
   const [number, pickNumber] = useSelection(numbers, restored?.number);

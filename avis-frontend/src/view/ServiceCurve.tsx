@@ -6,7 +6,7 @@ import { Part } from "./Panel";
 import { toHistory } from "./route";
 import { usePolled } from "./usePolled";
 
-/** Polling interval in milliseconds. It matches the interval at which AION records history. */
+/** Matches the interval at which AION records history. */
 export const DAY_POLL_MS = 15_000;
 
 /** Charts a microservice's last 24 hours in its panel. Renders nothing if it handled no kanban. */

@@ -10,7 +10,7 @@ import { usePolled } from "./usePolled";
 
 const POLL_MS = 4_000;
 
-/** The cause of a problem (`what`), its remedy (`todo`), and the numbers of the instances that it affects. */
+/** The cause of a problem, its remedy, and the instances that it affects. */
 export interface Reason {
   code: string;
   what: string;
@@ -44,10 +44,7 @@ function withoutName(what: string, service: string): string {
 /** Causes that a restart can't fix, because they need a change to services.yml or lie outside the instance. */
 const NO_RESTART = new Set(["definition-invalid", "broker-full", "broker-unreachable", "disk-read-only"]);
 
-/**
- * Returns the instances that a restart may help: those that are backing off, have failed, or are running with a problem. `runs` is whether
- * all of them are running.
- */
+/** Returns the instances that a restart may help: those that are backing off, have failed, or are running with a problem. */
 export function toRestart({ instances }: Explanation): { numbers: number[]; runs: boolean } {
   const candidates = instances.filter(
     ({ state, causes: [cause] }) => ["backing-off", "failed", "running"].includes(state) && cause && !NO_RESTART.has(cause.code),
@@ -60,7 +57,7 @@ export function ServiceDiagnosis({ service, instances }: { service: string; inst
   const words = useWords();
   const session = useSyncExternalStore(onSignIn, signInState);
   const { value, failure, heard } = usePolled(`why ${service}`, () => calls.explain(service), POLL_MS);
-  // The time (`heard`) of the diagnosis that was displayed when the user requested a restart. The notice stays until the next one arrives.
+  // When the diagnosis arrived that was displayed as the user requested a restart. The notice stays until a newer diagnosis arrives.
   const [restarted, setRestarted] = useState<number>();
   if (!value) return failure ? <p className="quiet">{failure}</p> : null;
   const reasons = reasonsOf(value);
@@ -93,8 +90,7 @@ export function ServiceDiagnosis({ service, instances }: { service: string; inst
 }
 
 /**
- * Renders a cause reported by the broker. Moves the appended output lines into a block below it, and omits the retry time, which the title
- * shows.
+ * Renders a cause that AION reports. Moves the appended output lines into a block below it. Omits the retry time, which the title shows.
  */
 export function CauseText({ what, secondary }: { what: string; secondary: boolean }) {
   const at = what.indexOf("; last lines: ");

@@ -66,7 +66,7 @@ export function ServicePanel({ id, services, graph, live }: ServicePanelProps) {
   }
   const { state } = node;
   const alarms = (live.facts.raised ?? []).filter((one) => one.service === id).map(shownAlarm).sort(byUrgency);
-  // A service's `cycle` is the time within which it must send or handle each kanban. Show the instance that meets it worst.
+  // A service's cycle is the period within which it must send or handle each kanban. Show the least punctual instance.
   const cycle = worstOf(node.cycles);
   const stuckFlow = service.instances.find(({ stuck }) => stuck?.flow)?.stuck?.flow;
   // The graph has no edges for kanban from other devices, so assume that a service receives kanban unless it has only outgoing edges.
@@ -135,7 +135,7 @@ export function ServicePanel({ id, services, graph, live }: ServicePanelProps) {
   );
 }
 
-/** Shows a service's rates and totals. Each of `node.counts.lines` holds the live counters of one instance. */
+/** Shows a service's rates and totals. */
 function Numbers({ node, service }: { node: LiveNode; service: Service }) {
   const words = useWords();
   const { rate, count, when } = words.format;
@@ -143,7 +143,7 @@ function Numbers({ node, service }: { node: LiveNode; service: Service }) {
     .flatMap(({ lastIn, lastOut }) => [lastIn?.at, lastOut?.at])
     .flatMap((at) => (at ? [Date.parse(at)] : []));
   const restarts = service.instances.reduce((sum, instance) => sum + instance.restarts, 0);
-  // The kanban that were consumed by instances that do not report their work, such as plain AMQP consumers.
+  // The kanban consumed by instances that do not report their work, such as plain AMQP consumers.
   const unreported = node.counts.lines.reduce((sum, line) => sum + line.unreported, 0);
   return (
     <Part

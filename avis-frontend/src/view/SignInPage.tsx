@@ -3,7 +3,7 @@ import { signInAt, signInWith, type Visitor } from "../api/session";
 import { useWords } from "../words";
 import { Commands } from "./Commands";
 
-/** The sign-in form shown to remote visitors instead of the requested page. The URL is unchanged, so that page appears after signing in. */
+/** The sign-in form shown to remote users instead of the requested page. The URL is unchanged, so that page appears after signing in. */
 export function SignInPage({ visitor, refused, children }: { visitor: Visitor; refused: boolean; children: ReactNode }) {
   const { signIn: words } = useWords();
   const [failure, setFailure] = useState(refused ? words.refused : "");

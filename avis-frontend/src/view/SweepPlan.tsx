@@ -7,7 +7,7 @@ import { deviceNow } from "../words/plantTime";
 import { ConfirmButton } from "./ConfirmButton";
 import { usePolled } from "./usePolled";
 
-/** Refresh interval in milliseconds. Planning scans all files, so a recent plan is also reused when the user returns to the tab. */
+/** Planning scans all files, so the interval is long. A recent plan is also reused when the user returns to the tab. */
 const POLL_MS = 10 * 60_000;
 
 /** A sweep plan and the time at which it was computed. */
@@ -33,11 +33,12 @@ export function SweepPlan({ reloads, canEdit, reload }: SweepPlanProps) {
   const { count, bytes } = words.format;
   const [notice, setNotice] = useState("");
   const { value: polled, failure } = usePolled<TimedPlan>(`plan ${reloads}`, async (before) => (before && deviceNow() - before.at < POLL_MS / 2 ? before : loadPlan()), POLL_MS);
-  // The plan is reloaded before a deletion, so that the confirmation shows current figures. That plan is valid only while its `round`
-  // equals `reloads`.
+  // The plan is reloaded before a deletion, so that the confirmation shows current figures. The reloaded plan is valid only while its
+  // `reloadCount` is the current one.
   const [newest, setNewest] = useState<(TimedPlan & { round: number }) | null>(null);
   const shown = newest?.round === reloads && newest.at > (polled?.at ?? 0) ? newest : polled;
   const value = shown?.plan;
+  // `goes` means that the sweep would delete the line's files.
   const toDelete = value?.files.filter((line) => line.goes) ?? [];
   const toKeep = value?.files.filter((line) => !line.goes) ?? [];
   const refreshPlan = async () => {

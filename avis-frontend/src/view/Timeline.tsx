@@ -5,12 +5,12 @@ import { Icon } from "./Icon";
 import { nameOf } from "./KanbanPage";
 import { toFlow, toParked, toWorker } from "./route";
 
-/** The width that a bar's label needs, as a percentage of the track. */
+/** The width that a bar's label needs, relative to the track. */
 const LABEL_WIDTH = 36;
 
 /**
- * Draws the steps of a flow as rows on a shared time axis. Each has a bar for its time in the queue (`wait`) and in the handler (`work`).
- * Rows for the unhandled kanban (`open`) follow.
+ * Draws the steps of a flow as rows on a shared time axis. Each row has a bar for the time in the queue (`wait`) and in the handler
+ * (`work`). Rows for the unhandled kanban follow.
  */
 export function Timeline({ line, chosen }: { line: Line; chosen: string | undefined }) {
   const words = useWords();

@@ -9,7 +9,6 @@ import { useWords, type Words } from "../words";
 import { useGestures, type ZoomHandler } from "./useGestures";
 import { useSize } from "./useSize";
 
-/** The top and bottom margins, the height of a lane of states, and the width of a character, in pixels. */
 const [TOP, BOTTOM, LANE, CHAR_WIDTH] = [28, 46, 36, 9];
 
 interface TrendChartProps {
@@ -36,7 +35,7 @@ export function TrendChart(props: TrendChartProps) {
   const { frame, width, height } = useSize();
   const [first] = lines;
   const limits = first && !hasStates(first) ? (["low", "high"] as const).flatMap((side) => limitsOf(first, side).map((value) => ({ side, value }))) : [];
-  // Tags with the same unit share a scale, and a tag without a unit gets its own. `pen` is the CSS class for the colour.
+  // Tags with the same unit share a scale, and a tag without a unit gets its own.
   const series = lines.map((line, index) => ({ line, pen: `pen-${index}`, scale: line.unit || index, numbers: statisticsOf(line, range) }));
   const lanes = series.filter(({ line }) => hasStates(line));
   const axes = [...new Set(series.filter(({ numbers }) => numbers).map(({ scale }) => scale))].map((scale) => {
@@ -144,7 +143,7 @@ function Cursor({ lines, range, zoom, select, box }: TrendChartProps & { box: { 
   const { measure, stamp } = words.format;
   const { cursor, pressed, handlers } = useGestures(zoom, select);
   const span = range.to - range.from;
-  // `cursor` and `pressed` (the start of a drag) are fractions of the width.
+  // `cursor` and `dragStart` are fractions of the width.
   const time = range.from + (cursor ?? 0) * span;
   const textOf = (line: TrendLine) => {
     // Allow a distance of 6 pixels, converted to time.

@@ -22,7 +22,7 @@ interface TrendLegendProps {
 
 /**
  * Returns the current values of the machine's tags (measured fields). A charted field may be only a part of a tag, such as one bit or one
- * list element. The tag list lacks such parts, so each is read from its trend, at the time of the enclosing tag.
+ * list element. The tag list lacks such parts, so their values are read from their trends, at the time of the enclosing tag's value.
  */
 async function currentTags(calls: LogCalls, address: TrendAddress) {
   const { service, by, thing } = address;

@@ -14,9 +14,9 @@ import { TrendLegend } from "./TrendLegend";
 import type { ZoomHandler } from "./useGestures";
 import { usePastAlarms, useTrendLines, type LogCalls } from "./useLogParts";
 
-/** The idle time in milliseconds after which a gesture ends. Each gesture adds one entry to the browser's history. */
+/** A gesture ends after this idle time. Each gesture adds one entry to the browser's history. */
 const GESTURE_END_MS = 300;
-/** The time in milliseconds without a response after which the trend is shown as stalled instead of live. */
+/** After this time without a response, the trend is shown as stalled instead of live. */
 const STALE_MS = 20_000;
 
 interface TrendViewProps {
@@ -29,7 +29,7 @@ interface TrendViewProps {
 }
 
 /**
- * Charts up to four tags (measured fields) of a machine on one time axis, with its alarms. All state is in the URL (`address`), so that
+ * Charts up to four tags (measured fields) of a machine on one time axis, with its alarms. All state is in the URL (`params`), so that
  * users can share the view. A `to` of 0 means live mode, in which the chart follows the present.
  */
 export default function TrendView({ address, calls, now, children }: TrendViewProps) {
@@ -37,7 +37,7 @@ export default function TrendView({ address, calls, now, children }: TrendViewPr
   const { service, by, thing, field, to = 0 } = address;
   const fields = fieldsOf(address);
   const url = toTrend(address);
-  // The range during a zoom gesture, before it is written to the URL. `on` is the URL at which the gesture started.
+  // The range during a zoom gesture, before it is written to the URL.
   const [gesture, setGesture] = useState<{ on: string; times: TrendAddress } | null>(null);
   if (gesture && gesture.on !== url) setGesture(null);
   const range = rangeIn(gesture?.times ?? address, now);
@@ -125,6 +125,7 @@ function RangePicker({ range, show, now }: { range: TimeRange; show: (range: Tim
   const { trend: texts, screen, format } = useWords();
   const [typed, setTyped] = useState<Record<keyof TimeRange, string> | null>(null);
   const local = (at: number) => plantIso(at).slice(0, 16);
+  // The argument `true` marks the end of a range, which takes the later instant in a repeated hour.
   const [from, to] = [typedTime(typed?.from ?? ""), typedTime(typed?.to ?? "", true)];
   const submit = () => {
     setTyped(null);

@@ -105,7 +105,7 @@ function OutputTimelines({ service: { name, timeline }, result }: { service: Tri
   );
 }
 
-/** Lists each kind of difference with an example. Dead letters (`GIVEN_UP`) are highlighted if the change causes more of them (`harm`). */
+/** Lists each kind of difference with an example. Dead letters (`GIVEN_UP`) are highlighted if the change causes more of them. */
 function Differences({ kinds, harm }: { kinds: TrialDifference[]; harm: boolean }) {
   const { trial: words, format } = useWords();
   return kinds.map((kind, index) => (

@@ -24,7 +24,7 @@ const MAX_NAMES = 8;
 /** Number of characters that fit in the largest font. */
 const LONG_NAME = 11;
 const LONG_FIGURE = 12;
-/** The width available for a name in the narrowest box, in pixels. */
+/** The width available for a name in the narrowest box. */
 const NAME_WIDTH = 190;
 
 /**
@@ -37,8 +37,8 @@ export function WorkerTroubleRow({ shared, traffic, now, stale }: WorkerTroubleR
   const [{ name, health, ageMs, why }] = workers;
   const level = LEVELS[trouble];
   const away = trouble === "away";
-  // The problem's duration in milliseconds, or null if unknown. For an unreachable (`away`) worker, it is the age of the last report.
-  // Otherwise, the duration that the report states is added.
+  // The problem's duration, or null if unknown. For an unreachable worker, it is the age of the last report. For other problems, it is that
+  // age plus the duration that the report states.
   const lasted = ageMs === null ? null : away ? ageMs : health?.trouble === trouble ? ageMs + health.troubleMs : null;
   const state = words.fleet.state(trouble);
   const reason = isDeploymentProblem(trouble) ? why : away ? "" : health?.reason;

@@ -34,7 +34,7 @@ export type Route =
   | { page: "devices" }
   | { page: "disk" }
   | { page: "health" }
-  /** The services.yml editor. `part` is the microservice to edit, and `revision` is an earlier revision to view. */
+  /** The services.yml editor. `serviceName` is the microservice to edit, and `revision` is an earlier revision to view. */
   | { page: "file"; part: string | null; revision: string | null };
 
 const encode = encodeURIComponent;
@@ -144,7 +144,6 @@ export function parentUrl(route: Route, lastSearch: string): string {
   }
 }
 
-/** Navigates to a URL. */
 export function navigate(address: string) {
   location.assign(address);
 }

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from "react";
 import { errorMessage } from "../api/calls";
 import { compare, type Difference, type StoredFile } from "../api/file";
 
-/** Debounce delay after the last keystroke, in milliseconds. */
+/** The delay after the last keystroke. */
 const DEBOUNCE_MS = 400;
 const RETRY = 5_000;
 
@@ -28,7 +28,7 @@ export function useDifference(text: string | null, against: StoredFile, rollback
   useEffect(() => {
     const latest = state.current;
     let timer = 0;
-    // A call during a running request sets `due`, which starts another request afterwards.
+    // A call during a running request sets `isRequestPending`, which starts another request afterwards.
     const request = async () => {
       latest.due = latest.asking;
       if (latest.asking || latest.text === null) return;

@@ -15,6 +15,7 @@ export function useGestures(zoom: ZoomHandler, select: (from: number, to: number
   };
   const onWheel = useEffectEvent((event: WheelEvent) => {
     event.preventDefault();
+    // A wheel reports lines or pages (`deltaMode` is not 0), or pixels. The scale doubles for every 10 lines or 300 pixels.
     zoom(2 ** (event.deltaY / (event.deltaMode ? 10 : 300)), positionOf(event));
   });
   useEffect(() => {

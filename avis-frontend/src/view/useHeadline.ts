@@ -7,13 +7,13 @@ export const HeadlineContext = createContext<(headline: StatusLine | null) => vo
 /** Shows a page's own headline in place of the pipeline's. */
 export function useHeadline({ tone, strong, quiet, about, changing }: StatusLine) {
   const setHeadline = useContext(HeadlineContext);
-  // `about` is the target of the headline's link. Only "parked", the page for lost and failed kanban, is passed on.
+  // Of all link targets, only "parked" (the page for lost and failed kanban) is passed on.
   const parked = about === "parked";
   useEffect(() => setHeadline({ tone, strong, quiet, about: parked ? "parked" : null, changing }), [setHeadline, tone, strong, quiet, parked, changing]);
   useEffect(() => () => setHeadline(null), [setHeadline]);
 }
 
-/** Time allowed for the browser to pass a change to a screen reader, in milliseconds. */
+/** Time allowed for the browser to pass a change to a screen reader. */
 const ANNOUNCE_MS = 500;
 
 /** Returns the `aria-live` value for the headline, so that screen readers announce it only when more than its numbers change. */

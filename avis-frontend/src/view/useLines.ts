@@ -26,7 +26,7 @@ interface LinesState {
 }
 
 const PAGE = 200;
-/** Minimum interval between updates with new lines, in milliseconds. */
+/** Minimum interval between updates with new lines. */
 const THROTTLE_MS = 250;
 /** A special value of `next`. The oldest lines were evicted to make room, so paging resumes from the oldest line still loaded. */
 const AT_OLDEST = "oldest";
@@ -102,8 +102,8 @@ export function useLines(search: LineSearch) {
     };
     let waiting: { lines: WrittenLine[]; left: number } | null = null;
     let timer = 0;
-    // Throttles updates: shows these lines at once, and collects further ones for `THROTTLE_MS`. `left` counts the lines that the server
-    // skipped.
+    // Throttles updates: shows these lines at once, and collects further lines for `THROTTLE_MS`. `skippedCount` counts the lines that the
+    // server skipped.
     const heard = (lines: WrittenLine[], left: number) => {
       if (waiting) {
         waiting.lines.push(...lines);

@@ -10,18 +10,24 @@ import { deviceNow } from "../words/plantTime";
 export type LogCalls = Pick<ShowCalls, "trend" | "tags" | "alarms">;
 
 const POLL_MS = 3_000;
-/** Older alarm events load up to this number, because the browser keeps them in memory. New events may double it. */
+/**
+ * The browser keeps alarm events in memory, so older events are loaded only up to this number. New events may bring the total to twice as
+ * many.
+ */
 const MAX_EVENTS = 30_000;
 
-/** Runs the page's log requests one at a time. Aborting a request does not stop the device's work, so quick clicks would pile up there. */
+/**
+ * Runs the page's log requests one at a time. Aborting a request does not stop the device's work, so quick clicks would otherwise pile up
+ * requests on the device.
+ */
 let queue = Promise.resolve();
 
 /**
- * Calls `next` repeatedly to load a value in parts until it is complete, and then refreshes it periodically. After `key` changes, returns
- * the old value, with `current` false, until the first new part has arrived.
+ * Calls `loadPart` repeatedly until the value is complete, and then refreshes the value periodically. After `key` changes, returns the old
+ * value with `isCurrent` false, until the first new part has arrived.
  *
- * @param next loads one part. `before` is the value so far for this key, `active` returns whether the key is still current, and `shown` is
- *     the displayed value, which may belong to the previous key
+ * @param loadPart loads one part. `previous` is the value so far for this key, and `isActive` returns whether the key is still current.
+ *     `displayed` is the value on the screen, which may belong to the previous key.
  */
 function useLogParts<T extends { complete: boolean }>(key: string, next: (before: T | undefined, active: () => boolean, shown: T | undefined) => Promise<T>) {
   const [state, setState] = useState<{ key: string; value?: T | undefined; failure?: string }>({ key });
@@ -65,8 +71,8 @@ export function useTrendLines(address: TrendAddress, calls: LogCalls) {
 }
 
 /**
- * Loads the alarm history backwards to `from`, or until `enough` returns true. It always starts at the present, because only later events
- * show whether an alarm was acknowledged and cleared.
+ * Loads the alarm history backwards to `from`, or until `hasEnough` returns true. Loading always starts at the present, because only later
+ * events show whether an alarm was acknowledged and cleared.
  */
 export function usePastAlarms(calls: LogCalls, thing: string, from: number, enough: (alarms: PastAlarm[]) => boolean = () => false, reloadKey = "") {
   // The events of a `thing` (such as a machine) are loaded from `newest` back to `reached`. `oldest` is the start of the log.

@@ -14,9 +14,9 @@ interface PicksState {
   failure: string;
 }
 
-/** Polling interval in milliseconds. The server signals changes to the picks, but not to the total line count. */
+/** The server signals changes to the picks, but not to the total line count, so the list is also polled. */
 const POLL_MS = 30_000;
-/** Delay between a change signal and the reload, in milliseconds. It limits how often the list changes. */
+/** Delay between a change signal and the reload. It limits how often the list changes. */
 const RELOAD_DELAY = 1_000;
 
 /** Loads the active or muted picks (important log lines) and keeps them up to date. `again` reloads immediately. */

@@ -11,19 +11,19 @@ export interface Polled<T> {
   heard?: number | undefined;
 }
 
-/** Delay before retrying after a transient failure, in milliseconds. */
+/** Delay before retrying after a transient failure. */
 const RETRY = 5_000;
 /** Returns whether a failure may be transient. Status 0 means that AION is unreachable. */
 const isTransient = (reason: unknown) => !(reason instanceof RequestError) || reason.status === 0 || reason.status >= 500;
 
 /**
- * Loads a value whenever `key` changes, and then polls at the given interval in milliseconds. With an interval of 0, it stops after the
- * first success. The loading function receives the previous value.
+ * Loads a value whenever `key` changes, and then polls at the given interval. With an interval of 0, it stops after the first success. The
+ * loading function receives the previous value.
  */
 export function usePolled<T>(key: string, load: (before: T | undefined) => Promise<T>, interval: number): Polled<T> {
   const [state, setState] = useState<Polled<T> & { key: string }>({ key: "" });
   const loadLatest = useEffectEvent(() => load(state.key === key ? state.value : undefined));
-  // A hidden tab still makes one-time requests. It does not retry them, because every request keeps the session alive.
+  // A hidden tab still makes one-time requests, but does not retry them. Endless retries would keep an unattended session alive.
   const failed = state.key === key && state.failure !== undefined;
   const active = useTabVisible() || (interval === 0 && !failed);
   useEffect(() => {

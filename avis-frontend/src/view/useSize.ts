@@ -1,6 +1,6 @@
 import { useCallback, useState } from "react";
 
-/** Granularity of the scroll position, in pixels. It is coarse so that scrolling rarely causes a render. */
+/** Granularity of the scroll position. It is coarse so that scrolling rarely causes a render. */
 export const SCROLL_STEP = 100;
 const coarse = (value: number) => Math.floor(value / SCROLL_STEP) * SCROLL_STEP;
 

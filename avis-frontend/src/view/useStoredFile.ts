@@ -3,7 +3,7 @@ import { errorMessage } from "../api/calls";
 import { storedFile, type StoredFile } from "../api/file";
 import { useTabVisible } from "./useTabVisible";
 
-/** How often to check whether someone else has changed the file, in milliseconds. */
+/** How often to check whether someone else has changed the file. */
 const POLL_MS = 10_000;
 
 interface Stored {
@@ -15,8 +15,8 @@ interface Stored {
 }
 
 /**
- * Polls the services.yml stored on the device. The text includes secrets only for users who may change it. `canEdit` is whether the user
- * may make changes.
+ * Polls the services.yml stored on the device. The text includes secrets only for users who may change it, so a change of `canEdit` reloads
+ * the file.
  */
 export function useStoredFile(canEdit: boolean): Stored {
   const [state, setState] = useState<Omit<Stored, "again">>({ stored: null, failure: "" });

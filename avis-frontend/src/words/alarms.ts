@@ -2,7 +2,7 @@ import type { ShowAlarm } from "@aion/page";
 
 /**
  * UI text for alarms, and for the items ("things") that dashboards ("screens") show as tiles and rows. "Seen" means acknowledged, and
- * "shelved" temporarily suppressed. A "blind" rule can't evaluate its readings.
+ * "shelved" temporarily suppressed.
  */
 export const alarmsInEnglish = {
   title: "Alarms",

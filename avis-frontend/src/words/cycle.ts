@@ -1,6 +1,5 @@
 /**
- * UI text for a microservice's cycle: the period within which it must send or handle each kanban. Shares are passed as percentages, and
- * times as formatted strings.
+ * UI text for a microservice's cycle: the period within which it must send or handle each kanban. Times are passed as formatted strings.
  */
 export const cycleInEnglish = {
   title: "Cycle",

@@ -9,7 +9,7 @@ export const devicesInEnglish = {
   noAnswer: "AION does not say how other devices are.",
   alone: "No other device has joined.",
   names: (first: string, more: number) => (more === 0 ? first : `${first} and ${more} more`),
-  /** `names` is the result of `names` above. `kanban` is the formatted count, or empty if it is unknown. */
+  /** `names` is the result of `nameAndMore`. `kanban` is the formatted count, or empty if it is unknown. */
   waitFor: (names: string, kanban: string) => `${kanban && `${kanban} `}${kanban ? "kanban" : "Kanban"} ${kanban === "1" ? "waits" : "wait"} for ${names}.`,
   isPaused: (names: string, count: number) => `${names} ${count === 1 ? "is" : "are"} paused.`,
   underWay: (count: number, text: string) => (count === 1 ? "1 transfer is under way." : `${text} transfers are under way.`),

@@ -1,6 +1,4 @@
-/**
- * UI text for the disk page, which shows the work of the data-sweeper, the service that deletes old files. A file that "goes" is deleted.
- */
+/** UI text for the disk page, which shows the work of the data-sweeper, the service that deletes old files. */
 export const diskInEnglish = {
   title: "Disk",
 

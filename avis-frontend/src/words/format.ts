@@ -11,14 +11,14 @@ export interface Format {
   measure: (value: number) => string;
   /** Formats kanban per second, rounded coarsely so that the display does not flicker. */
   rate: (value: number) => string;
-  /** Formats a nearby time as 14:07 and a distant one as only its date, so that it fits in a box. */
+  /** Formats a time within 20 hours of `now` as 14:07, and any other time as only its date, so that it fits in a box. */
   clock: (at: number, now: number) => string;
   day: (at: number) => string;
   /** Formats the date and time. */
   moment: (at: number) => string;
   /** Formats a time as 14:07:32. */
   seconds: (at: number) => string;
-  /** Formats a time as 14:07:32, and adds the date if the time is distant. */
+  /** Formats a time as 14:07:32, and adds the date unless the time is within 20 hours of now. */
   when: (at: number, now?: number) => string;
   /** Formats a time as 14:07:32.123. */
   exact: (at: number) => string;
@@ -37,7 +37,7 @@ export interface Format {
 
 const UNITS = ["kB", "MB", "GB", "TB"];
 
-/** Within this many milliseconds of now, a time of day is unambiguous without its date. */
+/** Within this time of now, a time of day is unambiguous without its date. */
 const DATELESS_SPAN = 20 * 3_600_000;
 
 /** Creates a value on first use. Each Intl formatter takes milliseconds to build, and a page needs only those of one language. */
@@ -100,6 +100,7 @@ export function formatOf(language: string, units: { ms: string; s: string; min: 
     dated: (at) => `${date.format(at)} ${seconds.format(at)}`,
     span: (milliseconds) => span(milliseconds),
     lasting: (milliseconds) => span(milliseconds, true),
+    // The thresholds lie just below 0.1, 10, 1,000 and 10,000, so that a value is formatted by its size after rounding.
     time: (milliseconds) => {
       if (milliseconds < 0.095) return `${fine.format(milliseconds)} ${units.ms}`;
       if (milliseconds < 999.5) return `${(milliseconds < 9.95 ? coarse : whole).format(milliseconds)} ${units.ms}`;

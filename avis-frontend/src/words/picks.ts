@@ -106,7 +106,7 @@ export const picksInEnglish = {
   writer: (service: string, number: number) => `${service}, number ${number}`,
   writers: (service: string, count: string) => `${service}, ${count} instances`,
   reason: inEnglish,
-  /** Describes the lines that were not picked. `all` is true if there are no picks. */
+  /** Describes the lines that were not picked. `areAllLines` is true if there are no picks. */
   usual: (count: string, one: boolean, all: boolean) =>
     one ? `1 ${all ? "" : "other "}line says what it says every day.` : `${count} ${all ? "" : "other "}lines say what they say every day.`,
   showAll: "Show all",

@@ -1,6 +1,6 @@
 import type { Figure, RolloutStepName, RolloutStepState } from "../model/kinds";
 
-/** UI text for the rollout page. A rollout gives a change to the worker devices in steps, and reverts it if their metrics get worse. */
+/** UI text for the rollout page. A rollout deploys a change to the workers in steps, and reverts it if their metrics get worse. */
 export const rolloutInEnglish = {
   title: "Roll-out",
   /** Headlines. */

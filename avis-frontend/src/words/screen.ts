@@ -43,7 +43,7 @@ export const screenInEnglish = {
   no: "no",
   find: "Find",
   searching: "Searching…",
-  /** `asked` is the user's search text, which may be empty. */
+  /** `searchText` may be empty. */
   found: (rows: number, more: boolean, asked: string) => `${more ? "The first " : ""}${rows === 0 ? "Nothing found" : rows === 1 ? "1 row" : `${rows} rows`}${asked && ` for ${asked}`}.${more ? " The download has all." : ""}`,
   queryFailed: (reason: string) => `The query failed: ${reason}`,
   download: "Download CSV",
